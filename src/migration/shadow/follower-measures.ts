@@ -6,7 +6,7 @@ import type { KafkaScrape } from '../../server/metrics/kafka-metric.ts';
 import { Measures } from '../../server/metrics/measures.ts';
 import { RecentAverages } from '../../server/metrics/recent-averages.ts';
 import { brokerCounts } from '../../server/metrics/scrape.ts';
-import { busyMs } from '../../server/runtime/loop-monitor.ts';
+import { busyMs } from '../../server/runtime/loop/loop-monitor.ts';
 import type { FollowedView } from './followed-view.ts';
 
 const CLOCK: Clock = { monotonicMs: () => performance.now(), wallMs: () => Date.now() };

@@ -23,7 +23,7 @@ import { RecentSamples, SAMPLE_INTERVAL_MS } from '../../server/metrics/recent-s
 import { shadowMetrics } from '../../server/metrics/shadow-metrics.ts';
 import type { ControllerPorts } from '../../server/runtime/controller-ports.ts';
 import { metricsRoute, namesOf } from '../../server/runtime/http-routes.ts';
-import { busyMs } from '../../server/runtime/loop-monitor.ts';
+import { busyMs } from '../../server/runtime/loop/loop-monitor.ts';
 import { ownVersion } from '../../server/runtime/own-version.ts';
 import { Readiness } from '../../server/runtime/readiness.ts';
 import type { FollowedQuorum } from '../follower/ports.ts';

@@ -1,4 +1,5 @@
 /** The file in which `quorate server` tells other commands on this machine whether its broker is ready. */
+
 import { readFileSync, statSync } from 'node:fs';
 import { readFile, rename, rm, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -6,6 +7,7 @@ import { stateError } from '../../base/common-errors.ts';
 import type { KafkaBroker } from '../../config/kafka/kafka-broker.ts';
 import { identityOfProcess, isAlive } from '../../engine/storage/directory-lock.ts';
 import { hasCode } from '../../engine/storage/node-disk.ts';
+import { onTick } from '../../server/runtime/loop/shared-tick.ts';
 
 /**
  * In the broker's first directory. Its lines: the process that wrote it, `ready` or the problem, and `refreshed` if
@@ -54,7 +56,7 @@ export async function supervisorPidOf({ dirs: [dir] }: KafkaBroker): Promise<num
 export class BrokerStatusFile {
   readonly #file: string;
   readonly #onError: (thrown: unknown) => void;
-  readonly #refreshes = setInterval(() => this.#flush(), REFRESH_MS);
+  readonly #stopRefreshes = onTick(() => this.#flush(), { intervalMs: REFRESH_MS });
   /** null: there must be no file. */
   #wanted: BrokerStatus | null = null;
   /** The status of the last write, and whether the file has it. */
@@ -73,7 +75,7 @@ export class BrokerStatusFile {
 
   /** Resolves when the file is removed. */
   async close(): Promise<void> {
-    clearInterval(this.#refreshes);
+    this.#stopRefreshes();
     this.#wanted = null;
     this.#flush();
     await this.#flushed;

@@ -8,6 +8,7 @@
  *    worked, and a disk that hangs does not keep the controller from handing over at a stop.
  * 3. A broker that another program stops in order is not started again.
  */
+
 import type { SecureContext } from 'node:tls';
 import { messageOf, QuorateError } from '../../base/error.ts';
 import type { Uuid } from '../../base/uuid.ts';
@@ -16,6 +17,7 @@ import type { KafkaBroker } from '../../config/kafka/kafka-broker.ts';
 import { brokerDirectoryIds, brokerHolder } from '../../directories/broker-directories.ts';
 import type { BrokerListener } from '../../metadata/records.ts';
 import type { NodeLogger } from '../../server/runtime/logger.ts';
+import { onTick } from '../../server/runtime/loop/shared-tick.ts';
 import { type Orphan, untilOrphanEnds } from '../child-guard.ts';
 import { type MetricsSender, settlesWithin } from '../child-process.ts';
 import { untilDiskResponds, writeBrokerFile } from './broker-files.ts';
@@ -25,8 +27,6 @@ import { BrokerProcessState, MAX_FAILED_STARTS, type Registration, STUCK_MS } fr
 import { type BrokerStatus, BrokerStatusFile } from './broker-status.ts';
 import type { BrokerCommand } from './kafka-program.ts';
 import type { SocketShutdown } from './socket-shutdown.ts';
-
-const CHECK_INTERVAL_MS = 200;
 
 export interface SupervisorOptions {
   readonly broker: KafkaBroker;
@@ -69,7 +69,7 @@ export class BrokerSupervisor {
   });
   readonly #options: SupervisorOptions;
   readonly #state: BrokerProcessState;
-  readonly #checks: NodeJS.Timeout;
+  readonly #stopChecks: () => void;
   readonly #status: BrokerStatusFile;
   #child: BrokerProcess | null = null;
   /** The ids of the directories that the running process has locked; null: it has not finished its start. */
@@ -93,7 +93,7 @@ export class BrokerSupervisor {
     this.#status = new BrokerStatusFile(options.broker, (thrown) =>
       options.logger.log('warn', 'kafka-broker-status-failed', { error: messageOf(thrown) }),
     );
-    this.#checks = setInterval(() => void this.#check(), CHECK_INTERVAL_MS);
+    this.#stopChecks = onTick(() => void this.#check(), { keepsAlive: true });
     if (options.orphan) this.#orphan = { pid: options.orphan.pid, ended: this.#startAfter(options.orphan) };
     else this.#diskWork = this.#startFirst();
   }
@@ -219,7 +219,7 @@ export class BrokerSupervisor {
     const { broker, logger, leaderless } = this.#options;
     await this.#orphan?.ended;
     await this.#child?.stop(broker.stopTimeoutMs);
-    clearInterval(this.#checks);
+    this.#stopChecks();
     if (!(await settlesWithin(Promise.all([this.#status.close(), this.#diskWork]), STUCK_MS)))
       logger.log('warn', 'kafka-broker-status-failed', { error: 'the disk does not respond' });
     try {

@@ -18,6 +18,7 @@ import type {
   ReportNodeReply,
   WatchedBroker,
 } from '../../schema/commands/node-reports.ts';
+import { onTick, TICK_MS } from '../../server/runtime/loop/shared-tick.ts';
 import type { LimitWatch } from '../limits/limit-watch.ts';
 import type { ListenerChecks } from '../listeners/listener-checks.ts';
 import { LogEndReader } from '../logs/log-ends.ts';
@@ -37,7 +38,7 @@ import { type BrokerConnections, removalMeansOf } from './removal-means.ts';
 import { RemovalOrders } from './removal-orders.ts';
 import { hasNews, isNotable, paceOf, sightingsOf } from './report-pace.ts';
 import { type KnownControllers, Reporter } from './reporter.ts';
-import { RunningClock, TICK_MS } from './running-clock.ts';
+import { RunningClock } from './running-clock.ts';
 import { TopicTraffic } from './topic-traffic.ts';
 
 /** The Kafka broker that a node runs. */
@@ -93,7 +94,7 @@ export class NodeWatch {
   readonly #strays: StrayScan;
   readonly #logEnds: LogEndReader;
   readonly #tails: TailStore;
-  readonly #timer: NodeJS.Timeout;
+  readonly #stopTicks: () => void;
   #disks: readonly DiskProbe[] = [];
   #watched: readonly WatchedBroker[] = [];
   #earlyStep: NodeJS.Timeout | undefined;
@@ -128,12 +129,12 @@ export class NodeWatch {
     const reportNow = (): void => this.#afterReading(() => this.#reporter.reportNow());
     this.#removal =
       broker && new RemovalOrders(removalMeansOf({ ...parts, broker, reportNow, nowMs: () => clock.nowMs() }));
-    this.#timer = setInterval(() => this.#afterReading(() => this.#tick()), TICK_MS).unref();
+    this.#stopTicks = onTick(() => this.#afterReading(() => this.#tick()));
   }
 
   close(): void {
     this.#isClosed = true;
-    clearInterval(this.#timer);
+    this.#stopTicks();
     this.#reporter.close();
     this.#stopProbes();
     this.#load.close();

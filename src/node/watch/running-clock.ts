@@ -1,7 +1,6 @@
 /** The time for which this process has run. It stands still while the process is paused or its event loop stalls. */
+import { TICK_MS } from '../../server/runtime/loop/shared-tick.ts';
 
-/** The node probes this often. */
-export const TICK_MS = 200;
 /** No gap between two ticks counts for more. A probe must take longer to be slow, so a pause makes none slow. */
 const MAX_STEP_MS = 240;
 

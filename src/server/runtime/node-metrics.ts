@@ -32,7 +32,7 @@ import { RecentSamples } from '../metrics/recent-samples.ts';
 import { brokerCounts, type Scrape } from '../metrics/scrape.ts';
 import { STRIMZI_METRICS } from '../metrics/strimzi-metrics.ts';
 import type { ControllerPorts } from './controller-ports.ts';
-import { busyMs } from './loop-monitor.ts';
+import { busyMs } from './loop/loop-monitor.ts';
 import { ownVersion } from './own-version.ts';
 
 export interface NodeMetricsParts {

@@ -59,7 +59,7 @@ import { ElectionHistory } from './election-history.ts';
 import { httpRoutes, namesOf } from './http-routes.ts';
 import { limitWatch } from './limit-watch.ts';
 import type { NodeLogger } from './logger.ts';
-import { LoopMonitor } from './loop-monitor.ts';
+import { LoopMonitor } from './loop/loop-monitor.ts';
 import { MinimumLearner } from './minimum-learner.ts';
 import { NodeMetrics } from './node-metrics.ts';
 import { NodeScheduler } from './node-scheduler.ts';

@@ -5,7 +5,7 @@ import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import type { BrokerListener, SecurityProtocol } from '../../../src/metadata/records.ts';
 import { BrokerProbes } from '../../../src/node/watch/broker-probes.ts';
 import { replicaListeners } from '../../../src/node/watch/replica-listeners.ts';
-import { TICK_MS } from '../../../src/node/watch/running-clock.ts';
+import { TICK_MS } from '../../../src/server/runtime/loop/shared-tick.ts';
 import { listening } from '../../brokers/mock-broker.ts';
 import { until } from '../../e2e/until.ts';
 import { issued, KEYS_TIMEOUT_MS, newAuthority } from '../../net/tls/test-certificates.ts';

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Histogram } from '../../../src/server/metrics/histogram.ts';
-import { LoopMonitor } from '../../../src/server/runtime/loop-monitor.ts';
+import { LoopMonitor } from '../../../src/server/runtime/loop/loop-monitor.ts';
 
 test('samples rarely when idle and often after a stall, and reports the stall once to each reader', () => {
   let stalledMs = 0;

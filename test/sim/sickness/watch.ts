@@ -7,13 +7,14 @@ import { isStillStalled } from '../../../src/node/watch/own-stall.ts';
 import { RemovalOrders } from '../../../src/node/watch/removal-orders.ts';
 import { hasNews, paceOf } from '../../../src/node/watch/report-pace.ts';
 import { Reporter } from '../../../src/node/watch/reporter.ts';
-import { RunningClock, TICK_MS } from '../../../src/node/watch/running-clock.ts';
+import { RunningClock } from '../../../src/node/watch/running-clock.ts';
 import type {
   BrokerSighting,
   DiskOperation,
   ReportNodeCommand,
   ReportNodeReply,
 } from '../../../src/schema/commands/commands.ts';
+import { TICK_MS } from '../../../src/server/runtime/loop/shared-tick.ts';
 import { addressOf } from '../world/network.ts';
 import type { SimProcess } from '../world/process.ts';
 import { uniform } from '../world/random-streams.ts';

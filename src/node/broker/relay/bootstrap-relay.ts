@@ -22,9 +22,8 @@ export interface Heartbeat {
   readonly brokerPid?: number | null;
 }
 
-export const HEARTBEAT_INTERVAL_MS = 150;
-/** A broker needs at least 500 ms to give up its leader. */
-export const SILENT_AFTER_MS = 400;
+/** More than two heartbeats. A broker needs at least 500 ms to give up its leader. */
+export const SILENT_AFTER_MS = 450;
 const MAX_CONNECTIONS_PER_PORT = 8;
 
 export class BootstrapRelay {
@@ -51,7 +50,8 @@ export class BootstrapRelay {
     return (server.address() as AddressInfo).port;
   }
 
-  noteHeartbeat(heartbeat: Heartbeat): void {
+  /** Without an argument, nothing has changed. */
+  noteHeartbeat(heartbeat: Heartbeat = this.#heartbeat): void {
     this.#heartbeat = heartbeat;
     this.#setBypassing(false);
   }

@@ -2,15 +2,18 @@
  * Runs the relay as a process, because a thread would be paused together with the controller. A relay that has ended
  * is started again at the same ports, because the broker cannot learn others.
  */
+
 import { type ChildProcess, fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
+import { isDeepStrictEqual } from 'node:util';
 import { backoffMs, NO_SETBACKS, type Setbacks, withSetback } from '../../../base/backoff.ts';
 import { messageOf } from '../../../base/error.ts';
 import { packageFile } from '../../../base/package-files.ts';
 import { type Address, addressText } from '../../../config/address.ts';
+import { onTick } from '../../../server/runtime/loop/shared-tick.ts';
 import { settlesWithin } from '../../child-process.ts';
-import { HEARTBEAT_INTERVAL_MS, type Heartbeat } from './bootstrap-relay.ts';
-import type { RelayOutput } from './relay-worker.ts';
+import type { Heartbeat } from './bootstrap-relay.ts';
+import type { RelayInput, RelayOutput } from './relay-worker.ts';
 
 /** Built by `tools/program.config.mjs`. */
 const PROGRAM = fileURLToPath(packageFile('dist/program/relay-worker.js'));
@@ -41,7 +44,9 @@ export class RelayProcess {
     this.#problem ??= problem;
   };
   #heartbeat: (() => Heartbeat) | null = null;
-  #timer: NodeJS.Timeout | undefined;
+  /** What the running process knows. */
+  #sent: Heartbeat | null = null;
+  #stopHeartbeats = (): void => {};
   #unsent = 0;
 
   /** A relay that cannot start has no addresses, and `serve` reports why. The node works without it. */
@@ -73,20 +78,23 @@ export class RelayProcess {
     if (this.#problem !== null) onProblem(this.#problem);
     this.#onProblem = onProblem;
     this.#heartbeat = heartbeat;
-    this.#timer = setInterval(() => {
+    this.#stopHeartbeats = onTick(() => {
       if (this.#unsent === 0) this.sendHeartbeat();
-    }, HEARTBEAT_INTERVAL_MS);
+    });
   }
 
   sendHeartbeat(): void {
     if (this.#heartbeat === null || this.#child?.connected !== true) return;
+    const heartbeat = this.#heartbeat();
+    const input: RelayInput = isDeepStrictEqual(heartbeat, this.#sent) ? 'unchanged' : heartbeat;
+    this.#sent = heartbeat;
     this.#unsent++;
     // This fails only if the process has ended, which is reported.
-    this.#child.send(this.#heartbeat(), () => this.#unsent--);
+    this.#child.send(input, () => this.#unsent--);
   }
 
   stop(): void {
-    clearInterval(this.#timer);
+    this.#stopHeartbeats();
     clearTimeout(this.#restart);
     this.#kill();
   }
@@ -95,6 +103,7 @@ export class RelayProcess {
     // A process that could not be created has no id.
     if (this.pid !== undefined) this.#child?.kill('SIGKILL');
     this.#child = null;
+    this.#sent = null;
   }
 
   /** Returns the ports at which the new process listens. Never rejects. */

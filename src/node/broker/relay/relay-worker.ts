@@ -1,10 +1,14 @@
 /** The program of the relay's process. If its parent dies, it stays for the broker's controlled shutdown. */
 import { messageOf } from '../../../base/error.ts';
-import { BootstrapRelay, HEARTBEAT_INTERVAL_MS, type Heartbeat, SILENT_AFTER_MS } from './bootstrap-relay.ts';
+import { BootstrapRelay, type Heartbeat, SILENT_AFTER_MS } from './bootstrap-relay.ts';
+
+export type RelayInput = Heartbeat | 'unchanged';
 
 export type RelayOutput =
   | { readonly kind: 'listening'; readonly ports: readonly number[] }
   | { readonly kind: 'problem'; readonly problem: string };
+
+const BROKER_POLL_MS = 150;
 
 /** A paused parent reads nothing, so only one problem waits for it. */
 let hasReported = false;
@@ -26,7 +30,7 @@ function isBrokerRunning(): boolean {
 
 function exitAfterBroker(): void {
   if (!isBrokerRunning()) process.exit();
-  setTimeout(exitAfterBroker, HEARTBEAT_INTERVAL_MS);
+  setTimeout(exitAfterBroker, BROKER_POLL_MS);
 }
 
 function report(problem: string): void {
@@ -48,10 +52,11 @@ const [host = '', ownAddress = '', ...wantedPorts] = process.argv.slice(2);
 const relay = new BootstrapRelay(ownAddress, report);
 const silence = setTimeout(() => relay.noteSilence(), SILENT_AFTER_MS);
 process.on('disconnect', exitAfterBroker);
-process.on('message', (heartbeat: Heartbeat) => {
+process.on('message', (input: RelayInput) => {
   hasReported = false;
-  brokerPid = heartbeat.brokerPid ?? null;
   silence.refresh();
-  relay.noteHeartbeat(heartbeat);
+  if (input === 'unchanged') return relay.noteHeartbeat();
+  brokerPid = input.brokerPid ?? null;
+  relay.noteHeartbeat(input);
 });
 void Promise.all(wantedPorts.map(Number).map(listen)).then((ports) => send({ kind: 'listening', ports: ports.flat() }));

@@ -1,13 +1,14 @@
 /** Measures how long this process's event loop is blocked, and its use of memory and CPU. */
 import { createHistogram, type RecordableHistogram } from 'node:perf_hooks';
-import type { Histogram } from '../metrics/histogram.ts';
+import type { Histogram } from '../../metrics/histogram.ts';
+import { onTick, TICK_MS } from './shared-tick.ts';
 
 /**
  * The sampling intervals. A stall may be underestimated by up to one interval. Each sample wakes the process, so an
  * idle one takes few.
  */
 const BUSY_INTERVAL_MS = 10;
-const IDLE_INTERVAL_MS = 200;
+const IDLE_INTERVAL_MS = TICK_MS;
 /** The process is busy if its event loop works for this share of the time, and for BUSY_FOR_MS afterwards. */
 const BUSY_SHARE = 0.1;
 const BUSY_FOR_MS = 1_000;
@@ -29,16 +30,17 @@ export interface Diagnostics {
   readonly cpuSystemMs: number;
 }
 
-/** Samples the event loop with one timer, for warnings, diagnostics and metrics. */
+/** Samples the event loop for warnings, diagnostics and metrics. */
 export class LoopMonitor {
   readonly #metric: Histogram;
   /** Stalls since the last `take`, in microseconds. */
   readonly #stalls: RecordableHistogram = createHistogram();
   #longestMs = 0;
   #cpu: NodeJS.CpuUsage = process.cpuUsage();
-  #timer: NodeJS.Timeout | undefined;
-  readonly #tasks: { readonly everyMs: number; readonly run: () => void; atMs: number }[] = [];
-  #intervalMs = 0;
+  /** Only while the process is busy. */
+  #busyTimer: NodeJS.Timeout | undefined;
+  /** Empty unless it runs. */
+  readonly #stops: (() => void)[] = [];
   #dueMs = 0;
   /** The start of the period for which the load is measured. */
   #since = { atMs: performance.now(), busyMs: busyMs() };
@@ -50,18 +52,21 @@ export class LoopMonitor {
 
   start(): void {
     this.#schedule(performance.now());
+    this.every(IDLE_INTERVAL_MS, () => {
+      if (this.#busyTimer === undefined) this.#sample();
+    });
   }
 
-  /** Repeats `run` on the timer of the samples, because a timer of its own would wake the process again. */
-  every(everyMs: number, run: () => void): void {
-    this.#tasks.push({ everyMs, run, atMs: performance.now() + everyMs });
+  /** Repeats `run` on the shared tick, until `stop`. */
+  every(intervalMs: number, run: () => void): void {
+    this.#stops.push(onTick(run, { intervalMs }));
   }
 
   /** Returns the figures since the last call. */
   take(): Diagnostics {
     // A request for figures usually starts a measurement.
     this.#busyUntilMs = performance.now() + BUSY_FOR_MS;
-    if (this.#timer !== undefined) this.#sample();
+    if (this.#stops.length > 0) this.#sample();
     const memory = process.memoryUsage();
     const cpu = process.cpuUsage(this.#cpu);
     this.#cpu = process.cpuUsage();
@@ -86,8 +91,8 @@ export class LoopMonitor {
   }
 
   stop(): void {
-    clearInterval(this.#timer);
-    this.#timer = undefined;
+    clearInterval(this.#busyTimer);
+    for (const stop of this.#stops.splice(0)) stop();
   }
 
   #sample(): void {
@@ -105,25 +110,14 @@ export class LoopMonitor {
     this.#schedule(nowMs);
   }
 
-  #tick(): void {
-    this.#sample();
-    const nowMs = performance.now();
-    for (const task of this.#tasks) {
-      if (task.atMs > nowMs) continue;
-      // Keeps the rhythm, but does not make up for runs that a stall has prevented.
-      task.atMs = nowMs + task.everyMs - ((nowMs - task.atMs) % task.everyMs);
-      task.run();
-    }
-  }
-
   #schedule(nowMs: number): void {
-    const intervalMs = nowMs < this.#busyUntilMs ? BUSY_INTERVAL_MS : IDLE_INTERVAL_MS;
-    this.#dueMs = nowMs + intervalMs;
-    if (intervalMs === this.#intervalMs) this.#timer?.refresh();
-    else {
-      clearInterval(this.#timer);
-      this.#intervalMs = intervalMs;
-      this.#timer = setInterval(() => this.#tick(), intervalMs).unref();
+    const isBusy = nowMs < this.#busyUntilMs;
+    this.#dueMs = nowMs + (isBusy ? BUSY_INTERVAL_MS : IDLE_INTERVAL_MS);
+    if (isBusy) {
+      this.#busyTimer = this.#busyTimer?.refresh() ?? setInterval(() => this.#sample(), BUSY_INTERVAL_MS).unref();
+    } else {
+      clearInterval(this.#busyTimer);
+      this.#busyTimer = undefined;
     }
   }
 }
