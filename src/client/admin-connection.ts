@@ -3,8 +3,8 @@
  * all requests to a controller of a release without frames, and the attempt that finds out why connecting fails. gRPC
  * is loaded when it is first needed, because that takes longer than most commands.
  */
-import { ERROR_NUMBERS, type ErrorCode, type Failure, failure } from '../base/error.ts';
-import { type ChannelTls, LOGIN_REFUSED } from '../net/channel/channel-tls.ts';
+import type { Failure } from '../base/error.ts';
+import type { ChannelTls } from '../net/channel/channel-tls.ts';
 import { FramedConnection } from '../net/peer/framed-connection.ts';
 import { GREETINGS } from '../net/port/detect-protocol.ts';
 import type { Command } from '../schema/commands/commands.ts';
@@ -54,9 +54,9 @@ export class AdminConnection {
       frame: (name, bytes) => {
         if (name === 'commands' || name === 'session') pipelines.receive(name, bytes);
       },
-      ended: (_wasAccepted, reason) => {
-        if (this.#wasEstablished) this.#lost(failureIn(reason));
-        else if (reason.startsWith(LOGIN_REFUSED)) this.#lost(failure('CLUSTER_AUTHORIZATION_FAILED', reason), true);
+      ended: (_wasAccepted, _reason, why) => {
+        if (this.#wasEstablished) this.#lost(why);
+        else if (why.code === 'CLUSTER_AUTHORIZATION_FAILED') this.#lost(why, true);
         else void this.#sendByGrpc();
       },
       unknown: () => void this.#sendByGrpc(),
@@ -103,12 +103,4 @@ export class AdminConnection {
     this.close();
     this.#events.lost(why, isForeign);
   }
-}
-
-/**
- * Extracts the controller's failure from the reason why a connection ended. Any other reason means a broken connection.
- */
-function failureIn(reason: string): Failure {
-  const [, code = '', message = ''] = /^([A-Z_]+): (.*)$/s.exec(reason) ?? [];
-  return code in ERROR_NUMBERS ? failure(code as ErrorCode, message) : failure('UNREACHABLE', reason);
 }

@@ -3,7 +3,7 @@ import { isIP, type Socket } from 'node:net';
 import { ChannelCredentials, type ChannelOptions, credentials } from '@grpc/grpc-js';
 import type { ClientLogin } from '../../base/sasl.ts';
 import { authenticateOn } from '../sasl/authenticate-socket.ts';
-import { type ChannelTls, hostOf, textOf } from './channel-tls.ts';
+import { type ChannelTls, connectFailureOf, hostOf } from './channel-tls.ts';
 
 /** The security of one channel to one address. */
 export interface ChannelSecurity {
@@ -76,5 +76,5 @@ class SaslCredentials extends ChannelCredentials {
 
 /** grpc-js keeps only the text of an error. */
 function throwAsGrpcError(thrown: unknown): never {
-  throw new Error(textOf(thrown));
+  throw new Error(connectFailureOf(thrown).message);
 }

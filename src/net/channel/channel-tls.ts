@@ -12,7 +12,7 @@ import {
   type SecureContext,
   type SecureContextOptions,
 } from 'node:tls';
-import { messageOf, QuorateError } from '../../base/error.ts';
+import { type Failure, failure, messageOf, QuorateError } from '../../base/error.ts';
 import type { ClientLogin } from '../../base/sasl.ts';
 import { checkHost } from '../tls/host-check.ts';
 import type { TlsSource } from '../tls/tls-source.ts';
@@ -112,8 +112,9 @@ export function hostOf(address: string): string {
 /** Prefix of the error details, after those of grpc-js, if the controller refused the login. */
 export const LOGIN_REFUSED = 'login refused: ';
 
-/** Why a connection could not be opened. Begins with {@link LOGIN_REFUSED} if the controller refused the login. */
-export function textOf(thrown: unknown): string {
-  const isRefused = thrown instanceof QuorateError && thrown.code === 'CLUSTER_AUTHORIZATION_FAILED';
-  return isRefused ? `${LOGIN_REFUSED}${thrown.message}` : messageOf(thrown);
+/** Why a connection could not be opened: the controller has refused the login, or it is unreachable. */
+export function connectFailureOf(thrown: unknown): Failure {
+  if (thrown instanceof QuorateError && thrown.code === 'CLUSTER_AUTHORIZATION_FAILED')
+    return failure(thrown.code, `${LOGIN_REFUSED}${thrown.message}`);
+  return failure('UNREACHABLE', messageOf(thrown));
 }

@@ -4,8 +4,8 @@
  * greeting: then `unknown` is called, and the owner uses gRPC.
  */
 import type { Socket } from 'node:net';
-import { messageOf } from '../../base/error.ts';
-import { type ChannelTls, textOf } from '../channel/channel-tls.ts';
+import { ERROR_NUMBERS, type ErrorCode, type Failure, failure, messageOf } from '../../base/error.ts';
+import { type ChannelTls, connectFailureOf } from '../channel/channel-tls.ts';
 import { type PeerOptions, PROGRESS_INTERVAL_MS } from '../channel/options.ts';
 import type { Greeting } from '../port/detect-protocol.ts';
 import { type FramedStreamName, type FrameKind, PeerFrames, STILL_RECEIVING } from './peer-frames.ts';
@@ -23,7 +23,12 @@ export interface PeerConnectionEvents {
   ended(wasAccepted: boolean, reason: string): void;
 }
 
-export interface FramedConnectionEvents extends PeerConnectionEvents {
+export interface FramedConnectionEvents extends Omit<PeerConnectionEvents, 'ended'> {
+  /**
+   * See {@link PeerConnectionEvents.ended}. `reason` is for the log. `why` has the code with which the other side has
+   * refused the login or the connection, or else UNREACHABLE.
+   */
+  ended(wasAccepted: boolean, reason: string, why: Failure): void;
   /** The other side supports only gRPC. */
   unknown(): void;
   /** More bytes of a slowly arriving frame have been received. The other side is notified too. */
@@ -70,7 +75,10 @@ export class FramedConnection {
     };
     tls.open(address, this.#opening.signal, waits).then(
       (socket) => this.#greet(socket),
-      (error: unknown) => this.#end(textOf(error)),
+      (error: unknown) => {
+        const why = connectFailureOf(error);
+        this.#end(why.message, why);
+      },
     );
   }
 
@@ -128,7 +136,7 @@ export class FramedConnection {
     this.#frames = new PeerFrames(socket, {
       frame: (kind, bytes) => this.#receive(kind, bytes),
       incomplete: () => this.#noteProgress(),
-      closed: (reason) => this.#end(reason),
+      closed: (reason) => this.#end(reason, failureIn(reason)),
     });
     this.#timer = setInterval(() => this.#probe(), this.#times.keepaliveIntervalMs);
     this.#timer.unref();
@@ -145,7 +153,8 @@ export class FramedConnection {
     } catch (error) {
       // After a refusal or an invalid frame there is a pause, as if the other side could not be reached.
       this.#accepted = false;
-      this.#end(messageOf(error));
+      const reason = messageOf(error);
+      this.#end(reason, failureIn(reason));
     }
   }
 
@@ -167,9 +176,15 @@ export class FramedConnection {
     else if (silentMs >= keepaliveIntervalMs / 2) this.#frames?.send('ping', NOTHING);
   }
 
-  #end(reason: string): void {
+  #end(reason: string, why: Failure = failure('UNREACHABLE', reason)): void {
     if (this.#closed) return;
     this.close();
-    this.#events.ended(this.#accepted, reason);
+    this.#events.ended(this.#accepted, reason, why);
   }
+}
+
+/** A refusal travels as `CODE: message`. Any other text means a broken connection. */
+function failureIn(reason: string): Failure {
+  const [, code = '', message = ''] = /^([A-Z_]+): (.*)$/s.exec(reason) ?? [];
+  return code in ERROR_NUMBERS ? failure(code as ErrorCode, message) : failure('UNREACHABLE', reason);
 }

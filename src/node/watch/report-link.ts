@@ -5,7 +5,7 @@
 import { type Failure, failure } from '../../base/error.ts';
 import { DEFAULT_MAX_REQUEST_BYTES } from '../../client/core/admin-options.ts';
 import { KEEPALIVE, Pipelines } from '../../client/pipeline.ts';
-import { type ChannelTls, LOGIN_REFUSED } from '../../net/channel/channel-tls.ts';
+import type { ChannelTls } from '../../net/channel/channel-tls.ts';
 import { FramedConnection } from '../../net/peer/framed-connection.ts';
 import { GREETINGS } from '../../net/port/detect-protocol.ts';
 import type { ReportNodeCommand } from '../../schema/commands/node-reports.ts';
@@ -63,10 +63,8 @@ export class RemoteLink implements ReportLink {
       frame: (name, bytes) => {
         if (name === 'commands') commands.receive(name, bytes);
       },
-      ended: (_wasAccepted, reason) => {
-        const isRefused = reason.startsWith(LOGIN_REFUSED) || reason.startsWith('CLUSTER_AUTHORIZATION_FAILED');
-        this.#lose(failure(isRefused ? 'CLUSTER_AUTHORIZATION_FAILED' : 'UNREACHABLE', reason));
-      },
+      ended: (_wasAccepted, reason, { code }) =>
+        this.#lose(failure(code === 'CLUSTER_AUTHORIZATION_FAILED' ? code : 'UNREACHABLE', reason)),
       unknown: () => this.#lose(failure('UNSUPPORTED_VERSION', 'the other side does not accept frames')),
     });
     return { frames, commands };
