@@ -20,6 +20,8 @@ type Figure = Exclude<keyof ProcessCost, 'commandLine'>;
 type Rounds = readonly (readonly ProcessCost[])[];
 
 const ROUNDS = 5;
+/** V8 and the JVM compile the code of an idle node for minutes. In its second minute, that is a third of V8's work. */
+const SETTLING_PERIODS = 3;
 const NODES = 3;
 const PARTITIONS = 100;
 const SHAPE = { quorum: 'static', voters: NODES, heap: '256m', lines: [RARE_SNAPSHOTS] } as const;
@@ -46,7 +48,7 @@ export async function nodeCost(note: Note): Promise<void> {
       await until(() => ours.ids.every((id) => ours.log(id).includes('"kafka-broker-ready"')), 'the brokers', STEP_MS);
     }
     for (const cluster of clusters) await createTopic(cluster);
-    await sleep(periodMs);
+    await sleep(SETTLING_PERIODS * periodMs);
     const [kafka = [], ...releases] = await Promise.all(clusters.map((cluster) => measureRounds(cluster, periodMs)));
     note(`idle node with ${PARTITIONS} replicas, median of ${ROUNDS} rounds: Kafka`, costText(kafka));
     for (const [at, clone] of clones.entries())
