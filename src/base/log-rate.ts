@@ -1,21 +1,23 @@
 /**
- * Limits how many log lines of one kind are written per second, so that a client that retries forever does not fill the
+ * Limits how many log lines of one kind are written per period, so that a client that retries forever does not fill the
  * disk.
  */
 export class LogRate {
-  readonly #perSecond: number;
-  #secondMs = Number.NEGATIVE_INFINITY;
+  readonly #maxLines: number;
+  readonly #periodMs: number;
+  #startMs = Number.NEGATIVE_INFINITY;
   #logged = 0;
   #dropped = 0;
 
-  constructor(perSecond: number = 10) {
-    this.#perSecond = perSecond;
+  constructor(maxLines: number = 10, periodMs: number = 1_000) {
+    this.#periodMs = periodMs;
+    this.#maxLines = maxLines;
   }
 
   /** Returns how many lines were dropped since the last one, or null if this one is dropped too. */
   admit(nowMs: number): number | null {
-    if (nowMs - this.#secondMs >= 1000) [this.#secondMs, this.#logged] = [nowMs, 0];
-    if (this.#logged >= this.#perSecond) {
+    if (nowMs - this.#startMs >= this.#periodMs) [this.#startMs, this.#logged] = [nowMs, 0];
+    if (this.#logged >= this.#maxLines) {
       this.#dropped++;
       return null;
     }

@@ -1,6 +1,7 @@
 /** Keeps a JVM running for the services that are open. */
 import { messageOf } from '../base/error.ts';
 import type { Log } from '../base/log.ts';
+import { LogRate } from '../base/log-rate.ts';
 import { hostCommand } from './host-command.ts';
 import { HostProcess } from './host-process.ts';
 import { HostedService, type JavaService, type ServiceSpec, START_TIMEOUT_MS } from './java-service.ts';
@@ -10,12 +11,15 @@ import { isFetched, KAFKA_VERSION, kafkaClassPath } from './kafka-release.ts';
 const FIRST_DELAY_MS = 100;
 const MAX_DELAY_MS = 5_000;
 const STEADY_MS = 30_000;
+/** Kafka's classes print a stack trace for each bad token, which anyone can send. */
+const OUTPUT = { maxLines: 300, periodMs: 30_000 };
 
 export class PluginJvm {
   log: Log = () => {};
   #javaOptions: readonly string[] = [];
   readonly #env: Readonly<NodeJS.ProcessEnv>;
   readonly #services = new Map<number, HostedService>();
+  readonly #outputRate = new LogRate(OUTPUT.maxLines, OUTPUT.periodMs);
   #lastId = 0;
   #host: HostProcess | null = null;
   #isFetching = false;
@@ -94,7 +98,7 @@ export class PluginJvm {
     const startMs = performance.now();
     try {
       const host: HostProcess = new HostProcess(hostCommand(this.#env, this.#javaOptions), this.#env, {
-        onOutput: (line) => this.log('info', 'plugin-output', { line }),
+        onOutput: (line) => this.#logOutput(line),
         onEnd: (why) => {
           if (performance.now() - startMs > STEADY_MS) this.#delayMs = FIRST_DELAY_MS;
           if (this.#host === host) this.#startLater(why);
@@ -106,6 +110,11 @@ export class PluginJvm {
     } catch (thrown) {
       this.#startLater(`the JVM of the plug-ins could not be started: ${messageOf(thrown)}`);
     }
+  }
+
+  #logOutput(line: string): void {
+    const dropped = this.#outputRate.admit(performance.now());
+    if (dropped !== null) this.log('info', 'plugin-output', { line, ...(dropped > 0 && { dropped }) });
   }
 
   #startLater(why: string): void {

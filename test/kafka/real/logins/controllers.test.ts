@@ -8,12 +8,14 @@ import { PLAIN_MODULE } from '../../../../src/config/kafka/login-classes.ts';
 import { KAFKA_VERSION, kafkaClassPath, kafkaProblem } from '../../../../src/jvm/kafka-release.ts';
 import { until } from '../../../e2e/until.ts';
 import { scratchForEachTest } from '../../../fixtures/scratch.ts';
+import { asKafkaClient } from '../authorization/staff.ts';
 import { KerberosRealm, kerberosProblem } from '../identity-providers.ts';
 import { type ClusterShape, MigratingCluster, STEP_MS } from '../migrating-cluster.ts';
 import { destroyAfterTest } from '../migration-fixture.ts';
 import { SecuredListener } from '../secured-listener.ts';
 import { ACLS, asClient, eventCount, OAUTH, signalJvm, startLogins } from './login-setups.ts';
 
+const SASL_AUTHENTICATION_FAILED = 58;
 const dir = scratchForEachTest();
 
 async function start(shape: Omit<ClusterShape, 'quorum'>): Promise<MigratingCluster> {
@@ -29,6 +31,16 @@ async function start(shape: Omit<ClusterShape, 'quorum'>): Promise<MigratingClus
 const listAcls = (cluster: MigratingCluster, lines: readonly string[]): Promise<string> =>
   cluster.quorate('acls', 'list', ...asClient(cluster, lines));
 
+/** Returns the error code. The client must acknowledge the rejection before it gets one. */
+function sendBadToken(address: string): Promise<number> {
+  return asKafkaClient(null, address, async (connection) => {
+    await connection.request('SaslHandshake', { mechanism: 'OAUTHBEARER' });
+    const send = async (text: string): Promise<number> =>
+      (await connection.request('SaslAuthenticate', { authBytes: Buffer.from(text) })).errorCode;
+    return (await send('n,,\x01auth=Bearer e30.e30.e30\x01\x01')) || send('\x01');
+  });
+}
+
 describe.skipIf(kafkaProblem() !== null)('controllers', { timeout: 900_000 }, () => {
   test('form a quorum by OAuth, name a client by its token, and reject a token without a signature', async () => {
     const setup = await startLogins('OAUTHBEARER', dir);
@@ -39,6 +51,21 @@ describe.skipIf(kafkaProblem() !== null)('controllers', { timeout: 900_000 }, ()
     const lines = ['security.protocol=SASL_PLAINTEXT', 'sasl.mechanism=OAUTHBEARER', unsigned];
     await expect(listAcls(cluster, lines)).rejects.toThrow('the credentials for OAUTHBEARER are not valid');
     expect(eventCount(cluster, 'plugin-failed')).toBe(0);
+  });
+
+  test('stay healthy, and keep their leader and their JVMs, through a thousand bad tokens', async () => {
+    const cluster = await start({ ...(await startLogins('OAUTHBEARER', dir)), voters: 3 });
+    const elections = eventCount(cluster, 'active-controller');
+    const errors: number[] = [];
+    while (errors.length < 1_000)
+      errors.push(
+        ...(await Promise.all(Array.from({ length: 50 }, () => sendBadToken(cluster.address(1, 'controller'))))),
+      );
+    expect(new Set(errors)).toEqual(new Set([SASL_AUTHENTICATION_FAILED]));
+    expect(await cluster.quorate('cluster', 'health', '-c', cluster.file(1))).toMatch(/Healthy: +yes/);
+    const events = ['active-controller', 'plugin-jvm-ended'];
+    expect(events.map((event) => eventCount(cluster, event))).toEqual([elections, 0]);
+    expect(cluster.log(1).split('\n').length).toBeLessThan(2 * errors.length);
   });
 
   test.skipIf(kerberosProblem() !== null)('form a quorum by Kerberos, and keep it when their JVMs die', async () => {
