@@ -7,10 +7,6 @@ import { ERROR_NUMBERS } from '../dist/base/error.js';
 import { LOG_EVENTS } from '../dist/base/log-events.js';
 import { exitCodeOf } from '../dist/cli/exit-codes.js';
 import { SETTINGS } from '../dist/config/settings.js';
-import { OWN_BROKER_CONFIGS } from '../dist/controller/configs/broker-config-definitions.js';
-import { wantedOf } from '../dist/controller/configs/config-types.js';
-import { CLIENT_METRICS_CONFIGS, GROUP_CONFIGS } from '../dist/controller/configs/other-configs.js';
-import { TOPIC_CONFIGS } from '../dist/controller/configs/topic-configs.js';
 import { METHOD_ROLES } from '../dist/net/channel/service-definitions.js';
 import { ROLE_CHANGE_CAUSES } from '../dist/raft/role-change-reason.js';
 import { CONTROLLER_METRICS } from '../dist/server/metrics/controller-metrics.js';
@@ -34,20 +30,6 @@ const TABLES = {
   backup: () => settingsTable('backup'),
   'ranges of groups': () => settingsTable('groups'),
   log: () => settingsTable('log'),
-  topics: () =>
-    table(
-      ['config', 'what it does', 'default', 'allowed', "brokers' config"],
-      [...TOPIC_CONFIGS].map(([name, { values, defaultValue, brokerConfig, what }]) => [
-        code(name),
-        what,
-        code(defaultValue),
-        wantedOf(values),
-        brokerConfig === name ? 'the same' : code(brokerConfig),
-      ]),
-    ),
-  "brokers' settings": () => otherSettingsTable(OWN_BROKER_CONFIGS),
-  groups: () => otherSettingsTable(GROUP_CONFIGS),
-  'client metrics': () => otherSettingsTable(CLIENT_METRICS_CONFIGS),
   errors: errorsTable,
   events: () => meanings(['event', 'when'], LOG_EVENTS),
   bounds: () => meanings(['name', 'what it counts'], LIMIT_DESCRIPTIONS),
@@ -62,8 +44,8 @@ const TABLES = {
   causes: () => meanings(['cause', 'meaning'], ROLE_CHANGE_CAUSES),
   metrics: () => metricsTable(CONTROLLER_METRICS),
   'metrics of a shadow': () => metricsTable(SHADOW_METRICS),
-  'metrics of Kafka': () => metricsTable(STRIMZI_METRICS),
-  AdminClient: () => membersTable('member', ['client/admin-client.d.ts', 'AdminClient']),
+  'metrics of Kafka': kafkaMetricsTable,
+  AdminClient: () => memberNames('client/admin-client.d.ts', 'AdminClient'),
   'AdminClient options': () =>
     membersTable(
       'option',
@@ -71,8 +53,8 @@ const TABLES = {
       ['client/client-tls.d.ts', 'SecurityOptions'],
       ['client/admin-client.d.ts', 'AdminClientOptions'],
     ),
-  BrokerClient: () => membersTable('member', ['client/broker-client.d.ts', 'BrokerClient']),
-  Controller: () => membersTable('member', ['server/runtime/controller.d.ts', 'Controller']),
+  BrokerClient: () => memberNames('client/broker-client.d.ts', 'BrokerClient'),
+  Controller: () => memberNames('server/runtime/controller.d.ts', 'Controller'),
   'BrokerClient handlers': () => membersTable('handler', ['client/broker-client.d.ts', 'BrokerHandlers']),
   'BrokerClient options': () =>
     membersTable(
@@ -128,25 +110,23 @@ function settingsTable(section) {
   );
 }
 
-/** @param {import('../dist/controller/configs/config-types.js').ConfigDefinitions} settings */
-function otherSettingsTable(settings) {
-  return table(
-    ['config', 'what it does', 'default', 'allowed'],
-    [...settings].map(([name, { values, defaultValue, what }]) => [
-      code(name),
-      what,
-      code(defaultValue),
-      wantedOf(values),
-    ]),
-  );
-}
-
 /** @param {import('../dist/server/metrics/exposition.js').MetricTable} metrics */
 function metricsTable(metrics) {
   return table(
     ['metric', 'type', 'meaning'],
     Object.entries(metrics).map(([name, { type, help }]) => [code(name), type, help]),
   );
+}
+
+/** Only the names, by their MBean's domain and type. Kafka documents what they mean. */
+function kafkaMetricsTable() {
+  const names = Object.keys(STRIMZI_METRICS);
+  const prefixes = new Set(names.map((name) => `${name.split('_', 3).join('_')}_`));
+  const rows = [...prefixes].map((prefix) => {
+    const endings = names.filter((name) => name.startsWith(prefix)).map((name) => name.slice(prefix.length));
+    return [code(prefix), endings.map(code).join(', ')];
+  });
+  return table(['prefix', 'metrics'], rows);
 }
 
 function errorsTable() {
@@ -158,6 +138,12 @@ function errorsTable() {
     return [code(name), `${number}`, `${exit}`, cause, todo.replace(/^./, (first) => first.toUpperCase())];
   });
   return table(['code', 'number', 'exit code', 'meaning', 'what to do'], rows);
+}
+
+/** @param {string} file @param {string} type */
+function memberNames(file, type) {
+  const members = membersOf(join('dist', file), type);
+  return members.map(({ name }) => code(name)).join(', ');
 }
 
 /**

@@ -73,7 +73,7 @@ await runTask('npm test', {
     steps: (args) => [BUILD_FOR_TESTS, ['containers', `${program('containers/main')} ${args}`]],
   },
   'kafka-smoke': {
-    help: 'those of them that .ci/run runs',
+    help: 'the tests with real Kafka brokers that .ci/run runs (needs Java and Maven)',
     steps: () => [BUILD, FETCH_KAFKA, ...KAFKA_SMOKE],
   },
   'kafka-own': {

@@ -7,34 +7,33 @@ export const LOG_EVENTS = {
   'access-denied': 'The authorizer has denied an operation on a resource. Logged each time, at the level debug.',
   'access-refused':
     'A client was rejected: it has no valid certificate, or not the role that it needs. Logged once for each client and reason.',
-  'acls-created': 'ACLs were added: how many, by whom, and from where.',
-  'acls-deleted': 'ACLs were removed: how many, by whom, and from where.',
+  'acls-created': 'ACLs were added.',
+  'acls-deleted': 'ACLs were removed.',
   'active-controller': 'This controller now leads, is up to date, and accepts commands.',
   'bound-reached':
     'A request was rejected because a limit was reached (docs/settings.md). At most once a minute for each limit.',
   'adopted-too-early':
     "This node runs Quorate's controller while Kafka's quorum goes on, so it finds no leader. The message says how to undo that.",
   'authentication-failed':
-    'A client sent a wrong password, or none in time: which user, why, and from where. Logged once for each address, user and reason, and at most ten times a second.',
+    'A client sent a wrong password, or none in time. Logged once for each address, user and reason, and at most ten times a second.',
   'audit-log-failed':
     'A file of the audit log is damaged, or could not be read or written. The controller continues, and keeps new entries in memory.',
-  'backup-damaged': 'A scheduled backup is damaged: which file, and how. It does not count as a recent backup.',
-  'backup-failed':
-    'A scheduled backup could not be saved, or old ones could not be deleted: why, and what to do. It is tried again.',
+  'backup-damaged': 'A scheduled backup is damaged. It does not count as a recent backup.',
+  'backup-failed': 'A scheduled backup could not be saved, or old ones could not be deleted. It is tried again.',
   'backup-saved': 'A scheduled backup was saved and read back: its file, end offset and size.',
   'broker-awaited':
     'A new active controller has had no heartbeat from a broker for a session, but does not fence it yet, and why.',
   'broker-cut-off':
     'The active controller hands over to another one, because its own link to the node of a broker is broken.',
   'broker-decommissioned': 'A broker was marked as decommissioned. It gets no new replicas.',
-  'broker-demoted': 'A broker was demoted: by whom, and why. It leads only partitions that no other replica can lead.',
+  'broker-demoted': 'A broker was demoted. It leads only partitions that no other replica can lead.',
   'broker-directory-failed':
     'A running broker has reported a failed log directory: the ids of those that are still online, and how many partitions have a new leader or none.',
   'broker-fenced': 'A broker was fenced: why, how long that took, and how many partitions have a new leader or none.',
   'broker-has-newer-metadata':
     "After a restore, a broker's copy of the metadata is newer than the restored one: both offsets. Later changes are lost, and the broker sets the logs of later topics aside.",
   'broker-held-back':
-    'After a restore, a running broker gets no metadata, because it may delete logs that the metadata lacks: why, and what to do.',
+    'After a restore, a running broker gets no metadata, because it may delete logs that the metadata lacks.',
   'broker-promoted': 'A broker is no longer demoted: it was promoted or unregistered.',
   'broker-recommissioned': 'A broker is no longer marked as decommissioned: it was recommissioned or unregistered.',
   'broker-recovering': 'The symptom of a sick broker is gone. It returns if it stays well.',
@@ -49,43 +48,41 @@ export const LOG_EVENTS = {
   'broker-well': 'A broker that was sick has stayed well. It may lead again.',
   'change-refused':
     'A change was rejected, all of it or in part: which command, its target, the error codes, by whom, and from where. With OUTCOME_UNKNOWN it may have been applied. At most ten lines a second; `untold` counts the others.',
-  'change-passed-on':
-    "A change was made in this controller's console, and the active controller applied it: what, by whom, and from where.",
+  'change-passed-on': "A change was made in this controller's console, and the active controller applied it.",
   'certificates-loaded': 'The certificates of the gRPC listener were read at the start: until when they are valid.',
-  'certificates-refused': 'New certificates on disk are not usable: which file, and why. The old ones stay in use.',
+  'certificates-refused': 'New certificates on disk are not usable. The old ones stay in use.',
   'certificates-reloaded': 'New certificates were read from disk. New connections use them.',
   'client-held-back':
     'A client must wait because it creates or deletes partitions faster than its quota allows: who, and how long. At most one line a second; others are at level debug.',
   'command-done':
-    'An election, a move of replicas, or a change of quotas, features, delegation tokens or brokers was carried out: which, by whom, and from where.',
-  'configs-altered':
-    'Settings were changed: of what, by whom, and from where. The values are not logged, because they may be secret.',
+    'An election, a move of replicas, or a change of quotas, features, delegation tokens or brokers was carried out.',
+  'configs-altered': 'Settings were changed. The values are not logged, because they may be secret.',
   'controller-started': 'The controller has started: cluster, directory, address.',
   diagnostics: 'Figures of the process, on request (SIGUSR2).',
   'election-history-lost':
     'The history of elections could not be read or written. The controller continues without it.',
   'disk-space-unknown':
-    'A move job or healing cannot ask a broker how full its disks are: which broker, and why. Logged again only after the broker has answered.',
+    'A move job or healing cannot ask a broker how full its disks are. Logged again only after the broker has answered.',
   'fetch-size-reduced':
     'This follower requests less with each fetch, because a fetch timed out or the link to the leader is slow. At most once a minute for each cause.',
   'flush-stalled':
     'A flush took longer than `quorate.timers.flushBoundMs`. A leader then hands over leadership, if the other voters are faster.',
   'grpc-listening': 'The gRPC listener accepts connections at this address.',
-  'hand-back-failed': 'The node cannot become a stand-in: why. It tries again, and its broker keeps running.',
+  'hand-back-failed': 'The node cannot become a stand-in. It tries again, and its broker keeps running.',
   'hand-back-started':
     "The controller has stopped for a rolling hand-back, and its log is converted: what Kafka's format could not hold.",
   'healing-waits':
-    'Healing has found missing replicas or a new broker, and does not act yet, or lacks disk space: why. Logged once each time the reason changes.',
+    'Healing has found missing replicas or a new broker, and does not act yet, or lacks disk space. Logged once each time the reason changes.',
   'http-failed': 'A request to the HTTP listener failed because of a bug: path and stack.',
   'http-listening': 'The console, metrics and probes are served at this address.',
   'kafka-broker-ended':
     'The Kafka broker of this node has ended: how, and after how long it is started again. Without that time it was told to stop, or cannot start.',
-  'kafka-broker-hung': 'The node ends its Kafka broker, because the active controller found that it hangs: why.',
+  'kafka-broker-hung': 'The node ends its Kafka broker, because the active controller found that it hangs.',
   'kafka-broker-orphaned':
     'The last run of this node died, and its Kafka broker is still stopping. The next broker starts when it has ended.',
   'kafka-broker-killed':
     'The Kafka broker of this node did not stop within timers.brokerStopTimeoutMs, and was killed.',
-  'kafka-broker-not-ready': 'The Kafka broker of this node was ready and is not any more: why.',
+  'kafka-broker-not-ready': 'The Kafka broker of this node was ready and is not any more.',
   'kafka-broker-not-watched':
     'The controllers cannot be asked about the Kafka broker of this node. Until they respond, it is ready as soon as its listeners are open.',
   'kafka-broker-ready': 'The Kafka broker of this node is registered and unfenced, and accepts connections.',
@@ -99,47 +96,46 @@ export const LOG_EVENTS = {
   'kafka-broker-stops-alone':
     'The quorum has had no leader for a broker session, so the stopping broker of this node closes its logs without handing over its partitions.',
   'kafka-clients-disconnected':
-    'The node has disconnected the clients of its sick broker, so that they ask for the new leaders: by which means.',
-  'kafka-clients-let-in': 'The node no longer locks out the clients of its broker: after how long.',
+    'The node has disconnected the clients of its sick broker, so that they ask for the new leaders.',
+  'kafka-clients-let-in': 'The node no longer locks out the clients of its broker.',
   'kafka-clients-not-disconnected':
-    'The node could not disconnect the clients of its sick broker, so they wait for their timeouts: why, and what to do.',
+    'The node could not disconnect the clients of its sick broker, so they wait for their timeouts.',
   'kafka-controller-left-over':
-    "A node still runs Kafka's controller, although Quorate has taken over: which, and what to do. Logged once for each node.",
+    "A node still runs Kafka's controller, although Quorate has taken over. Logged once for each node.",
   'kafka-listening': 'A port only for Kafka brokers accepts connections at this address.',
   'kafka-log': 'A line that the Kafka broker of this node has logged.',
   'kafka-log-converted':
-    "At the take-over, the stand-in has converted Kafka's log: how long that took. The node never starts as a stand-in again.",
-  'kafka-records-left-out':
-    "Kafka brokers got empty records in place of some that Kafka's format cannot hold: which, and why.",
+    "At the take-over, the stand-in has converted Kafka's log. The node never starts as a stand-in again.",
+  'kafka-records-left-out': "Kafka brokers got empty records in place of some that Kafka's format cannot hold.",
   'kafka-request-refused':
     "A connection of Kafka's protocol was closed because a request was not valid, not supported or not complete in time. Logged once for each address and reason, and at most ten times a second.",
-  'jmx-incomplete': "JMX or a reporter lacks the controller's metrics until the node is restarted: why.",
+  'jmx-incomplete': "JMX or a reporter lacks the controller's metrics until the node is restarted.",
   'kafka-relay-failed':
     "The relay for the node's broker has a problem. Without it, the broker cannot find a new leader while `quorate server` is paused.",
   'kafka-socket-call-failed':
-    "The node could not end its broker's connections to a sick broker, or a lesser step of a lock-out has failed: why.",
+    "The node could not end its broker's connections to a sick broker, or another step of a lock-out has failed.",
   'kafka-sockets-closed':
-    'Before it killed its broker, the node shut down the sockets, so clients turn to other brokers at once: by which means.',
+    'Before it killed its broker, the node shut down the sockets, so clients turn to other brokers at once.',
   'kafka-sockets-not-closed':
-    'The node killed its broker, but could not shut down the sockets. If a disk hangs, clients wait for their timeouts: why, and what to do.',
-  'leaders-moved': 'Partitions have new leaders, or none: how many.',
-  'leadership-transferred': 'Leadership was transferred on request: to which controller, by whom, and from where.',
-  'listener-memory-failed': 'This node cannot read or write the file that says which listeners have worked: why.',
+    'The node killed its broker, but could not shut down the sockets. If a disk hangs, clients wait for their timeouts.',
+  'leaders-moved': 'Partitions have new leaders, or none.',
+  'leadership-transferred': 'Leadership was transferred on request.',
+  'listener-memory-failed': 'This node cannot read or write the file that says which listeners have worked.',
   'listener-open': 'A listener has no access control: every client may do everything. Logged at each start.',
   'log-ends-unavailable':
     'A broker cannot be asked where its logs end, because the controller has no login for it, or the login lacks a right.',
-  'log-file-failed': 'Lines for the files in `LOG_DIR` are lost: why. At most once a minute.',
-  'log-lines-dropped': 'Log lines were dropped because their reader was too slow: how many.',
+  'log-file-failed': 'Lines for the files in `LOG_DIR` are lost. At most once a minute.',
+  'log-lines-dropped': 'Log lines were dropped because their reader was too slow.',
   'log-recovered': 'The log was read at the start: batches, bytes, and whether an incomplete end was cut off.',
   'log-trimmed': 'Old log that a snapshot covers was deleted: where the log begins now.',
   'log-truncated': 'The end of the log was removed because the leader has other records there.',
   'logs-not-read':
-    "The node cannot read some of its broker's logs, so they give no evidence: which directory, and why.",
+    "The node cannot read some of its broker's logs, so it cannot compare them with those of a sick broker.",
   'logs-read':
     'Another broker has a symptom, so this node has read its logs: how many topics it could lead without a loss, and after how long.',
   'loop-stalled': 'The event loop was blocked for too long: the longest time.',
   'min-isr-unknown':
-    "Repeated requests for the min.insync.replicas in a broker's file have failed: which broker, and why. The controller keeps asking.",
+    "Repeated requests for the min.insync.replicas in a broker's file have failed. The controller keeps asking.",
   'move-job-ended':
     'A move job has ended: its outcome, how many moves were completed or skipped, and which partitions were left and why.',
   'move-job-started':
@@ -147,37 +143,35 @@ export const LOG_EVENTS = {
   'no-space':
     'The disk is full. The controller rejects writes and hands over leadership until there is space. At the start, it waits for space.',
   'node-report-failed':
-    'This node cannot report what its probes show, because its login or its rights are wrong: why. The controllers then notice fewer failures of its broker.',
+    'This node cannot report what its probes show, because its login or its rights are wrong. The controllers then notice fewer failures of its broker.',
   'node-restarting': 'The node stops for a rolling restart, and then starts again: what has changed on its machine.',
-  'notify-failed': 'systemd could not be told that the controller is ready or alive: why.',
-  'partitions-created': 'Partitions were added to topics: which, by whom, and from where.',
+  'notify-failed': 'systemd could not be told that the controller is ready or alive.',
+  'partitions-created': 'Partitions were added to topics.',
   'peer-reachable': 'Another controller can be reached again.',
   'peer-unreachable': 'Another controller cannot be reached.',
   'periodic-work-refused': 'A regular task of the active controller failed. It is tried again.',
-  'plugin-failed':
-    'A Java plug-in of the controller does not start, has thrown an exception, or gives no response: which, and why.',
-  'plugin-jvm-ended': "The JVM of the controller's plug-ins has ended, and is started again: why.",
+  'plugin-failed': 'A Java plug-in of the controller does not start, has thrown an exception, or gives no response.',
+  'plugin-jvm-ended': "The JVM of the controller's plug-ins has ended, and is started again.",
   'plugin-jvm-started': "The JVM of the controller's plug-ins has started: its process id.",
   'plugin-output': "A line that the JVM of the controller's plug-ins has printed.",
-  'plugin-started': 'A Java plug-in of the controller is ready: which.',
-  'probe-delay-ended':
-    "A directory or a broker responds to this node's probes promptly again, or is no longer probed: after how long.",
+  'plugin-started': 'A Java plug-in of the controller is ready.',
+  'probe-delay-ended': "A directory or a broker responds to this node's probes promptly again, or is no longer probed.",
   'probe-delayed':
-    "A directory of this node, or a broker, has kept this node's probes waiting or has been slow for a second: which. Logged once for each delay.",
-  'probe-failed': 'This node cannot probe a directory or a broker, so it reports no delay of it: why.',
-  'process-failed': 'The controller stops because of an error: which.',
+    "A directory of this node, or a broker, has kept this node's probes waiting or has been slow for a second. Logged once for each delay.",
+  'probe-failed': 'This node cannot probe a directory or a broker, so it reports no delay of it.',
+  'process-failed': 'The controller stops because of an error.',
   'process-started': 'The process has started: its id, the release of Node, the directory.',
   'process-stopped': 'The controller has stopped: exit code and figures.',
-  'process-stopping': 'The controller is shutting down: why.',
+  'process-stopping': 'The controller is shutting down.',
   'quorum-stands-still':
-    'No leader can be elected, for a reason that may not pass by itself: why, and what to do. Logged once for each reason.',
+    'No leader can be elected, for a reason that may not pass by itself. Logged once for each reason.',
   'quorum-timeouts-changed':
     'The timeouts between controllers are now `factor` times as long as configured. They grow while machines or links are slow.',
   'raft-stream-refused':
     'A stream from another controller was rejected. Logged once for each address and error code, and at most ten times a second.',
   'record-not-applicable':
     'Records could not be applied or encoded because of a bug. They were discarded, and this controller gave up leadership.',
-  'restart-check-failed': 'The node was asked whether it could start again, and could not: why. It keeps running.',
+  'restart-check-failed': 'The node was asked whether it could start again, and could not. It keeps running.',
   'restart-job-changed':
     'A rolling restart has begun, gone on or ended: its state, the nodes whose turn it is, and why it has failed.',
   'role-changed':
@@ -193,8 +187,7 @@ export const LOG_EVENTS = {
     'A snapshot on disk cannot be read. It is not sent to others; if it is the newest one, a new one is taken.',
   'stand-in-follows':
     "The stand-in has caught up with a leader of Kafka's quorum. Logged once for each epoch, and after each interruption.",
-  'stand-in-has-no-leader':
-    "The stand-in follows no leader of Kafka's quorum: why, and what to do. Logged after 3 s, then every 30 s.",
+  'stand-in-has-no-leader': "The stand-in follows no leader of Kafka's quorum. Logged after 3 s, then every 30 s.",
   'stand-in-not-registered':
     "Kafka's leader has not registered the stand-in in a hand-back, so Kafka's tools cannot reach it. It tries again.",
   'stand-in-started': 'The node has started as a stand-in for its Kafka controller: cluster, directory, address.',
@@ -204,21 +197,21 @@ export const LOG_EVENTS = {
     'Controllers hold different states at the same offset. This must never happen: see docs/disaster.md, "A controller whose state differs".',
   'stranger-refused':
     'A message from another process was rejected: it belongs to another cluster or voter, or is not possible. Logged once for each.',
-  'stop-marker-failed': '`kafka-server-stop.sh` will not find this node, so stop it with SIGTERM: why.',
+  'stop-marker-failed': '`kafka-server-stop.sh` will not find this node, so stop it with SIGTERM.',
   'tail-expired':
     'The node has deleted a saved tail, or the marker of an unsaved one, at the end of its retention: the file.',
   'tail-not-saved': 'The node could not save messages that the next leader lacks: the partition, the offset, and why.',
   'tail-saved': 'The node has saved messages that the next leader lacks: the partition, the offset, and the file.',
   'tail-scan-failed': 'The node cannot list or update the files of saved tails: the directory, and why.',
-  'take-over-blocked': "The stand-in would not take over if Kafka's last controller stopped: why, and what to do.",
-  'take-over-started': "The stand-in has left Kafka's quorum, and becomes Quorate's controller: why.",
+  'take-over-blocked': "The stand-in would not take over if Kafka's last controller stopped.",
+  'take-over-started': "The stand-in has left Kafka's quorum, and becomes Quorate's controller.",
   'take-over-unblocked': 'Nothing prevents the take-over any more.',
   'tls-handshake-failed': 'The TLS handshake with a client failed. Logged once for each address and reason.',
-  'topics-created': 'Topics were created: which, by whom, and from where.',
-  'topics-deleted': 'Topics were deleted: which, by whom, and from where.',
+  'topics-created': 'Topics were created.',
+  'topics-deleted': 'Topics were deleted.',
   'unclean-elections':
-    'Partitions without in-sync replicas elected leaders that may lack records: how many. The last leader returned after all eligible replicas had crashed, or settings allowed it, or someone requested it. Partitions with one replica are not counted.',
-  'users-altered': "Users' passwords were set or removed: whose, by whom, and from where.",
+    'Partitions without in-sync replicas elected leaders that may lack records. The last leader returned after all eligible replicas had crashed, or settings allowed it, or someone requested it. Partitions with one replica are not counted.',
+  'users-altered': "Users' passwords were set or removed.",
   'voters-changed': 'A controller became a voter, or is no longer one.',
 } as const;
 

@@ -62,7 +62,7 @@ const COMMANDS: Readonly<Record<string, TopCommand>> = {
     load: async () => (await import('./node/doctor-command.ts')).DOCTOR_COMMAND,
   },
   cluster: {
-    what: "show the cluster's health and id; remove a node",
+    what: "show the cluster's health and id; restart and remove nodes",
     load: async () => (await import('./quorum/cluster-commands.ts')).CLUSTER_COMMANDS,
   },
   quorum: {
