@@ -1,6 +1,6 @@
 /**
  * Applies Kafka's records to a state. Kafka commits records that break the rules of Quorate's own log, so each is first
- * translated to one that keeps them. docs/kafka-records.md lists every rule, and what happens if Kafka breaks it.
+ * translated to one that keeps them. ODD-RECORDS.md lists every rule, and what happens if Kafka breaks it.
  *
  * Invariants:
  * 1. No record throws. Each becomes exactly one record that the state accepts, which may be a no-op.

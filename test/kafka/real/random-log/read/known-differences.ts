@@ -1,6 +1,6 @@
 /**
  * Everything in which Quorate's state may differ from Kafka's. Any other difference fails the test.
- * docs/kafka-records.md explains them to operators.
+ * src/migration/follower/ODD-RECORDS.md explains them.
  */
 import { MAX_REPLICAS } from '../../../../../src/metadata/partitions/isr-mask.ts';
 import { type Facts, type PartitionFact, partsOf, type TokenFact } from './facts.ts';
