@@ -1,5 +1,12 @@
 import { expect, test } from 'vitest';
-import { crowdedFolders, largeGoBroker, longFile, longPage, wideComments } from '../../../tools/tidy/sizes.mjs';
+import {
+  crowdedFolders,
+  largeGoBroker,
+  longFile,
+  longManual,
+  longPage,
+  wideComments,
+} from '../../../tools/tidy/sizes.mjs';
 
 const lines = (count: number): string => 'line\n'.repeat(count);
 
@@ -30,4 +37,9 @@ test('allows 2,500 words on a page, beside generated tables', () => {
   const table = `<!-- npm run generate: a -->\n${lines(9)}<!-- end -->\n`;
   expect(longPage('a.md', `${table}| ${lines(2500)}${table}`)).toEqual([]);
   expect(longPage('a.md', `${table}${lines(2501)}${table}`)).toEqual([expect.stringContaining('2501 words')]);
+});
+
+test('allows 58,000 words in all pages of the manual together', () => {
+  expect(longManual([lines(50_000), lines(8000)])).toEqual([]);
+  expect(longManual([lines(50_000), lines(8001)])).toEqual([expect.stringContaining('58001 words')]);
 });
