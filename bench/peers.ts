@@ -5,7 +5,7 @@
  * `QUORATE_BENCH_CLONES` lists run in the same rounds, each with the client of this checkout.
  */
 import { type ChildProcess, execFile, execFileSync, spawn } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -17,6 +17,8 @@ import { quantile } from './table.ts';
 
 const run = promisify(execFile);
 const ROUNDS = Number(process.env.QUORATE_BENCH_ROUNDS ?? 5);
+/** Most controllers have so few writes that V8 never optimises their code. */
+const RARE = { count: 11, pauseMs: 1_000 };
 const ONE_CLIENT = 2_000;
 const IN_FLIGHT = 10_000;
 const WIDTH = 64;
@@ -32,6 +34,7 @@ const ETCD = resolve('dist-test', 'etcd-peer');
 /** Times are in milliseconds. Processor time is the sum of all three processes, for each write or (idle) in percent. */
 const MEASURES = {
   firstWriteMs: 'three processes started → first write, ms',
+  rareMs: 'just started: writes a second apart, p50, ms',
   earlyMs: 'just started: one client, p50 of a write, ms',
   earlyCpuMs: 'just started: processor time for a write, one client, ms',
   earlyPerSecond: `just started: ${WIDTH} in flight, writes/s`,
@@ -49,12 +52,13 @@ interface Contender {
   readonly rounds: Measured[];
 }
 
-/** Makes `count` writes, `width` at a time, and returns how long each took. */
-type Load = (count: number, width: number) => Promise<readonly number[]>;
+/** Makes `count` writes, `width` at a time and each after a pause, and returns how long each took. */
+type Load = (count: number, width: number, pauseMs?: number) => Promise<readonly number[]>;
 type Pids = readonly (number | undefined)[];
 
 /** Runs the same loads three times. V8 compiles during the first pass, so both that and the last one are reported. */
 async function measure(firstWriteMs: number, load: Load, pids: Pids): Promise<Measured> {
+  const rareMs = quantile(await load(RARE.count, 1, RARE.pauseMs), 0.5);
   await load(1_000, WIDTH);
   const [earlyMs, earlyCpuMs, earlyPerSecond] = await pass(load, pids);
   await pass(load, pids);
@@ -64,7 +68,7 @@ async function measure(firstWriteMs: number, load: Load, pids: Pids): Promise<Me
   const before = processorMs(pids);
   await sleep(IDLE_MS);
   const idlePercent = (100 * (processorMs(pids) - before)) / IDLE_MS;
-  return { firstWriteMs, earlyMs, earlyCpuMs, earlyPerSecond, warmMs, warmCpuMs, warmPerSecond, idlePercent };
+  return { firstWriteMs, rareMs, earlyMs, earlyCpuMs, earlyPerSecond, warmMs, warmCpuMs, warmPerSecond, idlePercent };
 }
 
 async function pass(load: Load, pids: Pids): Promise<[p50Ms: number, cpuMs: number, perSecond: number]> {
@@ -103,9 +107,10 @@ async function quorate(clone: string): Promise<Measured> {
   const started = performance.now();
   const admin = cluster.admin(120_000);
   let topics = 0;
-  const load: Load = async (count, width) => {
+  const load: Load = async (count, width, pauseMs = 0) => {
     const took: number[] = [];
     await inFlight(count, width, async () => {
+      if (pauseMs > 0) await sleep(pauseMs);
       const began = performance.now();
       await createTopic(admin, `topic-${topics++}`, 10);
       took.push(performance.now() - began);
@@ -146,8 +151,9 @@ async function etcd(): Promise<Measured> {
     const args = Object.entries(flags).map(([name, value]) => `--${name}=${value}`);
     return spawn(ETCD, ['serve', ...args], { stdio: 'ignore' });
   });
-  const load: Load = async (count, width) => {
-    const { stdout } = await run(ETCD, ['load', endpoints.join(','), `${count}`, `${width}`], { maxBuffer: 2 ** 26 });
+  const load: Load = async (count, width, pauseMs = 0) => {
+    const args = ['load', endpoints.join(','), `${count}`, `${width}`, `${pauseMs}ms`];
+    const { stdout } = await run(ETCD, args, { maxBuffer: 2 ** 26 });
     return JSON.parse(stdout) as number[];
   };
   try {
@@ -162,7 +168,7 @@ async function etcd(): Promise<Measured> {
   }
 }
 
-if (!existsSync(ETCD)) execFileSync('go', ['build', '-o', ETCD, '.'], { cwd: join('bench', 'etcd'), stdio: 'inherit' });
+execFileSync('go', ['build', '-o', ETCD, '.'], { cwd: join('bench', 'etcd'), stdio: 'inherit' });
 let busiest = 0;
 const atStart = ticks();
 const releases: readonly Contender[] = comparedClones().map((clone, index) => ({

@@ -1,5 +1,5 @@
-// Command etcd runs etcd for the benchmark of peers: `serve FLAGS…` is the server, `load ENDPOINTS COUNT WIDTH` writes COUNT values,
-// WIDTH at a time, and prints how long each write took, in milliseconds.
+// Command etcd runs etcd for the benchmark of peers. `serve FLAGS…` is the server. `load ENDPOINTS COUNT WIDTH PAUSE`
+// writes COUNT values, WIDTH at a time, each after a PAUSE such as 1s. It prints the milliseconds of each write.
 package main
 
 import (
@@ -25,22 +25,26 @@ func main() {
 		etcdmain.Main(append([]string{"etcd"}, os.Args[2:]...))
 		return
 	}
-	if len(os.Args) != 5 || os.Args[1] != "load" {
-		fmt.Fprintln(os.Stderr, "usage: serve FLAGS… | load ENDPOINTS COUNT WIDTH")
+	if len(os.Args) != 6 || os.Args[1] != "load" {
+		fmt.Fprintln(os.Stderr, "usage: serve FLAGS… | load ENDPOINTS COUNT WIDTH PAUSE")
 		os.Exit(2)
 	}
-	if err := load(strings.Split(os.Args[2], ","), os.Args[3], os.Args[4]); err != nil {
+	if err := load(strings.Split(os.Args[2], ","), os.Args[3], os.Args[4], os.Args[5]); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}
 }
 
-func load(endpoints []string, countText, widthText string) error {
+func load(endpoints []string, countText, widthText, pauseText string) error {
 	count, err := strconv.Atoi(countText)
 	if err != nil {
 		return err
 	}
 	width, err := strconv.Atoi(widthText)
+	if err != nil {
+		return err
+	}
+	pause, err := time.ParseDuration(pauseText)
 	if err != nil {
 		return err
 	}
@@ -59,6 +63,7 @@ func load(endpoints []string, countText, widthText string) error {
 		go func() {
 			defer all.Done()
 			for i := int(next.Add(1)) - 1; i < count; i = int(next.Add(1)) - 1 {
+				time.Sleep(pause)
 				began := time.Now()
 				if _, err := client.Put(context.Background(), fmt.Sprintf("key-%d-%d", began.UnixNano(), i), value); err != nil {
 					failures <- err
