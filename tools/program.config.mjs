@@ -31,6 +31,8 @@ export default defineConfig({
     rollupOptions: {
       // Leave out its unused parts. Otherwise, they would compile schemas at each start.
       treeshake: { moduleSideEffects: (id) => !id.includes('/@platformatic/kafka/') },
+      // grpc-js needs it only to serve channelz and load reports, which Quorate does not.
+      external: ['@grpc/proto-loader'],
       input: {
         main: 'src/cli/program-loader.ts',
         cli: 'src/cli/main.ts',
@@ -42,6 +44,9 @@ export default defineConfig({
       },
       output: {
         format: 'cjs',
+        // V8 keeps the source in memory, with two bytes for each character unless all of a file's fit in one.
+        charset: 'ascii',
+        comments: false,
         entryFileNames: '[name].js',
         chunkFileNames: '[name].js',
         // What every command needs, and what it needs to ask a controller: one file each, with all that these modules

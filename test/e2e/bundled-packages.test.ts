@@ -54,3 +54,7 @@ test("only the console's thread has the code of the Kafka client library", () =>
   const scripts = readdirSync('dist/program').filter((name) => name.endsWith('.js'));
   expect(scripts.filter(hasLibrary)).toEqual(['broker-worker.js']);
 });
+
+test('the program is in ASCII, so that V8 keeps its source in one byte for each character', () => {
+  expect(matchesIn('dist/program', /\.js$/, String.raw`([^\0-\x7f]+)`)).toEqual([]);
+});

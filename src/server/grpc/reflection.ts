@@ -1,9 +1,8 @@
 /** gRPC's standard server reflection, from the descriptors that were generated together with the code. */
 import { type ServerDuplexStream, status as Status } from '@grpc/grpc-js';
-import descriptor, { type IFileDescriptorProto } from 'protobufjs/ext/descriptor.js';
 import { failedCall } from '../../net/channel/status.ts';
 import { asBuffer } from '../../net/channel/stream-writer.ts';
-import { bytesView, int32, optional, repeated, string, wrapped } from '../../schema/fields.ts';
+import { bytesView, int32, optional, repeated, repeatedMessage, string, wrapped } from '../../schema/fields.ts';
 import { message } from '../../schema/message.ts';
 import { oneofKind } from '../../schema/oneof.ts';
 import { failureOf } from '../../schema/refuse.ts';
@@ -108,30 +107,37 @@ function notFound(message: string): ReflectionResult {
 /** The descriptors of all files in a FileDescriptorSet. */
 const fileSet = message<{ readonly files: readonly Uint8Array[] }>({ files: [1, repeated(bytesView)] });
 
+// The parts of descriptor.proto that have names. Messages can be nested, so they are decoded one level at a time.
+const declaredNames = repeated(wrapped(string));
+const fileDescriptor = message({
+  name: [1, string],
+  scope: [2, string],
+  dependencies: [3, repeated(string)],
+  messages: [4, repeated(bytesView)],
+  enums: [5, declaredNames],
+  services: [6, repeatedMessage({ name: [1, string], methods: [2, declaredNames] })],
+});
+const messageDescriptor = message({
+  name: [1, string],
+  fields: [2, declaredNames],
+  messages: [3, repeated(bytesView)],
+  enums: [4, declaredNames],
+});
+
 function describedFile(bytes: Uint8Array): DescribedFile {
-  const file = descriptor.FileDescriptorProto.decode(bytes) as IFileDescriptorProto;
-  const { name = '', package: scope = '', dependency = [], messageType = [], enumType = [], service = [] } = file;
-  const services = service.flatMap((each) => symbolsOf(each, scope));
-  return {
-    name,
-    dependencies: dependency,
-    services: service.map((each) => `${scope}.${each.name}`),
-    symbols: [...[...messageType, ...enumType].flatMap((each) => symbolsOf(each, scope)), ...services],
-    bytes,
-  };
+  const { name, scope, dependencies, messages, enums, services } = fileDescriptor.decode(bytes);
+  const serviceNames = services.map((service) => service.name);
+  const methods = services.flatMap((service) => within(service.name, service.methods));
+  const symbols = within(scope, [...messages.flatMap(symbolsOf), ...enums, ...serviceNames, ...methods]);
+  return { name, dependencies, services: within(scope, serviceNames), symbols, bytes };
 }
 
-interface Declaration {
-  readonly name?: string;
-  readonly field?: readonly Declaration[];
-  readonly nestedType?: readonly Declaration[];
-  readonly enumType?: readonly Declaration[];
-  readonly method?: readonly Declaration[];
+/** The names of a message and of all declarations in it. */
+function symbolsOf(bytes: Uint8Array): readonly string[] {
+  const { name, fields, messages, enums } = messageDescriptor.decode(bytes);
+  return [name, ...within(name, [...fields, ...messages.flatMap(symbolsOf), ...enums])];
 }
 
-/** The full names of a declaration and of all that are in it. */
-function symbolsOf(declared: Declaration, scope: string): string[] {
-  const name = `${scope}.${declared.name}`;
-  const { field = [], nestedType = [], enumType = [], method = [] } = declared;
-  return [name, ...[...field, ...nestedType, ...enumType, ...method].flatMap((inner) => symbolsOf(inner, name))];
+function within(scope: string, names: readonly string[]): readonly string[] {
+  return names.map((name) => `${scope}.${name}`);
 }
