@@ -129,6 +129,7 @@ export class CrashDetector {
   note(evidence: BrokerEvidence, brokers: Brokers, logEndOffset: number, nowMs: number): void {
     if (!this.#options.fastFencing) return;
     const { brokerId } = evidence;
+    if (!this.#observed.has(brokerId)) this.#forgetUnregistered(brokers);
     const observed = this.#observe(brokerId);
     switch (evidence.kind) {
       case 'connected':
@@ -243,6 +244,12 @@ export class CrashDetector {
     if (this.#suspects.size === 0) this.#steppedMs = nowMs;
     if (!this.#suspects.has(brokerId)) this.#suspects.set(brokerId, { waitedMs: 0, aloneMs: 0, notBeforeMs: 0 });
     this.#dueMs = Math.min(this.#dueMs, crash.cause === 'disconnected' ? nowMs + STEP_MS : nowMs);
+  }
+
+  /** This outlives terms of office, so it would otherwise keep every id that a broker has ever had. */
+  #forgetUnregistered(brokers: Brokers): void {
+    for (const [brokerId, { connections, ended }] of this.#observed)
+      if (connections === 0 && ended === null && brokers.get(brokerId) === undefined) this.#observed.delete(brokerId);
   }
 
   #observe(brokerId: number): Observed {
