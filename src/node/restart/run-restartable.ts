@@ -4,6 +4,7 @@ import { ENVIRONMENT } from '../../config/environment/environment-source.ts';
 import { ServiceManager } from '../../server/runtime/service-manager.ts';
 import type { ConfiguredNode } from '../configured-node.ts';
 import { brokerSettings } from '../description/node-settings.ts';
+import { keepReleasingMemory } from '../limits/release-memory.ts';
 import type { NodeHost } from '../node-host.ts';
 import type { FirstStartOptions } from '../prepare-node.ts';
 import { readSetup } from './comparison/read-setup.ts';
@@ -40,7 +41,8 @@ export async function runRestartable(
   const setup = readSetup(node, io.wallMs());
   const secrets = node.broker === null ? [] : brokerSettings(node.broker.properties, env).secrets;
   const own = new OwnRun({ program, paths, started: await readInstallation(paths), setup, secrets, env, hasBroker });
-  const exitCode = await run(own);
+  const stopReleasing = keepReleasingMemory();
+  const exitCode = await run(own).finally(stopReleasing);
   if (own.next !== null && exitCode === 0)
     await program.replace({ ...own.next, QUORATE_RESTARTED: 'true' }, io.interrupted);
   return exitCode;
