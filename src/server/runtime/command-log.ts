@@ -32,9 +32,11 @@ export interface LoggedService extends ControllerService {
 
 /** Forwards all calls, and logs commands that changed something. */
 export function withCommandLog(service: ControllerService, log: Log): LoggedService {
-  const lines = new ChangeLines(log);
-  const refusals = new Refusals(log);
-  const heldBack = new HeldBack(log);
+  // A stream sends its replies in a microtask. They must not wait until a line is formatted and written.
+  const logAfterReply: Log = (level, event, detail) => queueMicrotask(() => log(level, event, detail));
+  const lines = new ChangeLines(log, logAfterReply);
+  const refusals = new Refusals(logAfterReply);
+  const heldBack = new HeldBack(logAfterReply);
   const registrationRate = new LogRate();
   return {
     submit(command, done, origin, parts) {
@@ -105,12 +107,14 @@ interface ChangeLine {
 /** Log lines for successful changes. */
 class ChangeLines {
   readonly #log: Log;
+  readonly #logFirst: Log;
   /** Lines that collect changes in the current second. The first change of each kind was already written. */
   readonly #open = new Map<string, ChangeLine>();
   #timer: NodeJS.Timeout | null = null;
 
-  constructor(log: Log) {
+  constructor(log: Log, logFirst: Log) {
     this.#log = log;
+    this.#logFirst = logFirst;
   }
 
   log(
@@ -125,7 +129,7 @@ class ChangeLines {
     const line = this.#open.get(key);
     if (line === undefined) {
       const detail = { ...(event === 'command-done' ? { command } : {}), ...more, ...origin };
-      this.#write({ event, detail, isCounted, names, count: names.length });
+      writeLine(this.#logFirst, { event, detail, isCounted, names, count: names.length });
       this.#open.set(key, { event, detail, isCounted, names: [], count: 0 });
       this.#timer ??= setTimeout(() => this.finish(), SHARED_MS).unref();
       return;
@@ -137,13 +141,13 @@ class ChangeLines {
   finish(): void {
     if (this.#timer !== null) clearTimeout(this.#timer);
     this.#timer = null;
-    for (const line of this.#open.values()) if (line.count > 0) this.#write(line);
+    for (const line of this.#open.values()) if (line.count > 0) writeLine(this.#log, line);
     this.#open.clear();
   }
+}
 
-  #write({ event, detail, isCounted, names, count }: ChangeLine): void {
-    this.#log('info', event, { ...(isCounted ? { count } : named(names, count)), ...detail });
-  }
+function writeLine(log: Log, { event, detail, isCounted, names, count }: ChangeLine): void {
+  log('info', event, { ...(isCounted ? { count } : named(names, count)), ...detail });
 }
 
 class Refusals {

@@ -30,6 +30,19 @@ test('logs created topics with the user and address, and rejected ones on a sepa
   expect(await linesOf({ kind: 'CreateTopics', validateOnly: true }, { kind: 'CreateTopics', topics })).toEqual([]);
 });
 
+test('lets a stream send its reply before the change is logged', async () => {
+  const order: string[] = [];
+  const service = new FakeService();
+  const reply = { kind: 'CreateTopics', topics: [{ name: 'orders', result: ADDED }] } as unknown as Reply;
+  service.respond = () => ({ kind: 'reply', reply });
+  const logged = withCommandLog(service, (_level, event) => void order.push(event));
+  const send = (): void => queueMicrotask(() => order.push('reply'));
+  logged.submit({ kind: 'CreateTopics', topics: [], validateOnly: false }, send, ORIGIN);
+  await expect.poll(() => order).toHaveLength(2);
+  logged.finishLog();
+  expect(order).toEqual(['reply', 'topics-created']);
+});
+
 test('logs the deletion of a hundred topics in one short line', async () => {
   const topics = Array.from({ length: 100 }, (_, index) => ({ name: `t${index}`, failure: null }));
   const [[event, detail] = []] = (await linesOf({ kind: 'DeleteTopics' }, { kind: 'DeleteTopics', topics })) as [
