@@ -106,8 +106,23 @@ function reduceGarbageCollection(): void {
   setFlagsFromString('--heap-growing-percent=100');
 }
 
+/**
+ * V8 drops the bytecode of functions that have not run for a while, also that from the cache. On a quiet controller,
+ * each rare write and each fail-over would then begin with compiling. Keeping it takes about 3 MiB.
+ */
+function keepBytecode(): void {
+  setFlagsFromString('--no-flush-bytecode');
+}
+
+/** bin/quorate gives this flag only to nodes. Here it is too late to size the heap, but lets all share one cache. */
+function matchFlagsOfNodes(): void {
+  setFlagsFromString('--max-semi-space-size=4');
+}
+
 // V8 accepts a cache only with the flags that it was written with.
 compileEarly();
+keepBytecode();
+matchFlagsOfNodes();
 reduceGarbageCollection();
 if (BUILD !== null && process.env.CACHE_CODE === 'true') process.once('exit', writeCache);
 load('./cli.js');
