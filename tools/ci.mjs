@@ -15,6 +15,7 @@ await runSteps([
   COMPILE_TESTS,
   ['npm start and npm test, as a new user', 'node tools/test-as-new-user.mjs'],
   ...LONG,
+  ['soak test: short form', `${program('long-life/main')} --short`],
   ...KAFKA_SMOKE,
   MISTAKES,
   RANDOM_FAILURES,

@@ -27,6 +27,8 @@ jobs:
             command: npm test -- kafka-own --short
           - name: Faults
             command: npm test -- faults brokers --seed "$GITHUB_RUN_NUMBER"
+          - name: Soak test
+            command: npm test -- long-life
           - name: New simulator seeds
             command: npm run sim:nightly -- --minutes 60
     steps:

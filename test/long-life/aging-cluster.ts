@@ -83,7 +83,7 @@ export class AgingCluster {
       const brokerIds = this.lastingNodes.map(({ id }) => id);
       this.#counts.jobs = await retry('a move job', () => moveReplicas(admin, brokerIds));
     }
-    if (isDue('newBroker')) await this.#addAndRemoveBroker(FIRST_NEW_BROKER_ID + round);
+    if (isDue('newBroker')) await this.addAndRemoveBroker();
     if (isDue('silence')) await this.#silence(broker);
     await broker.restart(isDue('shutdown') ? 'shutdown' : 'crash');
     await (isDue('pause') ? this.#pauseLeader() : retry('a hand-over', () => this.#handOver(round)));
@@ -159,7 +159,8 @@ export class AgingCluster {
   }
 
   /** The broker has no log yet, so it fetches a snapshot. */
-  async #addAndRemoveBroker(brokerId: number): Promise<void> {
+  async addAndRemoveBroker(): Promise<void> {
+    const brokerId = FIRST_NEW_BROKER_ID + this.#counts['brokers added and removed'];
     const broker = new MockIncarnation({
       brokerId,
       port: this.#sparePort,

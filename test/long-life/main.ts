@@ -8,17 +8,20 @@ import { messageOf } from '../../src/base/error.ts';
 import { AgingCluster } from './aging-cluster.ts';
 import { growthOf, type Level, MAX_GROWTH, MIN_SAMPLES } from './growth.ts';
 import { resourcesOf } from './resources.ts';
+import { findPiles } from './short-run.ts';
 
 const MAX_SAMPLES = 100;
 /** A sample costs several rounds, so a short run takes fewer. */
 const ROUNDS_PER_SAMPLE = 10;
 const USAGE = `usage: npm test -- long-life [options]
   --rounds N        a multiple of ${MIN_SAMPLES} (default: 3000). Each has an election, a broker's restart and about 1,500 records
+  --short           count objects, open files and processes over a few rounds instead
   --keep            leave data, logs and samples.json in TMPDIR, whatever the verdict
   --heap-snapshots  save each heap in the middle and at the end. This takes memory, so the run may fail`;
 
 interface Options {
   readonly rounds: number;
+  readonly short: boolean;
   readonly keep: boolean;
   readonly heapSnapshots: boolean;
 }
@@ -29,13 +32,20 @@ function readOptions(): Options {
   const flag = { type: 'boolean', default: false } as const;
   try {
     const { values } = parseArgs({
-      options: { rounds: { type: 'string', default: '3000' }, keep: flag, 'heap-snapshots': flag, help: flag },
+      options: {
+        rounds: { type: 'string', default: '3000' },
+        short: flag,
+        keep: flag,
+        'heap-snapshots': flag,
+        help: flag,
+      },
     });
     if (values.help) exit(0, USAGE);
     const rounds = Number(values.rounds);
     if (!(rounds > 0 && rounds % MIN_SAMPLES === 0))
       throw new TypeError(`--rounds needs a multiple of ${MIN_SAMPLES}, not ${values.rounds}`);
-    return { rounds, keep: values.keep || values['heap-snapshots'], heapSnapshots: values['heap-snapshots'] };
+    const { short, keep, 'heap-snapshots': heapSnapshots } = values;
+    return { rounds, short, keep: keep || heapSnapshots, heapSnapshots };
   } catch (thrown) {
     exit(2, `${messageOf(thrown)}\n${USAGE}`);
   }
@@ -85,18 +95,25 @@ function printGrowth(series: Series): readonly string[] {
   return rows.filter(({ isLeak }) => isLeak).map(({ what }) => what);
 }
 
+async function problemsOfWholeRun(cluster: AgingCluster, root: string, options: Options): Promise<readonly string[]> {
+  const grown = printGrowth(await age(cluster, root, options));
+  const missing = Object.entries(await cluster.counts()).filter(([, count]) => count === 0);
+  return [
+    ...grown.map((what) => `${what} has grown by more than ${100 * MAX_GROWTH} %`),
+    ...missing.map(([name]) => `the run had no ${name}`),
+  ];
+}
+
 const options = readOptions();
 if (process.platform !== 'linux') exit(2, 'the run reads /proc: start it on Linux');
 const root = mkdtempSync(join(tmpdir(), 'quorate-long-life-'));
-console.log(`${options.rounds} rounds, files under ${root}`);
+console.log(`files under ${root}`);
 const cluster = await AgingCluster.create(root, ({ message }) => exit(1, message));
 process.on('exit', () => void cluster.kill());
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => process.exit(130));
 await cluster.start();
-const grown = printGrowth(await age(cluster, root, options));
-const missing = Object.entries(await cluster.counts()).flatMap(([name, count]) => (count === 0 ? [name] : []));
+const problems = await (options.short ? findPiles(cluster) : problemsOfWholeRun(cluster, root, options));
 await cluster.kill();
-if (grown.length > 0) exit(1, `\ngrown by more than ${100 * MAX_GROWTH} %:\n${grown.join('\n')}`);
-if (missing.length > 0) exit(1, `\nthe run had no ${missing.join(', no ')}`);
+if (problems.length > 0) exit(1, `\nthe run has failed:\n${problems.join('\n')}`);
 if (!options.keep) rmSync(root, { recursive: true, force: true, maxRetries: 3 });
-exit(0, `\nno resource has grown by more than ${100 * MAX_GROWTH} %`);
+exit(0, options.short ? 'nothing piles up' : `\nno resource has grown by more than ${100 * MAX_GROWTH} %`);

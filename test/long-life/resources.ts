@@ -9,18 +9,25 @@ const MIB = 2 ** 20;
 export async function resourcesOf(node: ServerProcess): Promise<Readonly<Record<string, number>>> {
   const heapBytes = await node.request({ kind: 'heapBytes' });
   const children = withoutOneBackup(descendantsOf(node.pid));
-  const all = [node.pid, ...children];
   const files = filesIn(node.dir);
   return {
     'heap and buffers, MiB': heapBytes / MIB,
     'resident memory, MiB': statusOf(node.pid, 'VmRSS') / 1024,
     'resident memory of children, MiB': sum(children.map((pid) => statusOf(pid, 'VmRSS'))) / 1024,
-    'open files': sum(all.map((pid) => unlessGone(() => readdirSync(`/proc/${pid}/fd`).length, 0))),
-    threads: sum(all.map((pid) => statusOf(pid, 'Threads'))),
-    'child processes': children.length,
+    ...handlesOf(node),
     // Old snapshots are removed by the clock, so their number follows the machine's speed. Their space counts.
     'files other than snapshots': files.filter(({ path }) => !path.endsWith('.checkpoint')).length,
     'disk space, MiB': sum(files.map(({ size }) => size)) / MIB,
+  };
+}
+
+export function handlesOf(node: ServerProcess): Readonly<Record<string, number>> {
+  const children = withoutOneBackup(descendantsOf(node.pid));
+  const all = [node.pid, ...children];
+  return {
+    'open files': sum(all.map((pid) => unlessGone(() => readdirSync(`/proc/${pid}/fd`).length, 0))),
+    threads: sum(all.map((pid) => statusOf(pid, 'Threads'))),
+    'child processes': children.length,
   };
 }
 

@@ -1,6 +1,6 @@
 /** One node of the run: its files, and the process of `quorate server`. */
 import { type ChildProcess, spawn } from 'node:child_process';
-import { once } from 'node:events';
+import { on, once } from 'node:events';
 import { createWriteStream, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -9,7 +9,9 @@ import { QUORATE } from '../e2e/program.ts';
 import type { PreloadRequest } from './preload.ts';
 
 export const CLUSTER_ID = 'bG9uZy1saWZlLWNsdXN0ZQ';
-const FLAGS = ['--v8-pool-size=0', '--expose-gc', '--import', new URL('preload.js', import.meta.url).href];
+/** As bin/quorate sets them. */
+const FLAGS = ['--v8-pool-size=0', '--max-semi-space-size=4'];
+const PRELOAD = ['--expose-gc', '--import', new URL('preload.js', import.meta.url).href];
 const KIB = 1024;
 
 /** The log's sizes are about a hundredth of the defaults, so that each saw-tooth repeats many times. */
@@ -93,9 +95,12 @@ export class ServerProcess {
 
   start(): void {
     const { root, onFailure } = this.options;
-    const args = [...FLAGS, QUORATE, 'server', '-c', `${this.dir}.properties`, '--format-if-empty', '-t', CLUSTER_ID];
+    const args = [QUORATE, 'server', '-c', `${this.dir}.properties`, '--format-if-empty', '-t', CLUSTER_ID];
     const env = { ...process.env, JAVA_HOME: root, KAFKA_HOME: root, UV_THREADPOOL_SIZE: '16' };
-    const child = spawn(process.execPath, args, { env, stdio: ['ignore', 'pipe', 'inherit', 'ipc'] });
+    const child = spawn(process.execPath, [...FLAGS, ...PRELOAD, ...args], {
+      env,
+      stdio: ['ignore', 'pipe', 'inherit', 'ipc'],
+    });
     const input = must(child.stdout, 'the output is a pipe');
     input.pipe(createWriteStream(`${this.dir}.log`, { flags: 'a' }));
     createInterface({ input }).on('line', (line) => this.#noteLine(line));
@@ -114,8 +119,9 @@ export class ServerProcess {
   /** One request at a time. */
   async request(request: PreloadRequest): Promise<number> {
     this.#running.send(request);
-    const [response] = await once(this.#running, 'message');
-    return Number(response);
+    // The program itself sends a text when it has started.
+    for await (const [response] of on(this.#running, 'message')) if (typeof response === 'number') return response;
+    throw new Error(`node ${this.id} has not responded`);
   }
 
   #noteLine(line: string): void {

@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { must } from '../../src/base/assert.ts';
+import { assert, must } from '../../src/base/assert.ts';
 import type { Uuid } from '../../src/base/uuid.ts';
 import { LogPosition } from './log-position.ts';
 import { MockIncarnation } from './mock-incarnation.ts';
@@ -58,6 +58,7 @@ export class SupervisedMock {
     process.kill(pid, 'SIGKILL');
     await waitFor(() => node.brokerPid !== pid, `node ${node.id} to notice the end of its broker`);
     await this.start(previousBrokerEpoch);
+    assert((await node.request({ kind: 'skippedPauses' })) > 0, "preload.ts no longer finds the supervisor's pause");
   }
 
   /** After so many crashes the node is never ready, but it says why. */
