@@ -24,6 +24,7 @@ import { kafka } from './kafka.ts';
 import { metrics } from './metrics.ts';
 import { largeMigration, migration } from './migration/migration.ts';
 import { nodeCost } from './node-cost.ts';
+import { plan } from './plan.ts';
 import { plugins } from './plugins.ts';
 import { probes } from './probes.ts';
 import { rebalance } from './rebalance.ts';
@@ -60,6 +61,7 @@ const BENCHMARKS: Readonly<Record<string, () => Promise<void>>> = {
   metrics: () => withCluster((cluster, admin) => metrics(cluster, admin, note)),
   migration: () => migration(note),
   node: () => nodeCost(note),
+  plan: () => plan(note),
   plugins: () => plugins(note),
   probes: () => probes(note),
   rebalance: () => withCluster((cluster, admin) => rebalance(cluster, admin, note)),

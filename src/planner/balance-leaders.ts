@@ -14,6 +14,9 @@ const MAX_ROUNDS = 12;
 
 type MayChange = (index: number) => boolean;
 
+/** All other tiers have only touched partitions. */
+const ANY: MayChange = () => true;
+
 /** It starts with the partitions that lose their preferred leader anyway, and changes others only if `changesAny`. */
 export function* balanceLeaders(draft: Draft, changesAny: boolean): Steps {
   const { layout } = draft;
@@ -21,7 +24,7 @@ export function* balanceLeaders(draft: Draft, changesAny: boolean): Steps {
   const hasNewLeader: MayChange = (index) =>
     draft.isTouched(index) && leaders.leaderOf(index) !== layout.brokerAt(layout.startOf(index));
   const tiers: readonly MayChange[] = changesAny
-    ? [hasNewLeader, (index) => draft.isTouched(index), () => true]
+    ? [hasNewLeader, (index) => draft.isTouched(index), ANY]
     : [hasNewLeader];
   yield* spreadLeaders(draft, leaders, tiers);
   yield* runIfWorthwhile(draft, [leaders.totals, leaders.writes], (margin) =>
@@ -44,26 +47,36 @@ function* balanceInRounds(draft: Draft, leaders: Leaders, tiers: readonly MayCha
 }
 
 function* balanceTotals(draft: Draft, leaders: Leaders, mayChange: MayChange, margin: number): Steps {
-  const { layout, isBusy } = draft;
-  const { counts, totals, writes } = leaders;
-  const ledBy = (broker: number): number => totals.loads.of(broker);
-  for (let [pass, changes] = [0, 1]; pass < MAX_PASSES && changes > 0; pass++) {
-    changes = 0;
-    const visit = (index: number): void => {
-      if (!mayChange(index) || !leaders.isMovable(index)) return;
-      const leader = leaders.leaderOf(index);
-      if (ledBy(leader) - ledBy(totals.loads.order[0] as number) < 2) return;
-      let best = leader;
-      for (let slot = layout.startOf(index) + 1; slot < layout.endOf(index); slot++) {
-        const broker = draft.brokerAt(slot);
-        if (!draft.isTarget(broker) || ledBy(broker) >= ledBy(best) || ledBy(leader) - ledBy(broker) < 2) continue;
-        const keepsWrites = !isBusy || writes.staysEven(leader, broker, (1 + margin) * writes.weightOf(index));
-        if (keepsWrites && counts.staysEven(index, leader, broker)) best = broker;
-      }
-      if (best === leader) return;
-      leaders.move(index, leader, best);
-      changes++;
-    };
-    yield* eachPartition(layout, visit, () => totals.loads.width < 2);
+  const isEven = (): boolean => leaders.totals.loads.width < 2;
+  const visit = (index: number): void => handToLighter(draft, leaders, index, margin);
+  const visitTouched = (index: number): void => {
+    if (mayChange(index)) visit(index);
+  };
+  for (let pass = 0; pass < MAX_PASSES; pass++) {
+    const { edits } = draft;
+    yield* mayChange === ANY ? eachPartition(draft.layout, visit, isEven) : draft.eachTouched(visitTouched, isEven);
+    if (draft.edits === edits) return;
   }
+}
+
+/** Makes the follower that leads the fewest partitions the leader, if it leads at least two fewer. */
+function handToLighter(draft: Draft, leaders: Leaders, index: number, margin: number): void {
+  const { layout } = draft;
+  const { loads } = leaders.totals;
+  const start = layout.startOf(index);
+  const leader = draft.brokerAt(start);
+  if (!draft.isTarget(leader)) return;
+  let limit = loads.of(leader) - 2;
+  if (limit < loads.of(loads.order[0] as number)) return;
+  let best = leader;
+  for (let slot = start + 1, end = layout.endOf(index); slot < end; slot++) {
+    const broker = draft.brokerAt(slot);
+    if (!draft.isTarget(broker) || loads.of(broker) > limit || draft.isFixed(index)) continue;
+    const { counts, writes } = leaders;
+    const keepsWrites = !draft.isBusy || writes.staysEven(leader, broker, (1 + margin) * writes.weightOf(index));
+    if (!keepsWrites || !counts.staysEven(index, leader, broker)) continue;
+    best = broker;
+    limit = loads.of(broker) - 1;
+  }
+  if (best !== leader) leaders.move(index, leader, best);
 }

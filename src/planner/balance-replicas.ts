@@ -20,7 +20,7 @@ type Allows = (index: number, from: number, to: number) => boolean;
 interface Pass {
   readonly allows: Allows;
   /** If left out, the pass looks at all partitions. */
-  readonly covers?: (index: number) => boolean;
+  readonly onlyTouched?: true;
   /** Whether the broker offers its replica of this partition. */
   readonly offers: (index: number, broker: number) => boolean;
   readonly takes: (index: number, broker: number) => boolean;
@@ -55,9 +55,8 @@ export function* balanceReplicas(draft: Draft, sizeClass: SizeClass, gauge: Gaug
 
 /** Moves only replicas that are copied anyway. */
 export function* balanceNewReplicas(draft: Draft, sizeClass: SizeClass, allows: Allows): Steps {
-  const covers = (index: number): boolean => draft.isTouched(index);
   const offers = (index: number, broker: number): boolean => !draft.isHome(index, broker);
-  yield* repeatPasses(draft, sizeClass, { covers, offers, takes: () => true, allows });
+  yield* repeatPasses(draft, sizeClass, { onlyTouched: true, offers, takes: () => true, allows });
 }
 
 function* repeatPasses(draft: Draft, sizeClass: SizeClass, pass: Pass): Steps {
@@ -69,7 +68,7 @@ function* movePass(draft: Draft, sizeClass: SizeClass, pass: Pass): Steps<number
   const { layout } = draft;
   let moves = 0;
   const visit = (index: number): void => {
-    if (pass.covers?.(index) === false || draft.classOf(index) !== sizeClass || draft.isFixed(index)) return;
+    if (draft.classOf(index) !== sizeClass || draft.isFixed(index)) return;
     for (let slot = layout.startOf(index), end = layout.endOf(index); slot < end; slot++) {
       const from = draft.brokerAt(slot);
       if (!draft.isTarget(from) || !pass.offers(index, from)) continue;
@@ -81,7 +80,8 @@ function* movePass(draft: Draft, sizeClass: SizeClass, pass: Pass): Steps<number
     }
   };
   // No replica weighs less than 1.
-  yield* eachPartition(layout, visit, () => draft.loads[sizeClass].width < MIN_GAP);
+  const isEven = (): boolean => draft.loads[sizeClass].width < MIN_GAP;
+  yield* pass.onlyTouched ? draft.eachTouched(visit, isEven) : eachPartition(layout, visit, isEven);
   return moves;
 }
 

@@ -2,6 +2,7 @@
  * A plan in the making: the replicas of each partition, and the load that they put on each broker. Brokers are known by
  * their number, partitions by their index in the layout.
  */
+import { BrokerSet } from './broker-set.ts';
 import type { Booking, BrokerSpace, Shortage } from './broker-space.ts';
 import { EMPTY, type Layout } from './layout.ts';
 import { Loads } from './loads.ts';
@@ -31,13 +32,13 @@ const SMALL_BYTES = 1024 * 1024;
 const SMALL_PART_OF_MEAN = 0.1;
 /** Below this many bytes per second for the average target, writes are not worth a move. */
 const BUSY_WRITE_RATE = 32 * 1024;
-const PARTITIONS_PER_STEP = 1_000;
+export const PARTITIONS_PER_STEP = 1_000;
 
 export class Draft {
   readonly layout: Layout;
   readonly brokers: readonly PlanBroker[];
   readonly targets: readonly number[];
-  readonly targetSet: ReadonlySet<number>;
+  readonly targetSet: BrokerSet;
   /** The rack of each broker, numbered from 0. */
   readonly racks: Int32Array;
   readonly loads: Readonly<Record<Measure, Loads>>;
@@ -48,8 +49,9 @@ export class Draft {
   readonly tooFull = new Set<number>();
   /** One target of each rack that has any. */
   readonly #rackTargets: readonly number[];
+  /** Whether all brokers count as one rack, and not only the targets. */
+  readonly #hasOneRack: boolean;
   readonly #slots: Int32Array;
-  readonly #isTarget: Uint8Array;
   readonly #fixed: Uint8Array;
   readonly #touched: Uint8Array;
   readonly #smallBytes: number;
@@ -67,7 +69,8 @@ export class Draft {
     const smallBytes = Math.max(SMALL_BYTES, SMALL_PART_OF_MEAN * layout.meanBytes);
     yield* eachPartition(layout, (index) => {
       const bytes = layout.bytesOf(index);
-      const [loads, weight] = bytes < smallBytes ? [sums.small, 1] : [sums.large, bytes];
+      const loads = bytes < smallBytes ? sums.small : sums.large;
+      const weight = bytes < smallBytes ? 1 : bytes;
       for (let slot = layout.startOf(index); slot < layout.endOf(index); slot++) {
         const broker = layout.brokerAt(slot);
         if (broker === EMPTY) continue;
@@ -88,14 +91,14 @@ export class Draft {
     this.brokers = brokers;
     this.targets = brokers.flatMap(({ role }, broker) => (role === 'target' ? [broker] : []));
     this.racks = rackNumbers(brokers);
-    this.targetSet = new Set(this.targets);
+    this.targetSet = new BrokerSet(brokers.length, this.targets);
     const loadsOf = (measure: Measure): Loads => new Loads(sums[measure], this.targets);
     this.loads = { small: loadsOf('small'), large: loadsOf('large'), writes: loadsOf('writes') };
-    this.topicReplicas = new TopicCounts(layout, this, brokers.length, 'replicas');
+    this.#slots = layout.copySlots();
+    this.topicReplicas = this.countByTopic('replicas');
     this.isBusy = sums.writes.reduce((sum, rate) => sum + rate, 0) > BUSY_WRITE_RATE * this.targets.length;
     this.#rackTargets = [...new Map(this.targets.map((broker) => [this.racks[broker], broker])).values()];
-    this.#slots = layout.copySlots();
-    this.#isTarget = Uint8Array.from(brokers, ({ role }) => Number(role === 'target'));
+    this.#hasOneRack = this.racks.every((rack) => rack === 0);
     this.#fixed = new Uint8Array(layout.size);
     this.#touched = new Uint8Array(layout.size);
     this.#smallBytes = smallBytes;
@@ -110,6 +113,10 @@ export class Draft {
   /** Whether the targets are in more than one rack. */
   get hasRacks(): boolean {
     return this.#rackTargets.length > 1;
+  }
+
+  countByTopic(counted: 'replicas' | 'leaders'): TopicCounts {
+    return new TopicCounts(this.layout, this.#slots, this.brokers.length, counted);
   }
 
   classOf(index: number): SizeClass {
@@ -134,7 +141,7 @@ export class Draft {
   }
 
   isTarget(broker: number): boolean {
-    return broker !== EMPTY && this.#isTarget[broker] === 1;
+    return broker !== EMPTY && this.targetSet.has(broker);
   }
 
   isFixed(index: number): boolean {
@@ -144,6 +151,15 @@ export class Draft {
   /** Whether a slot of the partition was written. It may have its old replicas again. */
   isTouched(index: number): boolean {
     return this.#touched[index] === 1;
+  }
+
+  /** Like {@link eachPartition}, for the touched ones. In a large cluster, these are few. */
+  *eachTouched(visit: (index: number) => void, isDone = (): boolean => false): Steps {
+    for (let start = 0; start < this.layout.size && !isDone(); start += PARTITIONS_PER_STEP) {
+      const touched = this.#touched.subarray(start, start + PARTITIONS_PER_STEP);
+      for (let at = touched.indexOf(1); at !== -1; at = touched.indexOf(1, at + 1)) visit(start + at);
+      yield null;
+    }
   }
 
   fix(index: number): void {
@@ -165,8 +181,7 @@ export class Draft {
   /** Undoes all edits. */
   *reset(): Steps {
     const { layout } = this;
-    yield* eachPartition(layout, (index) => {
-      if (!this.isTouched(index)) return;
+    yield* this.eachTouched((index) => {
       for (let slot = layout.startOf(index); slot < layout.endOf(index); slot++)
         this.put(index, slot, layout.brokerAt(slot));
       this.#touched[index] = 0;
@@ -260,6 +275,7 @@ export class Draft {
 
   /** Whether the partition is in fewer racks than it is known to have been, and than its factor allows. */
   hasFewerRacks(index: number): boolean {
+    if (this.#hasOneRack) return false;
     const count = (brokers: readonly number[]): number => new Set(brokers.map((broker) => this.racks[broker])).size;
     const known = this.formerReplicasOf(index).filter((broker) => this.brokers[broker]?.rack !== null);
     return count(this.replicasOf(index)) < Math.min(count(known), this.layout.factorOf(index));

@@ -33,10 +33,14 @@ export function append(lists: Map<number, number[]>, key: number, value: number)
 
 /** The broker with the highest count in the topic of this partition; among equals, the heaviest. */
 export function fullestOf(brokers: Iterable<number>, counts: TopicCounts, index: number, loads: Loads): number | null {
+  const byBroker = counts.byBroker(index);
   let best: number | null = null;
+  let highest = -1;
   for (const broker of brokers) {
-    if (best === null || (counts.of(index, broker) - counts.of(index, best) || loads.of(broker) - loads.of(best)) > 0)
-      best = broker;
+    const count = byBroker[broker] as number;
+    if (best !== null && (count - highest || loads.of(broker) - loads.of(best)) <= 0) continue;
+    best = broker;
+    highest = count;
   }
   return best;
 }

@@ -88,6 +88,12 @@ export class Layout {
     return index;
   }
 
+  /** For a size that was not known when the partition was added. */
+  setBytes(index: number, bytes: number): void {
+    this.#totalBytes += bytes - this.bytesOf(index);
+    this.#bytes[index] = bytes;
+  }
+
   /** The bytes per second that are written to one replica of each partition, by index. Call it after the last `add`. */
   setWriteRates(rates: Float64Array): void {
     // Sums of whole numbers are exact, in whatever order the plan adds and subtracts.
@@ -100,7 +106,8 @@ export class Layout {
 
   /** The partitions of the topic of this one. It takes as long as there are such partitions. */
   topicOf(index: number): IndexRange {
-    let [start, end] = [index, index + 1];
+    let start = index;
+    let end = index + 1;
     while (this.#continuesTopic[start] === 1) start--;
     while (end < this.#size && this.#continuesTopic[end] === 1) end++;
     return { start, end };

@@ -4,7 +4,7 @@ import { Gauge } from './gauge.ts';
 import type { Holdings } from './holdings.ts';
 import { EMPTY } from './layout.ts';
 import { Loads } from './loads.ts';
-import { TopicCounts } from './topic-counts.ts';
+import type { TopicCounts } from './topic-counts.ts';
 
 /** Replicas that stay keep their position; new ones fill the free positions. */
 export function restoreOrder(draft: Draft, index: number): void {
@@ -35,7 +35,7 @@ export class Leaders implements Holdings {
   }
 
   private constructor(draft: Draft, totals: Float64Array, writes: Float64Array) {
-    this.counts = new TopicCounts(draft.layout, draft, draft.brokers.length, 'leaders');
+    this.counts = draft.countByTopic('leaders');
     this.totals = withEqualShares(draft, totals, () => 1);
     this.writes = withEqualShares(draft, writes, (index) => draft.layout.writeRateOf(index));
     this.#draft = draft;

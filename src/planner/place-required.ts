@@ -1,9 +1,7 @@
 /** Makes the required moves of all partitions within the space of the brokers, and finds out what is missing. */
 import type { Shortage } from './broker-space.ts';
-import { type Draft, eachPartition, type Steps } from './draft.ts';
+import { type Draft, eachPartition, PARTITIONS_PER_STEP, type Steps } from './draft.ts';
 import { makeRequiredMoves, undoMoves } from './required-moves.ts';
-
-const PARTITIONS_PER_STEP = 1_000;
 
 /** The lists contain indexes of the layout, in ascending order. These partitions do not change. */
 export interface LeftOut {

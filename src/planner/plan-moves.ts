@@ -46,15 +46,13 @@ export function* planMoves(layout: Layout, brokers: readonly PlanBroker[], { bal
   }
   // What is missing was counted for the new replicas where they are now.
   if (balance || unfit.length === 0) yield* balanceBrokers(draft, balance);
-  yield* eachPartition(layout, (index) => {
-    if (draft.isTouched(index)) restoreOrder(draft, index);
-  });
+  yield* draft.eachTouched((index) => restoreOrder(draft, index));
   yield* balanceLeaders(draft, balance);
 
   const changed: number[] = [];
   const fewerRacks: number[] = [];
-  yield* eachPartition(layout, (index) => {
-    if (!draft.isTouched(index) || !isChanged(draft, index)) return;
+  yield* draft.eachTouched((index) => {
+    if (!isChanged(draft, index)) return;
     changed.push(index);
     if (draft.hasFewerRacks(index)) fewerRacks.push(index);
   });

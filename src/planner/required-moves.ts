@@ -8,7 +8,9 @@ import { EMPTY } from './layout.ts';
  */
 export function makeRequiredMoves(draft: Draft, index: number, mustFit: boolean): boolean {
   const { layout } = draft;
-  const [start, end, factor] = [layout.startOf(index), layout.endOf(index), layout.factorOf(index)];
+  const start = layout.startOf(index);
+  const end = layout.endOf(index);
+  const factor = layout.factorOf(index);
   let count = 0;
   for (let slot = start; slot < end; slot++) {
     const broker = draft.brokerAt(slot);

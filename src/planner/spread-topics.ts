@@ -5,11 +5,12 @@
  * 1. A replica goes only to a broker that has at least two fewer of its topic. So every move makes the topic more even.
  * 2. The broker with the most gives to the one with the fewest. So a new broker fills, and the others get no copies.
  */
-import type { Draft, Steps } from './draft.ts';
+import { type Draft, PARTITIONS_PER_STEP, type Steps } from './draft.ts';
 import { fullestOf, Replicas } from './holdings.ts';
 import type { IndexRange } from './layout.ts';
 import { Pace } from './pace.ts';
 import type { CountRange } from './topic-counts.ts';
+import { TopicReplicas } from './topic-replicas.ts';
 
 /** Racks may allow a move only after another one. This limits the time. */
 const MAX_SWEEPS = 8;
@@ -72,12 +73,14 @@ function* spreadEachTopic(
 class Spreader {
   readonly #draft: Draft;
   readonly #replicas: Replicas;
+  readonly #movable: TopicReplicas;
   readonly #pace: Pace;
   readonly #movesAny: boolean;
 
   constructor(draft: Draft, pace: Pace, movesAny: boolean) {
     this.#draft = draft;
     this.#replicas = new Replicas(draft);
+    this.#movable = new TopicReplicas(draft.brokers.length);
     this.#pace = pace;
     this.#movesAny = movesAny;
   }
@@ -85,41 +88,56 @@ class Spreader {
   /** Returns the number of moves. */
   *sweep(topic: IndexRange, goal: Goal): Steps<number> {
     const draft = this.#draft;
-    const [counts, loads] = [draft.topicReplicas, draft.loadsOf(topic.start)];
-    const countOf = (broker: number): number => counts.of(topic.start, broker);
-    const sources = yield* this.#sourcesOf(topic);
+    const loads = draft.loadsOf(topic.start);
+    this.#movable.clear();
+    for (let start = topic.start; start < topic.end; start += PARTITIONS_PER_STEP) {
+      const end = Math.min(topic.end, start + PARTITIONS_PER_STEP);
+      this.#addMovable(start, end);
+      if (this.#pace.spend(end - start)) yield null;
+    }
+    const givers = [...this.#movable.brokers];
+    const sources = new Map<number, Source>();
     for (let moves = 0; ; ) {
-      const from = fullestOf(sources.keys(), counts, topic.start, loads);
+      const from = fullestOf(givers, draft.topicReplicas, topic.start, loads);
       if (from === null) return moves;
-      const limit = countOf(from) - 2;
-      const receivers = loads.order.filter((broker) => countOf(broker) <= limit && goal(from, broker));
+      const receivers = this.#receiversOf(topic, from, goal);
       if (receivers.length === 0) return moves;
-      receivers.sort((a, b) => countOf(a) - countOf(b) || loads.of(a) - loads.of(b));
-      if (this.#tryToGive(sources.get(from) as Source, receivers)) moves++;
-      else sources.delete(from);
+      const source = sources.get(from) ?? this.#sourceOf(from);
+      sources.set(from, source);
+      if (this.#tryToGive(source, receivers)) moves++;
+      else givers.splice(givers.indexOf(from), 1);
       if (this.#pace.spend(WORK_PER_MOVE)) yield null;
     }
   }
 
-  /** By broker. This reads every replica of a large cluster, so it makes no list for each partition. */
-  *#sourcesOf({ start, end }: IndexRange): Steps<Map<number, Source>> {
+  #addMovable(start: number, end: number): void {
     const draft = this.#draft;
     const { layout } = draft;
-    const sources = new Map<number, Source>();
-    const add = (index: number): void => {
+    for (let index = start; index < end; index++) {
+      if (!(this.#movesAny || draft.isTouched(index)) || draft.isFixed(index)) continue;
       for (let slot = layout.startOf(index), last = layout.endOf(index); slot < last; slot++) {
         const broker = draft.brokerAt(slot);
-        const source = sources.get(broker);
-        if (source !== undefined) source.indexes.push(index);
-        else if (draft.isTarget(broker))
-          sources.set(broker, { broker, indexes: [index], next: 0, closedBrokers: new Set(), closedRacks: new Set() });
+        if (draft.isTarget(broker)) this.#movable.add(broker, index);
       }
-    };
-    for (let index = start; index < end; index++) {
-      if ((this.#movesAny || draft.isTouched(index)) && !draft.isFixed(index)) add(index);
-      if (this.#pace.spend(1)) yield null;
     }
-    return sources;
+  }
+
+  #sourceOf(broker: number): Source {
+    const indexes = this.#movable.indexesOf(broker);
+    return { broker, indexes, next: 0, closedBrokers: new Set(), closedRacks: new Set() };
+  }
+
+  /** Those with the fewest of the topic come first; among equals, the lightest. */
+  #receiversOf({ start }: IndexRange, from: number, goal: Goal): readonly number[] {
+    const { order } = this.#draft.loadsOf(start);
+    const counts = this.#draft.topicReplicas.byBroker(start);
+    const limit = (counts[from] as number) - 2;
+    const receivers: number[] = [];
+    for (let at = 0; at < order.length; at++) {
+      const broker = order[at] as number;
+      if ((counts[broker] as number) <= limit && goal(from, broker)) receivers.push(broker);
+    }
+    return receivers.sort((a, b) => (counts[a] as number) - (counts[b] as number));
   }
 
   #tryToGive(source: Source, receivers: Iterable<number>): boolean {

@@ -2,6 +2,7 @@
  * How many replicas, or preferred leaders, of a topic each broker has. It keeps the counts of one topic at a time, so
  * callers go topic by topic. Then neither time nor memory grows with topics times brokers.
  */
+import type { BrokerSet } from './broker-set.ts';
 import { EMPTY, type IndexRange, type Layout } from './layout.ts';
 
 export interface CountRange {
@@ -11,19 +12,21 @@ export interface CountRange {
 
 export class TopicCounts {
   readonly #layout: Layout;
-  readonly #slots: Pick<Layout, 'brokerAt'>;
+  readonly #slots: Int32Array;
   readonly #counted: 'replicas' | 'leaders';
   /** By broker number. */
   readonly #counts: Int32Array;
-  /** The brokers whose count is not 0. It is filled again for each topic, which takes much longer with a set. */
-  #holders: number[] = [];
+  /** Its first `#holderCount` items are the brokers whose count is not 0. */
+  readonly #holders: Int32Array;
+  #holderCount = 0;
   #topic: IndexRange = { start: 0, end: 0 };
 
   /** `slots`: the present replicas, in the slots of the layout. `brokers`: how many there are. */
-  constructor(layout: Layout, slots: Pick<Layout, 'brokerAt'>, brokers: number, counted: 'replicas' | 'leaders') {
+  constructor(layout: Layout, slots: Int32Array, brokers: number, counted: 'replicas' | 'leaders') {
     this.#layout = layout;
     this.#slots = slots;
     this.#counted = counted;
+    this.#holders = new Int32Array(brokers);
     this.#counts = new Int32Array(brokers);
   }
 
@@ -33,25 +36,34 @@ export class TopicCounts {
     return this.#counts[broker] as number;
   }
 
+  /** The same for all brokers. It is valid until the next call for another topic. */
+  byBroker(index: number): ArrayLike<number> {
+    if (!this.#covers(index)) this.#count(index);
+    return this.#counts;
+  }
+
   /** The sum for all brokers in the topic of this partition. */
   totalOf(index: number): number {
     if (!this.#covers(index)) this.#count(index);
     let total = 0;
-    for (const broker of this.#holders) total += this.#counts[broker] as number;
+    for (let at = 0; at < this.#holderCount; at++) total += this.#counts[this.#holders[at] as number] as number;
     return total;
   }
 
   /** The lowest and the highest count of these brokers in the topic of this partition. */
-  rangeOf(index: number, brokers: ReadonlySet<number>): CountRange {
+  rangeOf(index: number, brokers: BrokerSet): CountRange {
     if (!this.#covers(index)) this.#count(index);
-    let [min, max, seen] = [Number.POSITIVE_INFINITY, 0, 0];
-    for (const broker of this.#holders) {
+    let min = 0;
+    let max = 0;
+    let seen = 0;
+    for (let at = 0; at < this.#holderCount; at++) {
+      const broker = this.#holders[at] as number;
       if (!brokers.has(broker)) continue;
-      min = Math.min(min, this.#counts[broker] as number);
-      max = Math.max(max, this.#counts[broker] as number);
-      seen++;
+      const count = this.#counts[broker] as number;
+      if (seen++ === 0 || count < min) min = count;
+      if (count > max) max = count;
     }
-    return { min: seen < brokers.size || seen === 0 ? 0 : min, max };
+    return { min: seen < brokers.size ? 0 : min, max };
   }
 
   /** Whether the topic is at least as even as before if this partition goes from one broker to the other. */
@@ -62,8 +74,8 @@ export class TopicCounts {
   /** Must be called for every change of the slots. Either broker may be EMPTY. */
   noteMove(index: number, from: number, to: number): void {
     if (!this.#covers(index)) return;
-    this.#add(from, -1);
-    this.#add(to, 1);
+    this.#remove(from);
+    this.#add(to);
   }
 
   #covers(index: number): boolean {
@@ -72,26 +84,32 @@ export class TopicCounts {
 
   #count(member: number): void {
     const layout = this.#layout;
-    for (const broker of this.#holders) this.#counts[broker] = 0;
-    this.#holders = [];
+    for (let at = 0; at < this.#holderCount; at++) this.#counts[this.#holders[at] as number] = 0;
+    this.#holderCount = 0;
     this.#topic = layout.topicOf(member);
     const { start, end } = this.#topic;
     if (this.#counted === 'replicas') {
       for (let slot = layout.startOf(start), last = layout.startOf(end); slot < last; slot++)
-        this.#add(this.#slots.brokerAt(slot), 1);
+        this.#add(this.#slots[slot] as number);
       return;
     }
     for (let index = start; index < end; index++) {
       const slot = layout.startOf(index);
-      if (slot < layout.endOf(index)) this.#add(this.#slots.brokerAt(slot), 1);
+      if (slot < layout.endOf(index)) this.#add(this.#slots[slot] as number);
     }
   }
 
-  #add(broker: number, change: number): void {
+  #add(broker: number): void {
     if (broker === EMPTY) return;
     const before = this.#counts[broker] as number;
-    this.#counts[broker] = before + change;
-    if (before === 0) this.#holders.push(broker);
-    else if (before + change === 0) this.#holders.splice(this.#holders.indexOf(broker), 1);
+    this.#counts[broker] = before + 1;
+    if (before === 0) this.#holders[this.#holderCount++] = broker;
+  }
+
+  #remove(broker: number): void {
+    if (broker === EMPTY) return;
+    const before = this.#counts[broker] as number;
+    this.#counts[broker] = before - 1;
+    if (before === 1) this.#holders[this.#holders.indexOf(broker)] = this.#holders[--this.#holderCount] as number;
   }
 }

@@ -272,6 +272,8 @@ export function creatorOf(names: readonly string[], kind?: string): (found: Foun
       create ??= new Function('found', `return { ${fields.join(', ')} }`) as (found: Found) => object;
       return create(found);
     }
-    return Object.fromEntries(names.flatMap((name, i) => (found[i] === undefined ? [] : [[name, found[i]]])));
+    const value: Record<string, unknown> = {};
+    for (let i = 0; i < names.length; i++) if (found[i] !== undefined) value[names[i] as string] = found[i];
+    return value;
   };
 }

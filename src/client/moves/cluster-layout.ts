@@ -12,14 +12,19 @@ import type { PartitionDescription, TopicDescription } from '../../schema/comman
 import type { AdminClient } from '../admin-client.ts';
 import { inTurns } from './in-turns.ts';
 
-const PARTITIONS_PER_REQUEST = 10_000;
+/** Few, so that their objects are gone before the next garbage collection. */
+const PARTITIONS_PER_REQUEST = 2_000;
+/** More, because each reading asks all brokers. */
+const SIZES_PER_READING = 10_000;
+/** The controller describes the next topics while the last ones are decoded and added. */
+const MAX_OPEN_REQUESTS = 3;
 const PARTITIONS_PER_STEP = 1_000;
 
 /** The bytes of each replica, in order; null: not known. A text: why no size is known. */
 export type SizesOf = (places: readonly ReplicaPlace[]) => Promise<readonly (number | null)[] | string>;
 
-/** What the planner may do with a partition of this size. */
-export type Choose = (topic: string, partition: PartitionDescription, bytes: number) => LayoutPartition;
+/** What the planner may do with a partition. */
+export type Choose = (topic: string, partition: PartitionDescription) => LayoutPartition;
 
 /** The sizes of the partitions from index `first` on were read at one time. */
 interface SizeReading {
@@ -41,6 +46,8 @@ export class ClusterLayout {
   sizeProblem: string | null = null;
   /** Each topic with the index of its first partition, in ascending order. */
   readonly #topics: { readonly name: string; readonly first: number }[] = [];
+  /** The leaders of the last partitions, whose sizes are not read yet. */
+  readonly #unread: ReplicaPlace[] = [];
   readonly #monotonicMs: () => number;
 
   private constructor(partitions: number, monotonicMs: () => number) {
@@ -59,17 +66,20 @@ export class ClusterLayout {
     const count = topics.reduce((sum, { partitions }) => sum + partitions, 0);
     const cluster = new ClusterLayout(count, monotonicMs);
     // Nothing keeps topics that are added. Otherwise they would live long enough to need a full garbage collection.
-    const waiting: TopicDescription[] = [];
-    const addWaiting = async (): Promise<void> => {
-      const described = waiting.splice(0);
-      await inTurns(cluster.#add(described, await cluster.#leaderSizes(described, sizesOf), choose));
+    const requested: Promise<readonly TopicDescription[]>[] = [];
+    const addNext = async (): Promise<void> => {
+      const described = await must(requested.shift(), 'no topics are requested');
+      await inTurns(cluster.#add(described, choose));
+      while (cluster.#unread.length >= SIZES_PER_READING) await cluster.#readSizes(sizesOf);
     };
-    const request = async (names: readonly { readonly name: string }[]): Promise<void> => {
-      for (const topic of await describe(admin, names)) waiting.push(topic);
-    };
-    // The controller describes the next topics while these are added.
-    for (const names of inRequests(topics)) await Promise.all([request(names), addWaiting()]);
-    await addWaiting();
+    for (const names of inRequests(topics)) {
+      const response = describe(admin, names);
+      // Its error is thrown in its turn, unless an earlier one has ended the reading.
+      response.catch(() => undefined);
+      if (requested.push(response) === MAX_OPEN_REQUESTS) await addNext();
+    }
+    while (requested.length > 0) await addNext();
+    if (cluster.#unread.length > 0) await cluster.#readSizes(sizesOf);
     return cluster;
   }
 
@@ -85,38 +95,42 @@ export class ClusterLayout {
   }
 
   /** A new replica copies the leader's log. After one failure, the brokers are not asked again. */
-  async #leaderSizes(topics: readonly TopicDescription[], sizesOf: SizesOf): Promise<readonly (number | null)[]> {
-    if (this.sizeProblem !== null) return [];
-    const places = topics.flatMap(({ name: topic, partitions }) =>
-      partitions.map(({ partition, leader }) => ({ brokerId: leader, topic, partition })),
-    );
-    let sizes: readonly (number | null)[] = [];
-    for (let from = 0; from < places.length; from += PARTITIONS_PER_REQUEST) {
-      const asked = places.slice(from, from + PARTITIONS_PER_REQUEST);
-      const more = await sizesOf(asked);
-      if (typeof more === 'string') {
-        this.sizeProblem = more;
-        break;
-      }
-      sizes = sizes.concat(more);
-      const brokerIds = Int32Array.from(asked, ({ brokerId }, at) =>
-        (more[at] ?? null) === null ? NO_BROKER : brokerId,
-      );
-      this.readings.push({ first: this.layout.size + from, atMs: this.#monotonicMs(), brokerIds });
+  async #readSizes(sizesOf: SizesOf): Promise<void> {
+    const first = this.layout.size - this.#unread.length;
+    const places = this.#unread.splice(0, SIZES_PER_READING);
+    const sizes = await sizesOf(places);
+    if (typeof sizes === 'string') {
+      this.sizeProblem = sizes;
+      this.#unread.length = 0;
+      return;
     }
-    return sizes;
+    const brokerIds = new Int32Array(places.length).fill(NO_BROKER);
+    for (const [at, { brokerId }] of places.entries()) {
+      const bytes = sizes[at] ?? null;
+      if (bytes === null) continue;
+      brokerIds[at] = brokerId;
+      this.layout.setBytes(first + at, bytes);
+      this.unsized--;
+    }
+    this.readings.push({ first, atMs: this.#monotonicMs(), brokerIds });
   }
 
-  *#add(topics: readonly TopicDescription[], sizes: readonly (number | null)[], choose: Choose): Steps {
+  *#add(topics: readonly TopicDescription[], choose: Choose): Steps {
     const { layout } = this;
-    const start = layout.size;
-    for (const { name, partitions } of topics) {
-      this.#topics.push({ name, first: layout.size });
-      for (const partition of partitions) {
-        const bytes = sizes[layout.size - start] ?? null;
-        if (bytes === null) this.unsized++;
-        if (layout.add(choose(name, partition, bytes ?? 0), name) % PARTITIONS_PER_STEP === 0) yield null;
+    for (const { name: topic, partitions } of topics) {
+      this.#topics.push({ name: topic, first: layout.size });
+      this.unsized += partitions.length;
+      for (let start = 0; start < partitions.length; start += PARTITIONS_PER_STEP) {
+        this.#addPartitions(topic, partitions.slice(start, start + PARTITIONS_PER_STEP), choose);
+        yield null;
       }
+    }
+  }
+
+  #addPartitions(topic: string, partitions: readonly PartitionDescription[], choose: Choose): void {
+    for (const each of partitions) {
+      this.layout.add(choose(topic, each), topic);
+      if (this.sizeProblem === null) this.#unread.push({ brokerId: each.leader, topic, partition: each.partition });
     }
   }
 }

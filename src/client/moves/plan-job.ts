@@ -4,6 +4,7 @@
  */
 import { QuorateError } from '../../base/error.ts';
 import { counted } from '../../base/text/sentences.ts';
+import type { Uuid } from '../../base/uuid.ts';
 import { acceptsNewReplicas } from '../../metadata/brokers.ts';
 import { noLeaderText } from '../../metadata/partitions/lost-partitions.ts';
 import { REASON_TEXTS, whyOffline } from '../../metadata/partitions/replica-availability.ts';
@@ -162,27 +163,28 @@ function planBrokers(brokers: Brokers, leaving: readonly number[], ignoresRacks:
 function chooser(request: JobRequest, brokers: Brokers, onBlocked: (name: string, why: Obstacle) => void): Choose {
   const leaving = request.type === 'DECOMMISSION' ? request.brokerIds : [];
   const topics = new Set(request.type === 'REPLICATION_FACTOR' ? request.topics : []);
-  return (name, partition, bytes) => {
+  const onlineDirectories = new Map<Uuid | undefined, number>();
+  return (name, partition) => {
     const replicas = without(partition.replicas, partition.removingReplicas);
     const factor = request.type === 'REPLICATION_FACTOR' && topics.has(name) ? request.factor : replicas.length;
     const isCovered =
       request.type === 'REBALANCE' ||
       factor !== replicas.length ||
       partition.replicas.some((id) => leaving.includes(id));
-    if (!isCovered) return { replicas, bytes, fixed: true };
+    if (!isCovered) return { replicas, fixed: true };
     // A move can keep an offline replica unless the factor falls. A rebalance is not urgent, and leaves it alone.
     const keepsOffline = request.type !== 'REBALANCE' && factor >= replicas.length;
-    const offline = keepsOffline ? [] : offlineReplicas(partition, brokers);
+    const offline = keepsOffline ? [] : offlineReplicas(partition, brokers, onlineDirectories);
     const obstacle =
       noLeader(name, partition, brokers) ?? obstacleOf(partition, offline[Math.max(0, replicas.length - factor)]);
     if (obstacle !== null) {
       onBlocked(`${name}-${partition.partition}`, obstacle);
-      return { replicas, bytes, fixed: true };
+      return { replicas, fixed: true };
     }
-    if (offline.length === 0 && partition.isr.length === replicas.length) return { replicas, bytes, factor };
+    if (offline.length === 0 && partition.isr.length === replicas.length) return { replicas, factor };
     // Offline replicas get here only if the factor falls, which drops them.
     const lost = offline.map(({ brokerId }) => brokerId);
-    return { replicas, bytes, factor, lost, lagging: without(replicas, partition.isr) };
+    return { replicas, factor, lost, lagging: without(replicas, partition.isr) };
   };
 }
 
@@ -195,12 +197,20 @@ interface OfflineReplica {
   readonly why: string;
 }
 
-function offlineReplicas({ replicas, directories }: PartitionDescription, brokers: Brokers): readonly OfflineReplica[] {
+/** `online` remembers the broker of each directory that was found online. */
+function offlineReplicas(
+  { replicas, directories }: PartitionDescription,
+  brokers: Brokers,
+  online: Map<Uuid | undefined, number>,
+): readonly OfflineReplica[] {
   const offline: OfflineReplica[] = [];
   for (let position = 0; position < replicas.length; position++) {
     const brokerId = replicas[position] as number;
-    const reason = whyOffline(brokers.get(brokerId), directories[position]);
-    if (reason !== null) offline.push({ brokerId, why: REASON_TEXTS[reason] });
+    const directory = directories[position];
+    if (online.get(directory) === brokerId) continue;
+    const reason = whyOffline(brokers.get(brokerId), directory);
+    if (reason === null) online.set(directory, brokerId);
+    else offline.push({ brokerId, why: REASON_TEXTS[reason] });
   }
   return offline;
 }

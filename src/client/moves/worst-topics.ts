@@ -1,6 +1,7 @@
 /** Finds the topic that is spread least evenly, before and after a plan. */
+import { BrokerSet } from '../../planner/broker-set.ts';
 import { eachPartition, type Steps } from '../../planner/draft.ts';
-import { EMPTY, type Layout } from '../../planner/layout.ts';
+import { EMPTY } from '../../planner/layout.ts';
 import { Pace } from '../../planner/pace.ts';
 import type { PlanBroker } from '../../planner/plan-moves.ts';
 import { type CountRange, TopicCounts } from '../../planner/topic-counts.ts';
@@ -33,9 +34,9 @@ export function* worstTopics(
   const ids = new Set([...layout.brokerIds, ...brokers.map(({ brokerId }) => brokerId)]);
   const numbers = new Map([...ids].map((brokerId, number) => [brokerId, number]));
   const open = brokers.flatMap(({ brokerId, role }) => (role === 'target' ? [numbers.get(brokerId) as number] : []));
-  const before = yield* worstTopic(cluster, layout, ids.size, new Set([...open, ...layout.brokerIds.keys()]));
-
   const slots = layout.copySlots();
+  const before = yield* worstTopic(cluster, slots, ids.size, [...open, ...layout.brokerIds.keys()]);
+
   const pace = new Pace();
   for (const [index, target] of targets) {
     const start = layout.startOf(index);
@@ -51,18 +52,18 @@ export function* worstTopics(
   const used = [...numbers].flatMap(([id, number]) =>
     isUsed[number] === 1 && !leavingIds.includes(id) ? [number] : [],
   );
-  const moved = { brokerAt: (slot: number): number => slots[slot] as number };
-  return { before, after: yield* worstTopic(cluster, moved, ids.size, new Set([...open, ...used])) };
+  return { before, after: yield* worstTopic(cluster, slots, ids.size, [...open, ...used]) };
 }
 
 /** The one whose preferred leaders differ most; among equals, the one whose replicas do. */
 function* worstTopic(
   cluster: ClusterLayout,
-  slots: Pick<Layout, 'brokerAt'>,
+  slots: Int32Array,
   brokerCount: number,
-  compared: ReadonlySet<number>,
+  comparedBrokers: readonly number[],
 ): Steps<TopicSpread | null> {
   const { layout } = cluster;
+  const compared = new BrokerSet(brokerCount, comparedBrokers);
   const leaderCounts = new TopicCounts(layout, slots, brokerCount, 'leaders');
   const replicaCounts = new TopicCounts(layout, slots, brokerCount, 'replicas');
   const widthOf = ({ min, max }: CountRange): number => max - min;

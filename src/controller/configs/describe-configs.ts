@@ -31,6 +31,8 @@ import { UNCLEAN_LEADER_ELECTION } from './replication-rules.ts';
 import { TOPIC_CONFIGS } from './topic-configs.ts';
 
 type Context = Pick<ReadContext, 'state' | 'options'>;
+/** null: all configs. */
+type Names = readonly string[] | null;
 
 const UNKNOWN: Omit<ConfigDefinition, 'what'> = { values: TEXT, defaultValue: null, brokerConfig: null };
 
@@ -60,25 +62,27 @@ function* describedResources(
 ): Items<DescribeConfigsReply['resources'][number]> {
   const budget = new ResponseSizeBudget(context.options.maxResponseBytes);
   const work = new StepWork(context.options);
-  for (const { names, ...resource } of command.resources) {
+  for (const { resourceType, resourceName, names } of command.resources) {
+    const resource = { resourceType, resourceName };
     const problem = resourceProblem(context, resource);
-    const all = problem === null ? configsOf(context, resource) : [];
+    const all = problem === null ? configsOf(context, resource, names) : [];
     const documented = command.includeDocumentation === true;
     const configs = (names === null ? all : all.filter(({ name }) => names.includes(name))).map((config) =>
       documented ? withDocumentation(resource.resourceType, config) : config,
     );
     const tooMuch = budget.reserveConfigs(configs);
     if (tooMuch !== null) return tooMuch;
-    yield { ...resource, result: problem ?? { configs } };
+    yield { resourceType, resourceName, result: problem ?? { configs } };
     if (work.spend(DESCRIBE * (1 + all.length))) yield null;
   }
   return null;
 }
 
-function configsOf(context: Context, resource: ConfigResource): readonly ConfigDescription[] {
+/** Contains at least those of `names` that the resource has. */
+function configsOf(context: Context, resource: ConfigResource, names: Names): readonly ConfigDescription[] {
   switch (resource.resourceType) {
     case 'TOPIC':
-      return topicConfigs(context, resource.resourceName);
+      return topicConfigs(context, resource.resourceName, names);
     case 'BROKER':
       return brokerConfigs(context, resource.resourceName);
     case 'GROUP':
@@ -93,16 +97,19 @@ function configsOf(context: Context, resource: ConfigResource): readonly ConfigD
 /** The effective configs of a topic without configs of its own. */
 export function defaultTopicConfigs(context: Context): readonly ConfigDescription[] {
   // No topic has an empty name.
-  return topicConfigs(context, '');
+  return topicConfigs(context, '', null);
 }
 
-function topicConfigs(context: Context, topic: string): ConfigDescription[] {
+function topicConfigs(context: Context, topic: string, names: Names): ConfigDescription[] {
   const { configs, brokers } = context.state;
-  const values = new Map<string, ConfigDefinition | undefined>(topicConfigsFor(brokers));
+  const known = topicConfigsFor(brokers);
   // Clusters that were migrated from Kafka's controllers may have others.
-  const others = [...configs.configsOf('TOPIC', topic).keys()].filter((name) => !values.has(name));
-  for (const name of others) values.set(name, FORMER_TOPIC_CONFIGS.get(name));
-  const sorted = others.length === 0 ? [...values] : sortedByKey(values);
+  const others = [...configs.configsOf('TOPIC', topic).keys()].filter((name) => !known.has(name));
+  const wanted = [...known.keys()]
+    .concat(others)
+    .filter((name) => names === null || names.includes(name))
+    .map((name): [string, ConfigDefinition | undefined] => [name, known.get(name) ?? FORMER_TOPIC_CONFIGS.get(name)]);
+  const sorted = others.length === 0 ? wanted : sortedByKey(wanted);
   return sorted.map(([name, { values, defaultValue, brokerConfig } = UNKNOWN]) => {
     const source = brokerConfig ?? name;
     const isUnknown = others.includes(name) && !FORMER_TOPIC_CONFIGS.has(name);

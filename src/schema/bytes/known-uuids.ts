@@ -4,7 +4,7 @@
  */
 import { type Uuid, uuidFromBytes, uuidToBytes } from '../../base/uuid.ts';
 
-/** A power of two. Each uuid has one slot, and a later uuid with the same slot replaces it. */
+/** A power of two. Each uuid has two slots. If the first is taken, it replaces the uuid in the second. */
 const SLOTS = 1024;
 const BYTES = 16;
 /** More than a large cluster has directories. */
@@ -18,12 +18,13 @@ export class KnownUuids {
   /** The uuid in the 16 bytes at `at`. */
   read(bytes: Uint8Array, at: number): Uuid {
     // These bits are random, except in uuids that Kafka reserves, which differ in the last byte.
-    const slot = (((bytes[at + 14] as number) << 8) | (bytes[at + 15] as number)) & (SLOTS - 1);
-    const known = this.#uuids[slot];
-    const start = slot * BYTES;
-    if (known !== undefined && this.#isAt(start, bytes, at)) return known;
+    const first = (((bytes[at + 14] as number) << 8) | (bytes[at + 15] as number)) & (SLOTS - 1);
+    const second = first ^ (bytes[at + 13] as number);
+    const known = this.#find(first, bytes, at) ?? this.#find(second, bytes, at);
+    if (known !== undefined) return known;
+    const slot = this.#uuids[first] === undefined ? first : second;
     const uuid = uuidFromBytes(bytes, at);
-    this.#bytes.set(bytes.subarray(at, at + BYTES), start);
+    this.#bytes.set(bytes.subarray(at, at + BYTES), slot * BYTES);
     this.#uuids[slot] = uuid;
     return uuid;
   }
@@ -38,8 +39,9 @@ export class KnownUuids {
     return bytes;
   }
 
-  #isAt(start: number, bytes: Uint8Array, at: number): boolean {
-    for (let n = 0; n < BYTES; n++) if (this.#bytes[start + n] !== bytes[at + n]) return false;
-    return true;
+  #find(slot: number, bytes: Uint8Array, at: number): Uuid | undefined {
+    const known = this.#bytes;
+    for (let n = 0; n < BYTES; n++) if (known[slot * BYTES + n] !== bytes[at + n]) return undefined;
+    return this.#uuids[slot];
   }
 }

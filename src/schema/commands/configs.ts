@@ -244,7 +244,7 @@ const configDescription = mapped(
   sentDescription,
   (sent): ConfigDescription => {
     const [inForce] = sent.synonyms;
-    return { ...sent, value: inForce?.value ?? null, source: inForce?.source ?? 'DEFAULT_CONFIG' };
+    return Object.assign(sent, { value: inForce?.value ?? null, source: inForce?.source ?? 'DEFAULT_CONFIG' });
   },
   (config) => config,
 );

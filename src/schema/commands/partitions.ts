@@ -17,10 +17,10 @@ import {
   wrappedList,
 } from '../fields.ts';
 import { message } from '../message.ts';
+import { recovery } from '../partition-description.ts';
 import { type Change, change, ofBroker, query } from './declared.ts';
 import { onCluster, onTopics, onTopicsOf } from './needs.ts';
 import { consistency, type Query, type QueryReply, readFrom } from './query.ts';
-import { recovery } from './topics.ts';
 
 /** The ISR that a leader requests for one partition. */
 export interface RequestedIsr {

@@ -2,15 +2,13 @@
 
 import { type Failure, isFailure } from '../../base/error.ts';
 import type { Uuid } from '../../base/uuid.ts';
-import type { LeaderRecoveryState, PartitionDescription } from '../../metadata/records.ts';
+import type { PartitionDescription } from '../../metadata/records.ts';
 import { describedOrFailed, failed, outcome } from '../failures.ts';
 import {
   absentAs,
   bool,
-  frequentUuid,
   int32,
   localOnly,
-  mapped,
   optional,
   repeated,
   repeatedMessage,
@@ -21,6 +19,7 @@ import {
 } from '../fields.ts';
 import { message } from '../message.ts';
 import { oneofProperty } from '../oneof.ts';
+import { partitionDescription } from '../partition-description.ts';
 import type { PolicyVerdicts } from '../policy-request.ts';
 import { type ConfigDescription, type ConfigEntry, sentConfig } from './configs.ts';
 import { change, query } from './declared.ts';
@@ -248,28 +247,6 @@ export const listTopics = query<ListTopicsCommand, ListTopicsReply>('ListTopics'
     readFrom: [2, readFrom],
   },
   needs: () => [onTopic('DESCRIBE', null)],
-});
-
-/** Whether the leader is still recovering from an unclean election. */
-export const recovery = mapped<boolean, LeaderRecoveryState>(
-  bool,
-  (recovering) => (recovering ? 'RECOVERING' : 'RECOVERED'),
-  (state) => state === 'RECOVERING',
-);
-
-const partitionDescription = message<PartitionDescription>({
-  partition: [1, int32],
-  leader: [2, absentAs(-1, int32)],
-  leaderEpoch: [3, int32],
-  partitionEpoch: [4, int32],
-  leaderRecoveryState: [5, recovery],
-  replicas: [6, repeated(int32)],
-  isr: [7, repeated(int32)],
-  directories: [8, repeated(frequentUuid)],
-  addingReplicas: [9, repeated(int32)],
-  removingReplicas: [10, repeated(int32)],
-  elr: [11, repeated(int32)],
-  lastKnownElr: [12, repeated(int32)],
 });
 
 /** A topic with its partitions and configs. */
