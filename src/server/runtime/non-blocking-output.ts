@@ -56,6 +56,8 @@ export class NonBlockingOutput {
       if (this.#waitingBytes < before) idleMs = 0;
       else Atomics.wait(PAUSE, 0, 0, PAUSE_MS);
     }
+    if (this.#timer !== null) clearTimeout(this.#timer);
+    this.#timer = null;
   }
 
   /** Writes as much as the reader accepts. */

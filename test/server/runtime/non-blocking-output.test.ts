@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { createLogger } from '../../../src/server/runtime/logger.ts';
 import { NonBlockingOutput } from '../../../src/server/runtime/non-blocking-output.ts';
 
@@ -35,6 +35,8 @@ test('drops and counts lines while the reader stalls, and reports them when it r
 });
 
 test('on close, flushes everything to a slow reader but abandons a stalled one', () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
   const reader = new Reader();
   const output = new NonBlockingOutput((bytes) => {
     reader.capacity = Math.min(1, reader.capacity + 0.5);
@@ -46,6 +48,7 @@ test('on close, flushes everything to a slow reader but abandons a stalled one',
   const deaf = new NonBlockingOutput(() => 0);
   deaf.write('never read\n');
   deaf.finish();
+  expect(vi.getTimerCount()).toBe(0);
 });
 
 test('neither buffers nor throws after the reader has gone', () => {
