@@ -33,7 +33,9 @@ function deadInPage(page) {
  * {string} source
  */
 function deadInSource(source) {
-  const text = readFileSync(source, 'utf8').replace(/\s*\n\s*(\*|\/\/|#)?\s*/g, ' ');
+  const lines = readFileSync(source, 'utf8');
+  if (!lines.includes('docs/')) return [];
+  const text = lines.replace(/\s*\n\s*(\*|\/\/|#)?\s*/g, ' ');
   return [...text.matchAll(/\b(docs\/[\w.-]+\.md)((?:(?:,| and) \\?"[^"\\]+\\?")*)/g)].flatMap(
     ([, page = '', quoted = '']) => {
       if (!existsSync(page)) return [`${source}:1: there is no ${page}`];

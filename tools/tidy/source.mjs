@@ -111,7 +111,7 @@ function rootName(node) {
 function blankOut(text, spans) {
   let result = '';
   for (const span of [...spans].sort((a, b) => a.start - b.start))
-    result += text.slice(result.length, span.start) + span.text.replace(/[^\n]/g, ' ');
+    result += text.slice(result.length, span.start) + span.text.replace(/[^\n]+/g, (line) => ' '.repeat(line.length));
   return result + text.slice(result.length);
 }
 

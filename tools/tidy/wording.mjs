@@ -53,10 +53,12 @@ export function fragmentedTestNames(source) {
 }
 
 /** @param {Pick<Source, 'file' | 'text'>} source @param {readonly Span[]} spans @param {Matcher} matcher */
-function findWords(source, spans, { pattern, replacements }) {
+function findWords(source, spans, { pattern, suspect, replacements }) {
   if (EXEMPT.includes(source.file)) return [];
   const allowed = ALLOWED_NAMES.filter(({ paths }) => paths === undefined || isInside(source.file, paths));
   return spans.flatMap(({ text, start }) => {
+    // Few texts get past this test, which takes a fraction of the time.
+    if (!suspect.test(text)) return [];
     const rest = allowed.reduce((rest, { name }) => rest.replaceAll(name, ' '.repeat(name.length)), text);
     // Words of camelCase, snake_case and kebab-case count like words of a sentence. Lines stay where they are.
     const words = rest.replace(/(?<=[a-z\d])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])|_/g, ' ');
@@ -70,10 +72,17 @@ function findWords(source, spans, { pattern, replacements }) {
   });
 }
 
-/** One pattern, with a group for each entry. @param {import('./words.mjs').WordList} list */
+/**
+ * `pattern` has a group for each entry. `suspect` matches every text that may contain one, also inside a name.
+ * @param {import('./words.mjs').WordList} list
+ */
 function compile(list) {
   return {
     pattern: new RegExp(`\\b(?:${list.map(([words]) => `(${words})`).join('|')})\\b`, 'gi'),
+    suspect: new RegExp(
+      list.map(([words]) => words.replace(/\^|\(\?!.*?\)/g, '').replaceAll(' ', '.?')).join('|'),
+      'i',
+    ),
     replacements: list.map(([, replacement]) => replacement),
   };
 }
