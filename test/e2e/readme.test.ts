@@ -9,6 +9,7 @@ import { scratchForAllTests } from '../fixtures/scratch.ts';
 import { freePorts } from './cluster.ts';
 import { runJson } from './program.ts';
 import { until } from './until.ts';
+import { untilPartitions } from './until-partitions.ts';
 
 type Topics = readonly { readonly partitions: readonly { readonly leader: number }[] }[];
 
@@ -44,8 +45,7 @@ test("the README's commands start a cluster by hand, which replaces a killed lea
   await until(() => /101.*unfenced/.test(output) && /102.*unfenced/.test(output), 'both brokers to be unfenced');
   await type(use, 'the second block');
   expect(output).toMatch(/Leader: 102/);
-  await until(async () => {
-    const [topic] = await runJson<Topics>(['topics', 'describe', '--topic', 't'], { cwd });
-    return topic?.partitions.map(({ leader }) => leader).join() === '101,101';
-  }, 'broker 101 to lead both partitions');
+  await untilPartitions(controllers, 't', ({ leader }) => leader === 101, 'broker 101 to lead both partitions');
+  const [topic] = await runJson<Topics>(['topics', 'describe', '--topic', 't'], { cwd });
+  expect(topic?.partitions.map(({ leader }) => leader)).toEqual([101, 101]);
 });

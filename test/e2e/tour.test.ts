@@ -5,7 +5,8 @@ import { afterEach, expect, test } from 'vitest';
 import { systemCodeOf } from '../../src/base/error.ts';
 import { freePortBlock } from './cluster.ts';
 import { isAlive, Program, runJson } from './program.ts';
-import { pause, until } from './until.ts';
+import { pause } from './until.ts';
+import { untilPartitions } from './until-partitions.ts';
 
 interface Ready {
   readonly clusterId: string;
@@ -57,6 +58,10 @@ class Dev {
   get process(): Program {
     if (this.#process === null) throw new Error('dev was not started');
     return this.#process;
+  }
+
+  get bootstrap(): readonly string[] {
+    return [0, 1, 2].map((index) => `127.0.0.1:${this.basePort + index}`);
   }
 
   get config(): string {
@@ -175,10 +180,10 @@ test("the README's tour of dev works, including Ctrl-C and killing a controller 
   expect(second.clusterId).toBe(first.clusterId);
   expect(await dev.unfencedBrokers()).toEqual(BROKERS);
   expect((await dev.topic('t')).topicId).toBe(created.topicId);
-  const tour = dev;
-  const isrsAreFull = async (): Promise<boolean> =>
-    (await tour.topic('t')).partitions.every(({ isr }) => isr.length === 3);
-  await until(isrsAreFull, 'full ISRs after the second start');
+  const { bootstrap } = dev;
+  const untilIsrsAreFull = (when: string): Promise<void> =>
+    untilPartitions(bootstrap, 't', ({ isr }) => isr.length === 3, `full ISRs ${when}`);
+  await untilIsrsAreFull('after the second start');
 
   const before = await dev.json<QuorumData>('quorum', 'describe', '--status');
   const active = `controller-${before.leaderId}`;
@@ -189,10 +194,7 @@ test("the README's tour of dev works, including Ctrl-C and killing a controller 
   expect(after.leaderEpoch).toBeGreaterThan(before.leaderEpoch);
   await dev.json('topics', 'create', '--topic', 'after', '--partitions', '1', '--replication-factor', '1');
 
-  await until(
-    async () => (await tour.topic('t')).partitions.every(({ isr }) => !isr.includes(102)),
-    'the dead broker to be out of all ISRs',
-  );
+  await untilPartitions(bootstrap, 't', ({ isr }) => !isr.includes(102), 'the dead broker to be out of all ISRs');
   const moved = await dev.topic('t');
   for (const { leader, isr } of moved.partitions) {
     expect([101, 103]).toContain(leader);
@@ -202,7 +204,7 @@ test("the README's tour of dev works, including Ctrl-C and killing a controller 
 
   await dev.restart(active);
   await dev.restart('broker-102');
-  await until(isrsAreFull, 'full ISRs after the restart');
+  await untilIsrsAreFull('after the restart');
   expect(await dev.unfencedBrokers()).toEqual(BROKERS);
   expect(await dev.json<{ topic: string }[]>('topics', 'list')).toHaveLength(2);
 

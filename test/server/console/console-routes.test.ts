@@ -30,12 +30,13 @@ import { until } from '../../e2e/until.ts';
 import { SmallConsole } from './small-console.ts';
 
 let shown: SmallConsole;
+const epochs = new Map<number, number>();
 const SECRET = 'geheim-4711';
 
 beforeAll(async () => {
   // The brokers send no heartbeats.
   shown = await SmallConsole.start('timers:\n  brokerSessionTimeoutMs: 3600000\n');
-  for (const broker of [101, 102]) await shown.addBroker(broker);
+  for (const broker of [101, 102]) epochs.set(broker, await shown.addBroker(broker));
   await shown.addBroker(103, true);
   const assignment = (replicas: readonly number[]) => ({
     partitions: -1,
@@ -74,6 +75,8 @@ describe('maintenance', () => {
   });
 
   test('says that a broker may stop if the outage of a topic with one replica is accepted', async () => {
+    // The check does not count on a broker that has been silent for some seconds.
+    for (const [broker, epoch] of epochs) await shown.heartbeat(broker, epoch, {});
     const { reasons, command } = await get<StopCheck>('/api/stop-check/102');
     expect(reasons).toContainEqual(expect.stringContaining('nothing else stands in the way'));
     expect(command).toContain('--accept-no-spare all');
