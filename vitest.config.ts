@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
+import { FORBIDS_SKIPS, NoSkips } from './test/setup/no-skips.ts';
 
 /** Tests of the examples run against the sources of the library that they import by its name. */
 const resolve = { alias: { quorate: fileURLToPath(new URL('./src/index.ts', import.meta.url)) } };
@@ -23,15 +24,20 @@ const SEED = 'test/seed.ts';
 
 /**
  * Each process takes one file after the other: to load everything again for each took as long as the tests.
- * test/leaves-nothing.ts sees that they do not disturb each other.
+ * test/setup/leaves-nothing.ts sees that they do not disturb each other.
  */
-const shared = { isolate: false, setupFiles: [SEED, 'test/leaves-nothing.ts'] };
+const shared = { isolate: false, setupFiles: [SEED, 'test/setup/leaves-nothing.ts'] };
 
 /**
  * Unit and end-to-end tests share their workers. Many tests wait, so there is one worker more than there are
  * processors. test/e2e/cluster.ts has port ranges for nine workers.
  */
-const quick = { ...shared, maxWorkers: Math.min(availableParallelism() + 1, 9), sequence: { groupOrder: 1 } };
+const quick = {
+  ...shared,
+  maxWorkers: Math.min(availableParallelism() + 1, 9),
+  sequence: { groupOrder: 1 },
+  setupFiles: [...shared.setupFiles, 'test/setup/between-files.ts'],
+};
 
 /** These timeouts only end tests that hang. On a busy machine, a test can take minutes. */
 const processTimeouts = { testTimeout: 400_000, hookTimeout: 180_000 };
@@ -42,6 +48,7 @@ const report = process.env.TEST_REPORT_FILE;
 export default defineConfig({
   test: {
     ...(report !== undefined && { reporters: ['default', 'json'], outputFile: report }),
+    ...(FORBIDS_SKIPS && { reporters: ['default', new NoSkips()] }),
     projects: [
       {
         resolve,

@@ -1,17 +1,19 @@
 // The steps of `.ci/run`. It runs first what fails most often. This file and those that it imports must run before
 // `npm ci`.
 import { FETCH_KAFKA, KAFKA_SMOKE, MISTAKES, RANDOM_FAILURES, TWIN_RUN } from './kafka-steps.mjs';
-import { runSteps } from './run-steps.mjs';
+import { ENVIRONMENT, runSteps } from './run-steps.mjs';
 import { COMPILE_TESTS, LONG, program } from './steps.mjs';
+
+// See test/setup/no-skips.ts. The new user may skip tests, because those run again with this environment.
+Object.assign(ENVIRONMENT, { TEST_NO_SKIPS: '1' });
 
 await runSteps([
   ['install and build', 'npm ci'],
   FETCH_KAFKA,
   ['jars against their source', 'node tools/build-jars.mjs --check'],
-  // The tests of the console and of the metrics would skip themselves without these.
   ['Chromium and Prometheus', `${install('chromium', 'chromium')} && ${install('promtool', 'prometheus')}`],
-  // So would the tests on the machines.
   ['iproute2 and nftables', `${install('ip', 'iproute2')} && ${install('nft', 'nftables')}`],
+  ['fish and zsh', `${install('fish', 'fish')} && ${install('zsh', 'zsh')}`],
   COMPILE_TESTS,
   ['npm start and npm test, as a new user', 'node tools/test-as-new-user.mjs'],
   ...LONG,

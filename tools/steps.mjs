@@ -7,6 +7,8 @@
 const FIRST_SEED = 1;
 /** `npm test` runs the first lite seeds, and the long tests run the others. */
 const FIRST_SEEDS = 40;
+/** With several jobs, the simulator sets this by itself (test/sim/cli/seed-pool.ts). */
+const LARGE_HEAP = 'NODE_OPTIONS=--max-semi-space-size=32';
 /** Each profile is one run, because only a run of this length is checked for its minimum coverage. */
 const FURTHER_SEEDS = [
   ...['evidence', 'kafka', 'moves'].map((profile) => `${simulator(profile, 100, FIRST_SEED)} --require-coverage`),
@@ -45,7 +47,7 @@ export const QUICK = [
   [
     // One run of vitest gives each of its processes its own ports.
     ['unit and end-to-end tests', 'vitest run --project unit --project e2e'],
-    ['simulator', `${simulator('lite', FIRST_SEEDS, FIRST_SEED)} --jobs 1`],
+    ['simulator', `${LARGE_HEAP} ${simulator('lite', FIRST_SEEDS, FIRST_SEED)} --jobs 1`],
   ],
 ];
 

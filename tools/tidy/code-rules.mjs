@@ -20,7 +20,7 @@ export function strayGrpcClients(source) {
   return findInCode(source, /\bnew Client\(/g, () => `only ${CLIENT_CHANNEL} may create a gRPC client`);
 }
 
-/** Test files share their modules (test/leaves-nothing.ts). @param {Source} source */
+/** Test files share their modules (test/setup/leaves-nothing.ts). @param {Source} source */
 export function moduleMocks(source) {
   const mocks = /\bvi\.(mock|doMock|unmock|doUnmock|resetModules)\b/g;
   return findInCode(source, mocks, (call) => `${call} would affect other test files; pass in a fake instead`);

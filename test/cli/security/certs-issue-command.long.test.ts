@@ -6,7 +6,8 @@ import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { Authority, type CertificateAndKey } from '../../../src/net/tls/authority.ts';
 import { scratchForAllTests } from '../../fixtures/scratch.ts';
-import { KEYS_TIMEOUT_MS, newKeys } from '../../net/tls/test-certificates.ts';
+import { KEYS_TIMEOUT_MS } from '../../net/tls/test-certificates.ts';
+import { newKeys } from '../../net/tls/test-keys.ts';
 import { goldenTranscripts } from '../golden-transcripts.ts';
 import { run } from '../run-in-process.ts';
 

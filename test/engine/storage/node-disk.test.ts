@@ -169,12 +169,13 @@ describe.each(['flock', 'pid-file'] as const)('directory lock by %s', (method) =
     lockDirectory(directory, method).release();
   });
 
-  it.runIf(method === 'flock' && existsSync('/proc/self/stat'))('names no process id of another container', () => {
-    const lock = lockDirectory(directory, method);
-    writeFileSync(join(directory, '.lock'), `1 ${Number.MAX_SAFE_INTEGER}\n`);
-    expect(() => lockDirectory(directory, method)).toThrow('is in use by a process in another container');
-    lock.release();
-  });
+  if (method === 'flock')
+    it.runIf(existsSync('/proc/self/stat'))('names no process id of another container', () => {
+      const lock = lockDirectory(directory, method);
+      writeFileSync(join(directory, '.lock'), `1 ${Number.MAX_SAFE_INTEGER}\n`);
+      expect(() => lockDirectory(directory, method)).toThrow('is in use by a process in another container');
+      lock.release();
+    });
 
   it('takes over a lock left by a process that has exited', () => {
     const gone = spawnSync(process.execPath, ['-e', 'process.stdout.write(String(process.pid))'], { encoding: 'utf8' });

@@ -1,12 +1,11 @@
 /** Authorities and certificates for tests. Keys are slow to generate, so all certificates of an authority share one. */
-import { generateKeyPair } from 'node:crypto';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
 import forge from 'node-forge';
-import { Authority, type CertificateAndKey, type KeyPair } from '../../../src/net/tls/authority.ts';
+import { Authority, type CertificateAndKey } from '../../../src/net/tls/authority.ts';
 import type { TlsFiles } from '../../../src/net/tls/tls-files.ts';
+import { newKeys } from './test-keys.ts';
 
 const DAY_MS = 86_400_000;
 /** How long a busy machine may take to make keys. */
@@ -57,14 +56,6 @@ export class TestCertificates {
   }
 }
 
-export function newKeys(): Promise<KeyPair> {
-  return promisify(generateKeyPair)('rsa', {
-    modulusLength: 2048,
-    publicKeyEncoding: { type: 'spki', format: 'pem' },
-    privateKeyEncoding: { type: 'pkcs8', format: 'pem' },
-  });
-}
-
 export async function newAuthority(name: string): Promise<Authority> {
   const keys = await newKeys();
   const [from, to] = [new Date(Date.now() - 10 * DAY_MS), new Date(Date.now() + 10 * DAY_MS)];
@@ -108,11 +99,7 @@ export async function madeElsewhere(
   extensions: readonly object[] = [AT_THIS_MACHINE],
   bits = 2048,
 ): Promise<CertificateAndKey> {
-  const { publicKey, privateKey } = await promisify(generateKeyPair)('rsa', {
-    modulusLength: bits,
-    publicKeyEncoding: { type: 'spki', format: 'pem' },
-    privateKeyEncoding: { type: 'pkcs8', format: 'pem' },
-  });
+  const { publicKey, privateKey } = await newKeys(bits);
   const certificate = forge.pki.createCertificate();
   certificate.publicKey = forge.pki.publicKeyFromPem(publicKey);
   certificate.serialNumber = '4d';

@@ -12,7 +12,8 @@ import { type Comparison, compareSetups, differencesOf } from '../../../src/node
 import type { NodeSetup } from '../../../src/node/restart/comparison/node-setup.ts';
 import { hasPartitions, readSetup, withStoresInUse } from '../../../src/node/restart/comparison/read-setup.ts';
 import { secretInKey, secretInVariable } from '../../fixtures/planted-secrets.ts';
-import { KEYS_TIMEOUT_MS, newKeys } from '../../net/tls/test-certificates.ts';
+import { KEYS_TIMEOUT_MS } from '../../net/tls/test-certificates.ts';
+import { newKeys } from '../../net/tls/test-keys.ts';
 
 /** A replacement, or lines to add. */
 type Edit = readonly [string | RegExp, string] | string;

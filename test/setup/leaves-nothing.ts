@@ -3,7 +3,7 @@
  * fails the file that does, instead of another one later. vitest restores mocks by itself.
  */
 import { afterAll, expect } from 'vitest';
-import { until } from './e2e/until.ts';
+import { until } from '../e2e/until.ts';
 
 /** Servers, child processes and sockets close a moment after the request to close. */
 const CLOSING_MS = 30_000;
