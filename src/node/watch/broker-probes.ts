@@ -1,11 +1,14 @@
 /** The probes of the brokers that the active controller has named, and the memory of which addresses have responded. */
 import { addressText } from '../../config/address.ts';
+import { BoundedMap } from '../../net/bounded-map.ts';
 import type { BrokerSighting, WatchedBroker } from '../../schema/commands/node-reports.ts';
 import { BrokerProbe, type BrokerProbeContext, type ProbedBroker } from './broker-probe.ts';
 import { clientListeners, type ListenerChoice, replicaListeners } from './replica-listeners.ts';
 
 /** A port for clients is probed at every third tick, because there may be several. */
 const PAUSES_MS = { replicas: 0, clients: 500 };
+/** A node does not learn that a broker is gone for good. It probes only a few brokers at a time. */
+const MAX_KNOWN = 1_000;
 
 type Users = keyof typeof PAUSES_MS;
 
@@ -16,7 +19,7 @@ export class BrokerProbes {
   /** By the id of the broker and the name of the listener. */
   readonly #probes = new Map<string, BrokerProbe>();
   /** The address at which each of these responded to a probe that has ended. */
-  readonly #known = new Map<string, string>();
+  readonly #known = new BoundedMap<string, string>(MAX_KNOWN);
 
   /** `users`: of the listeners to probe. */
   constructor(choice: ListenerChoice, context: BrokerProbeContext, users: Users = 'replicas') {
