@@ -27,7 +27,7 @@ interface HeapNode {
 export type Census = ReadonlyMap<string, readonly number[]>;
 
 /** These say nothing about who owns their content. */
-const CONTAINER = /^(Object|Array|Map|Set|Queue|system .*|\{.*)$/;
+const CONTAINER = /^(Object|Array|Map|Set|Queue|\{.*)$/;
 /** V8 makes these as it compiles. */
 const COMPILED = ['code', 'object shape'];
 
@@ -41,14 +41,15 @@ export function censusOf(snapshot: string, caches: readonly string[]): Census {
     const { id, type, name, children } = must(nodes[index], 'an edge leads to a node');
     if (COMPILED.includes(type) || (type === 'object' && caches.includes(name))) continue;
     const isString = type.endsWith('string');
+    const isObject = type === 'object' && !name.startsWith('system ');
     // V8's own roots have the names in all code that has run.
-    if (type === 'object' || type === 'closure' || (isString && owner !== 'the root')) {
+    if (isObject || type === 'closure' || (isString && owner !== 'the root')) {
       const kind = `${isString ? 'string' : name || 'function'} in ${owner}`;
       const ids = census.get(kind) ?? [];
       ids.push(id);
       census.set(kind, ids);
     }
-    const isOwner = type === 'object' && !CONTAINER.test(name);
+    const isOwner = isObject && !CONTAINER.test(name);
     for (const child of children) if (!owners.has(child)) owners.set(child, isOwner ? name : owner);
   }
   return census;
