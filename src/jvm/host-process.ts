@@ -26,6 +26,8 @@ export const OVERDUE_MS = 5_000;
 const PING = { intervalMs: 1_000, silentAfter: 3, killedAfter: 15, line: '{"id":0,"method":"ping"}\n' };
 const MAX_UNSENT_BYTES = 64 << 20;
 const MAX_LINE = 1_000;
+/** Neither a part of a stack trace, nor one of the two lines that follow the cause of each failed start. */
+const TELLING_LINE = /^(?!Error: (Could not create the Java|A fatal exception))\S/;
 /** Node cannot read from a child's standard input, so the shell makes descriptor 3 that input. */
 const WITH_SOCKET = ['-c', 'exec "$@" <&3 3<&- 2>&1', 'sh'];
 
@@ -62,7 +64,7 @@ export class HostProcess {
     );
     this.#socket = readLines(child.stdio?.[3], (line) => this.#receive(line));
     readLines(child.stdout, (line) => {
-      if (/^\S/.test(line)) this.#lastOutput = ` (${line.slice(0, MAX_LINE)})`;
+      if (TELLING_LINE.test(line)) this.#lastOutput = ` (${line.slice(0, MAX_LINE)})`;
       events.onOutput(line.slice(0, MAX_LINE));
     });
   }

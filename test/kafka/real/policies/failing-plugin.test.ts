@@ -63,6 +63,13 @@ describe.skipIf(kafkaProblem() !== null)('a plug-in', { timeout: 120_000 }, () =
     expect(await health()).toMatch(/Healthy: +yes/);
   });
 
+  test('whose JVM has a wrong option is refused with that option', async () => {
+    const { stdout, stderr } = await run(['config', 'validate', '-c', file], {
+      wrapper: ['env', 'PLUGIN_JVM_OPTS=-Xmx1Q'],
+    });
+    expect(stdout + stderr).toContain('Invalid maximum heap size: -Xmx1Q');
+  });
+
   test('that throws allows nothing, and health and an alert say so', async () => {
     const prometheus = await RealPrometheus.scraping(dir, [url]);
     onTestFinished(() => prometheus.stop());
