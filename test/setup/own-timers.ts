@@ -24,7 +24,17 @@ export function clearOwnTimers(): void {
   started.clear();
 }
 
-function isOwn({ stack = '' }: Error): boolean {
-  const [_message, _proxy, caller] = stack.split('\n');
+/** Whether a timer that this file has started may still fire. */
+export function hasTimerOf(file: string): boolean {
+  return [...started].some(([timer, origin]) => timer._destroyed !== true && callerOf(origin)?.includes(file));
+}
+
+function isOwn(origin: Error): boolean {
+  const caller = callerOf(origin);
   return caller !== undefined && !/node_modules|node:/.test(caller);
+}
+
+function callerOf({ stack = '' }: Error): string | undefined {
+  const [_message, _proxy, caller] = stack.split('\n');
+  return caller;
 }

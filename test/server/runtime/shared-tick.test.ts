@@ -27,6 +27,7 @@ test('does not run a check that another has stopped in the same tick', () => {
 });
 
 test('keeps the process alive only while a check asks for that', () => {
+  vi.useRealTimers();
   const started = vi.spyOn(globalThis, 'setInterval');
   const stops = [onTick(() => {}, { keepsAlive: true }), onTick(() => {})];
   const timer: NodeJS.Timeout = started.mock.results[0]?.value;
