@@ -56,7 +56,7 @@ function findNodeLicense() {
 /** Users link to the script from their PATH, so it follows links to find its folder. @param {string} script */
 function useOwnNode(script) {
   const parts = readFileSync(script, 'utf8').split('exec node ');
-  if (parts.length < 2) fail('bin/quorate must start Node with `exec node`');
+  if (parts.length !== 2) fail('bin/quorate must start Node in one place, with `exec node`');
   writeFileSync(script, parts.join('exec "$(dirname "$(readlink -f "$0")")/../node/bin/node" '));
 }
 

@@ -41,7 +41,7 @@ VOLUME /var/lib/quorate
 EXPOSE 9093 9190
 HEALTHCHECK --interval=10s --timeout=10s --start-period=60s CMD ["node", "/app/dist/program/main.js", "ready"]
 # No shell: the signal to stop reaches the controller itself.
-ENTRYPOINT ["node", "--v8-pool-size=0", "--max-semi-space-size=4", "/app/dist/program/main.js"]
+ENTRYPOINT ["node", "--v8-pool-size=0", "/app/dist/program/main.js"]
 CMD ["controller", "--format-if-empty"]
 
 FROM ${KAFKA_IMAGE} AS kafka

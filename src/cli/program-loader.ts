@@ -114,15 +114,9 @@ function keepBytecode(): void {
   setFlagsFromString('--no-flush-bytecode');
 }
 
-/** bin/quorate gives this flag only to nodes. Here it is too late to size the heap, but lets all share one cache. */
-function matchFlagsOfNodes(): void {
-  setFlagsFromString('--max-semi-space-size=4');
-}
-
 // V8 accepts a cache only with the flags that it was written with.
 compileEarly();
 keepBytecode();
-matchFlagsOfNodes();
 reduceGarbageCollection();
 if (BUILD !== null && process.env.CACHE_CODE === 'true') process.once('exit', writeCache);
 load('./cli.js');

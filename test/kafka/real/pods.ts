@@ -27,12 +27,7 @@ export interface Container {
 
 export const ORDINALS: readonly number[] = NODE_IDS.map((node) => node - 1);
 /** The command of Quorate's images. */
-export const ENTRYPOINT: Command = [
-  '/opt/node',
-  '--v8-pool-size=0',
-  '--max-semi-space-size=4',
-  '/app/dist/program/main.js',
-];
+export const ENTRYPOINT: Command = ['/opt/node', '--v8-pool-size=0', '/app/dist/program/main.js'];
 
 export class Pods {
   readonly #machines: Machines;
