@@ -10,7 +10,7 @@ import type { PreloadRequest } from './preload.ts';
 
 export const CLUSTER_ID = 'bG9uZy1saWZlLWNsdXN0ZQ';
 /** As bin/quorate sets them. */
-const FLAGS = ['--v8-pool-size=0', '--max-semi-space-size=4'];
+const FLAGS = ['--v8-pool-size=0'];
 const PRELOAD = ['--expose-gc', '--import', new URL('preload.js', import.meta.url).href];
 const KIB = 1024;
 
