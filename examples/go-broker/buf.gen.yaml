@@ -12,6 +12,8 @@ inputs:
       - quorate.v1.AdminService.DescribeCluster
       - quorate.v1.BrokerService
       - quorate.v1.Error
+      # buf leaves out a file unless this list names one of its types.
+      - quorate.v1.Record
 plugins:
   - local: [go, tool, protoc-gen-go]
     out: gen
