@@ -10,7 +10,14 @@ import type { ExecuteOptions } from './call-options.ts';
 import { ClientSecurity, type SecurityOptions } from './client-tls.ts';
 import { readAddress } from './core/address.ts';
 import { AdminCore } from './core/admin-core.ts';
-import type { AdminEffect, AdminEvent, AdminReplies, AdminRequest, AdminResult } from './core/admin-events.ts';
+import type {
+  AdminEffect,
+  AdminEvent,
+  AdminReplies,
+  AdminReply,
+  AdminRequest,
+  AdminResult,
+} from './core/admin-events.ts';
 import type { AdminCoreOptions, ResolvedAdminCoreOptions } from './core/admin-options.ts';
 import { type LinkNumber, lostLink } from './core/controller-link.ts';
 import { CoreLoop } from './core-loop.ts';
@@ -23,8 +30,8 @@ const SAME_EVERYWHERE: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['INVALID_REQ
 
 interface Waiting {
   readonly kind: AdminRequest['kind'];
-  readonly resolve: (reply: never) => void;
-  readonly reject: (error: QuorateError) => void;
+  /** null: the request has ended. */
+  promise: { resolve(reply: never): void; reject(error: QuorateError): void } | null;
 }
 
 export class AdminCalls {
@@ -68,7 +75,7 @@ export class AdminCalls {
   submit<K extends AdminRequest['kind']>(request: AdminRequest, options: ExecuteOptions): Promise<AdminReplies[K]> {
     const number = ++this.#lastNumber;
     return new Promise<AdminReplies[K]>((resolve, reject) => {
-      this.#waiting.set(number, { kind: request.kind, resolve, reject });
+      this.#waiting.set(number, { kind: request.kind, promise: { resolve, reject } });
       this.#loop.post({ kind: 'submit', number, request, timeoutMs: options.timeoutMs ?? null });
     });
   }
@@ -136,14 +143,20 @@ export class AdminCalls {
       case 'send':
         this.#send(effect.link, effect.number, effect.request);
         break;
-      case 'settle': {
-        const waiting = this.#waiting.get(effect.number);
-        this.#waiting.delete(effect.number);
-        if (isFailure(effect.result)) waiting?.reject(errorOf(withUpgradeAdvice(waiting.kind, effect.result)));
-        else waiting?.resolve(effect.result as never);
+      case 'settle':
+        this.#settle(effect.number, effect.result);
         break;
-      }
     }
+  }
+
+  #settle(number: number, result: AdminReply | Failure): void {
+    const waiting = this.#waiting.get(number);
+    if (waiting === undefined) return;
+    this.#waiting.delete(number);
+    if (isFailure(result)) waiting.promise?.reject(errorOf(withUpgradeAdvice(waiting.kind, result)));
+    else waiting.promise?.resolve(result as never);
+    // A Map's former tables keep its deleted entries until a full garbage collection. They must not keep large replies.
+    waiting.promise = null;
   }
 
   #open(link: LinkNumber, address: string): void {
