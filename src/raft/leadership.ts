@@ -53,6 +53,7 @@ export function beginLeadership(core: Core, candidate: Candidate): void {
     heardOf: new Set(),
     majorityHeardMs: nowMs,
     announceAtMs: nowMs,
+    allFetchUntilMs: nowMs,
     hasMoved: core.log.history.hasMoved(options.self.id, options.endpoints),
     reachedAt: new Map(),
     probeAtMs: new Map(),
@@ -280,13 +281,19 @@ export function deadlineOfLeader(core: Core, leader: Leader): number {
     const announceAtMs = leader.hasMoved ? leader.announceAtMs : Number.POSITIVE_INFINITY;
     return Math.min(handOverMs, parkedMs, announceAtMs);
   }
-  return Math.min(handOverMs, parkedMs, checkQuorumDeadlineMs(core, leader), leader.announceAtMs);
+  const announceAtMs = Math.max(leader.announceAtMs, leader.allFetchUntilMs);
+  return Math.min(handOverMs, parkedMs, checkQuorumDeadlineMs(core, leader), announceAtMs);
 }
 
 /** Announces the leader to voters that did not fetch recently. */
 function announce(core: Core, leader: Leader): void {
   leader.announceAtMs = core.nowMs + core.options.beginQuorumEpochIntervalMs;
-  for (const voter of core.otherVoters) announceTo(core, keyOf(voter), leader.replicas.ofVoter(voter));
+  leader.allFetchUntilMs = core.nowMs + core.options.fetchTimeoutMs;
+  for (const voter of core.otherVoters) {
+    const progress = leader.replicas.ofVoter(voter);
+    leader.allFetchUntilMs = Math.min(leader.allFetchUntilMs, fetchesUntilMs(core, progress));
+    announceTo(core, keyOf(voter), progress);
+  }
   if (leader.hasMoved && !core.hasOtherVoters) announceToObservers(core, leader);
 }
 
@@ -304,9 +311,13 @@ function announceToObservers(core: Core, leader: Leader): void {
   }
 }
 
+/** When a replica no longer counts as fetching, unless it fetches again. */
+function fetchesUntilMs(core: Core, progress: ReplicaProgress | undefined): number {
+  return progress === undefined ? core.nowMs : progress.lastFetchMs + core.options.fetchTimeoutMs;
+}
+
 function announceTo(core: Core, replica: ReplicaKey, progress: ReplicaProgress | undefined): void {
-  const isFetching = progress !== undefined && core.nowMs - progress.lastFetchMs < core.options.fetchTimeoutMs;
-  if (isFetching || core.pending.isWaitingFor(replica.id)) return;
+  if (core.nowMs < fetchesUntilMs(core, progress) || core.pending.isWaitingFor(replica.id)) return;
   core.send(replica.id, {
     ...core.requestHead(),
     kind: 'BeginQuorumEpoch',

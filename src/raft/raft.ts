@@ -148,6 +148,10 @@ export class Raft {
     return this.#core.log.end;
   }
 
+  hasVoter(id: number): boolean {
+    return this.#core.voters.some((voter) => voter.id === id);
+  }
+
   /** The epoch that this node leads; null: it does not lead. */
   get ledEpoch(): Epoch | null {
     return this.#core.role.kind === 'leader' ? this.#core.epoch : null;

@@ -102,6 +102,8 @@ export interface Leader {
   /** When that was. */
   majorityHeardMs: number;
   announceAtMs: number;
+  /** Until then, all voters count as fetching. So the leader need not wake up only to announce itself. */
+  allFetchUntilMs: number;
   /** The log has a former address of this node, which others may still use. */
   readonly hasMoved: boolean;
   /** The address at which each voter was last reached, also this node. */

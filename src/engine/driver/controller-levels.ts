@@ -13,7 +13,7 @@ import type { DriverContext } from './context.ts';
 import type { ComparedMember } from './hashes/state-comparison.ts';
 
 export interface MembershipDependencies extends Pick<DriverContext, 'clock' | 'raftOptions'> {
-  readonly raft: Pick<Raft, 'describe' | 'ledEpoch'>;
+  readonly raft: Pick<Raft, 'describe' | 'hasVoter' | 'ledEpoch'>;
 }
 
 /** The version to assume for a release that does not report one. */
@@ -51,6 +51,11 @@ export class ControllerLevels {
       return;
     if (this.others().some((member) => matches(member, replica)))
       this.#levels.set(replica.id, { newestMetadataVersion, newestQuorateVersion });
+  }
+
+  /** Each report of a node asks this several times, so voters are found without a description of the quorum. */
+  isMember(id: number): boolean {
+    return this.#context.raft.hasVoter(id) || membersOf(this.#context).some((member) => member.id === id);
   }
 
   /** All members except this node, as the leader knows them. */

@@ -24,8 +24,7 @@ export interface Machine {
 /** Builds these parts for `state`, and continues from the last record that it has applied. */
 export function buildMachine(context: Dependencies, state: MetadataState, { hashes, levels }: StateWatch): Machine {
   const { options, controllerOptions, random } = context;
-  const isController = (id: number): boolean =>
-    id === options.nodeId || levels.others().some((other) => other.id === id);
+  const isController = (id: number): boolean => id === options.nodeId || levels.isMember(id);
   const controller = new ControllerCore(
     state,
     controllerOptions,

@@ -398,13 +398,14 @@ class Ending {
     const { log, monitor } = this.#parts;
     const look = (): void => {
       if (this.#stopping) return;
-      const { msSinceLeader, raft, state } = driver.inspect();
+      const inspection = driver.inspect();
+      const { msSinceLeader, raft, state } = inspection;
       const status = driver.status();
       readiness.update(status, msSinceLeader, raft.timeoutFactor);
       metrics.noteStatus(status, state);
       grpc.setServing('', ready.problem === null);
-      serving.listeners?.update(driver.inspect().state.brokers.active());
-      serving.minimums.update(driver.inspect());
+      serving.listeners?.update(state.brokers.active());
+      serving.minimums.update(inspection);
       void serveRestartCheck(driver);
     };
     look();

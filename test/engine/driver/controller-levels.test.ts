@@ -32,7 +32,11 @@ test('raises a feature level once all controllers have fetched', () => {
 
 test("trusts only members' feature ranges from the current epoch, and assumes level 21 if none is sent", () => {
   const raft = raftOf(1, restored([1, 2, 3]));
-  const reported = { ledEpoch: fetchRequest(2).epoch, describe: (nowMs: number) => raft.describe(nowMs) };
+  const reported = {
+    ledEpoch: fetchRequest(2).epoch,
+    describe: (nowMs: number) => raft.describe(nowMs),
+    hasVoter: (id: number) => raft.hasVoter(id),
+  };
   const clock = { monotonicMs: () => 0, wallMs: () => 0 };
   const raftOptions = resolveRaftOptions({
     self: { id: 1, directoryId: directoryOf(1) },
@@ -49,6 +53,7 @@ test("trusts only members' feature ranges from the current epoch, and assumes le
     [3, 21],
   ]);
   expect(levels.others().map(({ newestQuorateVersion }) => newestQuorateVersion)).toEqual([1, 0]);
+  expect([2, 4].map((id) => levels.isMember(id))).toEqual([true, false]);
   reported.ledEpoch++;
   expect(newest()).toEqual([
     [2, null],

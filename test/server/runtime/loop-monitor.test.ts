@@ -29,6 +29,8 @@ test('samples rarely when idle and often after a stall, and reports the stall on
   expect([monitor.take().maxStallMs, monitor.take().maxStallMs]).toEqual([expect.closeTo(700, -1), 0]);
   samplesWithin(1_000);
   expect(samplesWithin(1_000)).toBe(5);
+  stalledMs += 40;
+  expect(samplesWithin(1_000), 'after a short wait for a processor').toBe(5);
   monitor.stop();
   monitor.take();
   expect(samplesWithin(1_000)).toBe(0);

@@ -9,8 +9,11 @@ import { onTick, TICK_MS } from './shared-tick.ts';
  */
 const BUSY_INTERVAL_MS = 10;
 const IDLE_INTERVAL_MS = TICK_MS;
-/** The process is busy if its event loop works for this share of the time, and for BUSY_FOR_MS afterwards. */
-const BUSY_SHARE = 0.1;
+/**
+ * The process is busy if its event loop works for this share of the time, and for BUSY_FOR_MS afterwards. Waits for a
+ * processor count as work, so an idle process beside a busy broker often reaches a tenth.
+ */
+const BUSY_SHARE = 0.3;
 const BUSY_FOR_MS = 1_000;
 
 /** How long the event loop has been busy since the process started. */
