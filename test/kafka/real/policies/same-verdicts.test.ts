@@ -28,6 +28,8 @@ test.skipIf(kafkaProblem() !== null)(
       rmSync(requests, { force: true });
       const { stdout } = await promisify(execFile)('java', [
         '-XX:TieredStopAtLevel=1',
+        // Until the broker has started, the client logs each attempt to connect.
+        '-Dorg.slf4j.simpleLogger.defaultLogLevel=error',
         '-cp',
         classPath,
         'Requests',
