@@ -2,9 +2,9 @@ import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 import { FORBIDS_SKIPS, NoSkips } from './test/setup/no-skips.ts';
+import { LIBRARY } from './test/setup/typescript-hooks.mjs';
 
-/** Tests of the examples run against the sources of the library that they import by its name. */
-const resolve = { alias: { quorate: fileURLToPath(new URL('./src/index.ts', import.meta.url)) } };
+const resolve = { alias: { quorate: fileURLToPath(LIBRARY) } };
 
 /** Slow files, which `npm run test:long` runs. CONTRIBUTING.md has the rule. */
 const LONG = 'test/**/*.long.test.ts';
@@ -35,8 +35,11 @@ const shared = { isolate: false, setupFiles: [SEED, 'test/setup/leaves-nothing.t
 const quick = {
   ...shared,
   maxWorkers: Math.min(availableParallelism() + 1, 9),
-  sequence: { groupOrder: 1 },
-  setupFiles: [...shared.setupFiles, 'test/setup/between-files.ts'],
+  sequence: { groupOrder: 1, setupFiles: 'list' as const },
+  // In a single run, Node imports the modules itself, which is faster. Watching needs Vite's graph of modules.
+  experimental: { viteModuleRunner: !process.argv.includes('run'), nodeLoader: false },
+  execArgv: ['--max-semi-space-size=32'],
+  setupFiles: ['test/setup/typescript.mjs', ...shared.setupFiles, 'test/setup/between-files.ts'],
 };
 
 /** These timeouts only end tests that hang. On a busy machine, a test can take minutes. */
