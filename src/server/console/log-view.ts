@@ -35,11 +35,13 @@ export async function logPage(node: ControllerNode, slices: Slices, query: Query
   const reader = new BackwardReader(log);
   const giveUpMs = performance.now() + TIMEOUT_MS;
   let end = to > wanted.from ? await reader.endOfBatch(to - 1) : wanted.from;
-  while (end > wanted.from && !found.isFull && performance.now() < giveUpMs) {
+  while (end > wanted.from && !found.isFull) {
     const batches = await reader.before(end);
     await slices.run(found.take(batches));
     const [first] = batches;
     if (first !== undefined) end = readBatchHeader(first).baseOffset;
+    // Only after a read, so that a slow machine does not return the same empty page again and again.
+    if (performance.now() >= giveUpMs) break;
   }
   const { records } = found;
   const startOffset = Math.max(wanted.from, found.isFull ? (records.at(-1)?.offset ?? end) : end);

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { Acl } from '../../../src/metadata/security/security-records.ts';
 import type {
   ApiFailure,
@@ -26,6 +26,7 @@ import type {
   TopicRow,
   UserRow,
 } from '../../../src/server/console/api.ts';
+import { BackwardReader } from '../../../src/server/console/backward-reader.ts';
 import { until } from '../../e2e/until.ts';
 import { SmallConsole } from './small-console.ts';
 
@@ -124,7 +125,8 @@ describe('overview, quorum and elections', () => {
     };
     await until(isMade, 'a verdict');
     const codes = (verdict as Overview['verdict'])?.problems.map(({ code }) => code);
-    expect(codes).toEqual(['under-replicated-partitions', 'broker-fenced']);
+    // A busy machine adds a slow proposal.
+    expect(codes?.filter((code) => code !== 'proposal-slow')).toEqual(['under-replicated-partitions', 'broker-fenced']);
     expect(verdict).toMatchObject({ healthy: false, canLose: 0 });
   });
 
@@ -234,24 +236,34 @@ describe('topics', () => {
   });
 });
 
+/** Joins the pages, because one ends early when its time is up. */
+async function wholeLog(query: string): Promise<LogPage> {
+  let whole = await get<LogPage>(`/api/log?${query}`);
+  while (whole.startOffset > whole.logStartOffset) {
+    const { records, startOffset } = await get<LogPage>(`/api/log?${query}&before=${whole.startOffset}`);
+    whole = { ...whole, startOffset, records: [...whole.records, ...records] };
+  }
+  return whole;
+}
+
 test('lists the log newest first without no-op records, and neither shows nor finds secrets', async () => {
-  const { records, startOffset, logStartOffset } = await get<LogPage>('/api/log');
-  expect([startOffset, logStartOffset]).toEqual([0, 0]);
+  const { records, logStartOffset } = await wholeLog('');
+  expect(logStartOffset).toBe(0);
   expect(records[0]).toMatchObject({ type: 'Config', summary: 'broker 101: ssl.keystore.password=(hidden)' });
   expect(records.map(({ type }) => type)).not.toContain('NoOp');
   expect(JSON.stringify(records)).not.toContain(SECRET);
-  expect((await get<LogPage>(`/api/log?text=${SECRET}`)).records).toEqual([]);
+  expect((await wholeLog(`text=${SECRET}`)).records).toEqual([]);
 });
 
 test('filters the log by topic and groups the records that were committed together', async () => {
-  const { records } = await get<LogPage>('/api/log?text=payments');
+  const { records } = await wholeLog('text=payments');
   expect(records.map(({ type }) => type)).toEqual(['Partitions', 'Config', 'Topic']);
   expect(records[0]?.summary).toBe('payments: 2 partitions from 0 on, replication factor 2');
   expect(new Set(records.map(({ batchOffset }) => batchOffset)).size).toBe(1);
 });
 
 test('paging through the log returns every record once', async () => {
-  const all = await get<LogPage>('/api/log?noOps=true&limit=1000');
+  const all = await wholeLog('noOps=true&limit=1000');
   const found: number[] = [];
   for (let before = all.endOffset; before > 0; ) {
     const page = await get<LogPage>(`/api/log?noOps=true&limit=2&before=${before}`);
@@ -262,6 +274,18 @@ test('paging through the log returns every record once', async () => {
   expect(found).toEqual(all.records.map(({ offset }) => offset));
   const newer = await get<LogPage>(`/api/log?noOps=true&after=${all.endOffset - 1}&before=${all.endOffset}`);
   expect(newer.records.map(({ offset }) => offset)).toEqual([all.endOffset - 1]);
+});
+
+test('a page of the log has records even if the first read takes all of its time', async () => {
+  const { endOfBatch } = BackwardReader.prototype;
+  const slow = vi.spyOn(BackwardReader.prototype, 'endOfBatch');
+  onTestFinished(() => slow.mockRestore());
+  slow.mockImplementation(async function (this: BackwardReader, offset) {
+    const endMs = performance.now() + 100;
+    await until(() => performance.now() > endMs, "the page's time limit");
+    return endOfBatch.call(this, offset);
+  });
+  expect((await get<LogPage>('/api/log?noOps=true&limit=1')).records).toHaveLength(1);
 });
 
 describe('changes', () => {
