@@ -12,6 +12,17 @@ const ANY = 1;
 const CLUSTER = 4;
 const PERIODS_MS = [-1, 0, 1, 500, 86_400_000, 86_400_000, Number.MAX_SAFE_INTEGER, MAX_INT64];
 const MAX_TOKENS = 20;
+/**
+ * One for each mechanism, which no request deletes. If Kafka 4.4 applies the deletion of a mechanism's last user
+ * together with a new user, its snapshots may lack the new one. The controller then dies at that user's deletion.
+ */
+const LASTING_CREDENTIALS = [1, 2].map((mechanism) => ({
+  name: `lasting-${mechanism}`,
+  mechanism,
+  iterations: 4096,
+  salt: new Uint8Array(16),
+  saltedPassword: new Uint8Array(32),
+}));
 
 export const SECURITY_REQUESTS: RequestKinds = {
   'create ACLs': {
@@ -34,13 +45,15 @@ export const SECURITY_REQUESTS: RequestKinds = {
   },
   'set SCRAM passwords': {
     weight: 20,
-    send: ({ dice, kafka }) => {
+    send: async ({ dice, kafka }) => {
       const upsertions = dice.few(3, () => ({
         ...credentialId(dice),
         iterations: dice.pick([4096, 4096, 8192, 16_384, 1]),
         salt: dice.bytes(dice.pick([0, 16, 16, 500])),
         saltedPassword: dice.bytes(dice.pick([1, 32, 64])),
       }));
+      // Each time, because a run may begin at a metadata.version without SCRAM.
+      await kafka.send('AlterUserScramCredentials', { upsertions: LASTING_CREDENTIALS, deletions: [] });
       return kafka.send('AlterUserScramCredentials', { upsertions, deletions: [] });
     },
   },
