@@ -43,8 +43,8 @@ export interface Setup {
   readonly javaSettings: readonly string[];
   /** All listeners use SASL over TLS. */
   readonly isSecured: boolean;
-  /** The nodes begin with an old Kafka, and an installed copy of Quorate. Each run gets a new cluster. */
-  readonly isUpgradable: boolean;
+  /** The nodes begin with an old release of this program. Each run then gets a new cluster. */
+  readonly outdated: 'kafka' | 'quorate' | null;
   /** Each has a replica on each broker. */
   readonly idlePartitions: number;
   /** The size of each log of a coordinator. */

@@ -22,10 +22,15 @@ const upgradeByHand: Procedure = async (stage) => {
 export const RESTART_CASES: readonly Case[] = [
   rolling('setting', 'a rolling restart applies a static setting', changeSetting, restartByHand),
   {
-    ...rolling('quorate-upgrade', 'a rolling restart upgrades Quorate', upgradeQuorate, restartByHand),
-    isUpgradable: true,
+    ...rolling(
+      'quorate-upgrade',
+      'a rolling restart upgrades the last release of Quorate',
+      upgradeQuorate,
+      restartByHand,
+    ),
+    outdated: 'quorate',
   },
-  { ...rolling('kafka-upgrade', 'a rolling restart upgrades Kafka', upgradeKafka, upgradeByHand), isUpgradable: true },
+  { ...rolling('kafka-upgrade', 'a rolling restart upgrades Kafka', upgradeKafka, upgradeByHand), outdated: 'kafka' },
   rolling('broken-file', 'a rolling restart meets a broken file on the second node', breakFile, restartFirst),
   rolling('failed-start', 'a rolling restart meets a broker that does not start', failStart, restartFirst),
   rolling(

@@ -14,28 +14,32 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { KAFKA_VERSION, kafkaClassPath } from '../../../src/jvm/kafka-release.ts';
-import { installQuorate } from '../../e2e/installed-copy.ts';
+import { installLastRelease, installQuorate } from '../../e2e/installed-copy.ts';
 import { QUORATE } from '../../e2e/program.ts';
 import { pause, until } from '../../e2e/until.ts';
 import { NODE_IDS, type NodeId } from '../addresses.ts';
 import type { KafkaNodes } from '../kafka-nodes.ts';
 import { operate } from '../operator-commands.ts';
-import type { Stage } from './cases.ts';
+import type { Setup, Stage } from './cases.ts';
 
 const FIRST_RELEASE = '3.9.2';
 const TIMEOUT_MS = 480_000;
 const POLL_MS = 250;
 const STARTED = 'Kafka Server started';
 
-/** Installs what the two upgrades begin with. */
-export async function withOldReleases(
-  use: (old: { readonly program: string; readonly release: string }) => Promise<unknown>,
-): Promise<void> {
+/** Installs what an upgrade begins with. */
+export async function withOldRelease(
+  outdated: NonNullable<Setup['outdated']>,
+  use: (old: { readonly program: string } | { readonly release: string }) => Promise<unknown>,
+): Promise<unknown> {
+  if (outdated === 'kafka') return use({ release: FIRST_RELEASE });
   const dir = mkdtempSync(join(tmpdir(), 'quorate-installed-'));
   chmodSync(dir, 0o755);
-  await use({ program: installQuorate(dir, '9.0.0'), release: FIRST_RELEASE }).finally(() =>
-    rmSync(dir, { recursive: true }),
-  );
+  try {
+    return await use({ program: await installLastRelease(dir) });
+  } finally {
+    rmSync(dir, { recursive: true });
+  }
 }
 
 export async function changeSetting({ nodes, order }: Stage): Promise<void> {
@@ -50,7 +54,7 @@ export async function changeSetting({ nodes, order }: Stage): Promise<void> {
 
 export async function upgradeQuorate({ nodes, program }: Stage): Promise<void> {
   installQuorate(join(program, '..', '..', '..'), '9.1.0');
-  assert.match(await restart(nodes, 0, '--dry-run'), /Quorate 9.1.0 is installed in place of 9.0.0/);
+  assert.match(await restart(nodes, 0, '--dry-run'), /Quorate 9.1.0 is installed in place of \d/);
   assert.match(await operate(nodes, 'cluster', 'health'), /nodes 1, 2, 3 are outdated/);
   await restart(nodes, 0);
   assert.doesNotMatch(await operate(nodes, 'cluster', 'health'), /outdated/);

@@ -9,7 +9,7 @@ import type { Outcome } from './figures.ts';
 import type { Load } from './loads.ts';
 import type { Options } from './options.ts';
 import { findingText, type Result, runText, tableLines } from './report.ts';
-import { withOldReleases } from './restart-procedures.ts';
+import { withOldRelease } from './restart-procedures.ts';
 import type { Episode, Series } from './schedule.ts';
 import { blamedBrokers, brokenPromises, findingsOf, needlessLoads, needlessMoves } from './verdict.ts';
 
@@ -50,8 +50,9 @@ export async function runSeries(
         report(`the cluster has failed: ${messageOf(thrown)}`);
         problems.push(`on ${controllers}: ${messageOf(thrown)}`);
       });
-    if (!series.setup.isUpgradable) await runCluster(runs[controllers]);
-    else for (let run = 0; run < runs[controllers]; run++) await withOldReleases((old) => runCluster(1, old));
+    const { outdated } = series.setup;
+    if (outdated === null) await runCluster(runs[controllers]);
+    else for (let run = 0; run < runs[controllers]; run++) await withOldRelease(outdated, (old) => runCluster(1, old));
   }
   const results = series.episodes.map((episode) => {
     const of = (controllers: Controllers): readonly Outcome[] =>

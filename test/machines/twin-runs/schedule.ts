@@ -56,7 +56,7 @@ function setupOf(own: Partial<Setup>, chosen: Partial<Setup>): Setup {
     ...new Set([...(own[list] ?? []), ...(chosen[list] ?? [])]),
   ];
   const lists = { settings: both('settings'), javaSettings: both('javaSettings') };
-  return { ...lists, isUpgradable: own.isUpgradable ?? false, isSecured, idlePartitions, oldLogMiB, slower, moreLoads };
+  return { ...lists, outdated: own.outdated ?? null, isSecured, idlePartitions, oldLogMiB, slower, moreLoads };
 }
 
 export function nodesOf(
