@@ -66,6 +66,6 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/install
-      - run: sudo apt-get install -yq --no-install-recommends podman runc nftables
+      - run: sudo apt-get install -yq --no-install-recommends podman runc netavark nftables
       # The tests create network namespaces and mount disks.
       - run: sudo env "PATH=$PATH" npm test -- containers --pull
