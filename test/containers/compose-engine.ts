@@ -13,6 +13,7 @@ import { WITH_PODMAN } from './podman.ts';
 const CHECK_INTERVAL_MS = 3_000;
 
 export class ComposeEngine {
+  readonly #ip: Command;
   readonly #podman: Command;
   readonly #compose: Command;
 
@@ -37,6 +38,7 @@ export class ComposeEngine {
     // `ip netns exec` would hide the cgroups.
     const onMachine = ['nsenter', `--net=${site.network.path('clients')}`];
     const settings = Object.entries(variables).map(([name, value]) => `${name}=${value}`);
+    this.#ip = [...onMachine, 'ip'];
     this.#podman = [...onMachine, ...WITH_PODMAN, 'podman'];
     this.#compose = [...onMachine, 'env', ...settings, 'docker-compose', '-f', `deploy/compose/${file}`];
   }
@@ -61,5 +63,17 @@ export class ComposeEngine {
       // Compose reads the results.
       for (const id of running) tryCommand([...this.#podman, 'healthcheck', 'run', id]);
     }
+    this.#pinBridgeAddresses();
+  }
+
+  /**
+   * The bridge of netavark 1.4 takes its MAC address from one container's link, and changes it when that container
+   * ends. The others then cannot reach the name service until their ARP entries expire.
+   */
+  #pinBridgeAddresses(): void {
+    const bridges: readonly { readonly ifname: string; readonly address: string }[] = JSON.parse(
+      runCommand([...this.#ip, '-json', 'link', 'show', 'type', 'bridge']),
+    );
+    for (const { ifname, address } of bridges) runCommand([...this.#ip, 'link', 'set', ifname, 'address', address]);
   }
 }
