@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { isDeepStrictEqual, promisify } from 'node:util';
 import { messageOf } from '../../src/base/error.ts';
 
-const LAST_RELEASE = '34b155b72b772436bb95240d89e3595aec182ef0';
+const LAST_RELEASE = '5ea5c5b2e3a333e80356549912ee81e754a78579';
 
 const run = promisify(execFile);
 
