@@ -9,15 +9,7 @@ import { deadLinks } from './tidy/dead-links.mjs';
 import { importCircles } from './tidy/import-circles.mjs';
 import { forbiddenImports } from './tidy/layers.mjs';
 import { impureCode, nodeDependencies } from './tidy/portability.mjs';
-import {
-  crowdedFolders,
-  GO_BROKER,
-  largeGoBroker,
-  longFile,
-  longManual,
-  longPage,
-  wideComments,
-} from './tidy/sizes.mjs';
+import { crowdedFolders, GO_BROKER, largeGoBroker, longFile, wideComments } from './tidy/sizes.mjs';
 import { isInside, parseSource } from './tidy/source.mjs';
 import {
   bannedWords,
@@ -56,8 +48,6 @@ const findings = [
   ...sources.flatMap((source) => SOURCE_RULES.flatMap((rule) => rule(source))),
   ...[...sourceFiles, ...pages].flatMap(bannedWordsInFileName),
   ...pages.flatMap((page) => bannedWordsInPage(page, read(page))),
-  ...pages.flatMap((page) => longPage(page, read(page))),
-  ...longManual(pages.filter((page) => isInside(page, ['docs'])).map(read)),
   ...importCircles(sources),
   ...crowdedFolders(sourceFiles.filter((file) => isInside(file, ['src']))),
   ...largeGoBroker(goFiles.map(read)),

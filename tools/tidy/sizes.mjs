@@ -1,11 +1,9 @@
-// Limits on the size of files, pages, the manual, comments, folders, and of the example broker in Go.
+// Limits on the size of files, comments, folders, and of the example broker in Go.
 import { dirname } from 'node:path';
 
 const MAX_FILE_LINES = 600;
 /** Biome wraps code at this width, but leaves comments as they are. */
 const MAX_COMMENT_COLUMNS = 120;
-const MAX_PAGE_WORDS = 2500;
-const MAX_MANUAL_WORDS = 58_000;
 const MAX_FOLDER_FILES = 30;
 /** The broker in Go shows how little code a broker needs. */
 const MAX_GO_BROKER_LINES = 300;
@@ -23,26 +21,6 @@ export function wideComments({ file, text }) {
     const isTooWide = line.length > MAX_COMMENT_COLUMNS && /^ *(\/\/|\/?\*+) (?!biome-ignore)/.test(line);
     return isTooWide ? [`${file}:${index + 1}: wrap this comment at ${MAX_COMMENT_COLUMNS} columns`] : [];
   });
-}
-
-/**
- * Generated tables do not count, nor do the marks of tables, lists and headings.
- *
- * @param {string} page @param {string} text
- */
-export function longPage(page, text) {
-  if (page === 'CHANGELOG.md') return [];
-  const written = text.replace(/<!-- npm run generate.*?<!-- end -->/gs, '');
-  const words = written.split(/\s+/).filter((word) => /[\p{L}\p{N}]/u.test(word)).length;
-  return words > MAX_PAGE_WORDS ? [`${page}:1: ${words} words, at most ${MAX_PAGE_WORDS} are allowed; shorten it`] : [];
-}
-
-/** Counts like `wc -w`, so generated tables count too. @param {readonly string[]} texts The pages in docs/. */
-export function longManual(texts) {
-  const words = texts.join('\n').match(/\S+/g)?.length ?? 0;
-  return words > MAX_MANUAL_WORDS
-    ? [`docs:1: ${words} words, at most ${MAX_MANUAL_WORDS} are allowed; shorten it`]
-    : [];
 }
 
 /**

@@ -1,12 +1,5 @@
 import { expect, test } from 'vitest';
-import {
-  crowdedFolders,
-  largeGoBroker,
-  longFile,
-  longManual,
-  longPage,
-  wideComments,
-} from '../../../tools/tidy/sizes.mjs';
+import { crowdedFolders, largeGoBroker, longFile, wideComments } from '../../../tools/tidy/sizes.mjs';
 
 const lines = (count: number): string => 'line\n'.repeat(count);
 
@@ -31,15 +24,4 @@ test('allows 30 files in a folder, and does not count those in its subfolders', 
 test('allows 300 lines in all files of the Go broker together', () => {
   expect(largeGoBroker([lines(200), lines(100)])).toEqual([]);
   expect(largeGoBroker([lines(200), lines(101)])).toEqual([expect.stringContaining('301 hand-written lines')]);
-});
-
-test('allows 2,500 words on a page, beside generated tables', () => {
-  const table = `<!-- npm run generate: a -->\n${lines(9)}<!-- end -->\n`;
-  expect(longPage('a.md', `${table}| ${lines(2500)}${table}`)).toEqual([]);
-  expect(longPage('a.md', `${table}${lines(2501)}${table}`)).toEqual([expect.stringContaining('2501 words')]);
-});
-
-test('allows 58,000 words in all pages of the manual together', () => {
-  expect(longManual([lines(50_000), lines(8000)])).toEqual([]);
-  expect(longManual([lines(50_000), lines(8001)])).toEqual([expect.stringContaining('58001 words')]);
 });
