@@ -19,24 +19,24 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.requests.ApiError;
 
 /**
  * Serves the calls of its parent, one line of JSON each: {id, service, method, args}. The methods "open" and "close"
  * begin and end a service, and "ping" needs none. A response is {id, result} or {id, thrown}.
+ * The thread that reads the calls responds to pings itself, and runs no plug-in. So a slow plug-in delays no ping.
  *
  * Standard input is a socket, and carries the responses too, because plug-ins and agents print to standard output.
  * With the argument "once", all calls are ordered, and the responses go to standard output.
  */
 public final class Host {
   private static final ObjectMapper JSON = new ObjectMapper();
-  /** As many as Kafka has for requests. */
-  private static final int THREADS = 8;
   private static final int MAX_CAUSES = 4;
   private static final int CLOSE_SECONDS = 2;
   private static OutputStream parent;
 
   private final ExecutorService inOrder = Executors.newSingleThreadExecutor();
-  private final ExecutorService pool = Executors.newFixedThreadPool(THREADS);
+  private final ExecutorService pool = Workers.create();
   private volatile Service service;
 
   public static void main(String[] args) {
@@ -117,12 +117,10 @@ public final class Host {
 
   private static Map<String, Object> describe(Throwable thrown) {
     if (thrown instanceof InvocationTargetException) return describe(thrown.getCause());
-    List<String> classes = new ArrayList<>(), causes = new ArrayList<>();
-    for (Class<?> type = thrown.getClass(); type != Object.class; type = type.getSuperclass()) classes.add(type.getName());
+    List<String> causes = new ArrayList<>();
     for (Throwable cause = thrown; cause != null && causes.size() < MAX_CAUSES; cause = cause.getCause()) causes.add(cause.toString());
     Map<String, Object> described = new HashMap<>();
-    described.put("classes", classes);
-    described.put("message", thrown.getMessage());
+    described.put("clientMessage", ApiError.fromThrowable(thrown).message());
     described.put("text", String.join(", caused by ", causes));
     return described;
   }

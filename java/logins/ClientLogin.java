@@ -37,7 +37,7 @@ public final class ClientLogin extends LoginService<SaslClient> {
   @Override
   public Object call(String method, JsonNode args) throws Exception {
     if (!mechanism.equals(KERBEROS) || args.hasNonNull("challenge")) return next(args);
-    // The JDK waits minutes for a silent KDC. That would look like a hang, and cost the JVM with all its tickets.
+    // The JDK waits minutes for a silent KDC. Each new attempt to connect would take a further thread meanwhile.
     String host = args.get("host").asText();
     Object late = step("failed", "why", "the KDC has given no ticket for " + host + " in time");
     if (overdue.containsKey(host) && !overdue.get(host).isDone()) return late;

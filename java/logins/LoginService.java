@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import javax.security.auth.Subject;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
@@ -49,8 +50,12 @@ abstract class LoginService<Exchange> implements Service {
     configs = configsOf(Service.texts(options.get("properties")), listener);
     JaasContext jaas =
         listener == null ? JaasContext.loadClientContext(configs) : JaasContext.loadServerContext(listener, mechanism, configs);
-    handler = (AuthenticateCallbackHandler) handlerClass().getDeclaredConstructor().newInstance();
-    handler.configure(configs, mechanism, jaas.configurationEntries());
+    Callable<AuthenticateCallbackHandler> factory = () -> {
+      AuthenticateCallbackHandler made = (AuthenticateCallbackHandler) handlerClass().getDeclaredConstructor().newInstance();
+      made.configure(configs, mechanism, jaas.configurationEntries());
+      return made;
+    };
+    handler = hasCustomHandler() && isMechanismOfKafka() ? new HandlerPool(factory) : factory.call();
     Class<? extends Login> login = mechanism.equals(KERBEROS) ? KerberosLogin.class
         : mechanism.equals(OAUTH) && this instanceof ClientLogin ? OAuthBearerRefreshingLogin.class : DefaultLogin.class;
     try {
@@ -64,10 +69,10 @@ abstract class LoginService<Exchange> implements Service {
   /** It may use only `mechanism` and `configs`. */
   abstract Class<?> handlerClass();
 
-  /** Kafka gives each thread its own handler, so those of users need not be thread-safe. */
+  /** Another mechanism may expect the very class of its handler. So it gets no pool, and its logins take turns. */
   @Override
   public boolean isOrdered(String method) {
-    return hasCustomHandler();
+    return hasCustomHandler() && !isMechanismOfKafka();
   }
 
   @Override
@@ -77,7 +82,11 @@ abstract class LoginService<Exchange> implements Service {
   }
 
   boolean hasCustomHandler() {
-    return !handler.getClass().getName().startsWith("org.apache.kafka.");
+    return !handlerClass().getName().startsWith("org.apache.kafka.");
+  }
+
+  private boolean isMechanismOfKafka() {
+    return mechanism.matches("PLAIN|SCRAM-SHA-(256|512)|" + OAUTH + "|" + KERBEROS);
   }
 
   String kerberosPrincipal() {
@@ -105,7 +114,7 @@ abstract class LoginService<Exchange> implements Service {
     return step(isTemporary(thrown) ? "failed" : "refused", "why", cause == null ? "" + thrown : thrown + ": " + cause);
   }
 
-  private boolean isTemporary(Exception thrown) {
+  boolean isTemporary(Exception thrown) {
     if (!mechanism.equals(KERBEROS)) return false;
     // The subject is empty while Kafka renews its ticket.
     if (credentials.subject().getPrincipals().isEmpty()) return true;

@@ -1,7 +1,6 @@
 package quorate;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Arrays;
 import java.util.Map;
 import javax.security.sasl.Sasl;
 import javax.security.sasl.SaslClient;
@@ -62,7 +61,6 @@ public final class ServerLogin extends LoginService<SaslServer> {
       exchanges.put(id, server);
       return step("challenge", "bytes", challenge);
     } catch (Exception thrown) {
-      if (isFaultOfHandler(thrown)) throw thrown;
       return failure(thrown);
     }
   }
@@ -97,12 +95,15 @@ public final class ServerLogin extends LoginService<SaslServer> {
     }
   }
 
-  /** Any client can make Kafka's classes throw. That is a refusal, and no reason for an alert. */
-  private boolean isFaultOfHandler(Throwable thrown) {
-    if (thrown == null || !hasCustomHandler()) return false;
-    boolean isOfHandler = Arrays.stream(thrown.getStackTrace()).anyMatch(frame -> frame.getMethodName().equals("handle"));
-    if (!isOfHandler) return isFaultOfHandler(thrown.getCause());
-    return !(thrown instanceof AuthenticationException || thrown instanceof SaslException);
+  /**
+   * As on Kafka, a rejection is an AuthenticationException or a SaslException, and PLAIN turns whatever its handler
+   * throws into one. After any other exception of a user's handler, the client tries again. Kafka's own classes throw
+   * those only at malformed messages.
+   */
+  @Override
+  boolean isTemporary(Exception thrown) {
+    boolean isRejection = thrown instanceof AuthenticationException || thrown instanceof SaslException;
+    return super.isTemporary(thrown) || (hasCustomHandler() && !isRejection);
   }
 
   private static byte[] evaluate(SaslServer server, byte[] message) throws SaslException {

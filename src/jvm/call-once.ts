@@ -4,13 +4,14 @@ import { existsSync } from 'node:fs';
 import { hostCommand } from './host-command.ts';
 import type { HostResponse } from './host-process.ts';
 import { withoutImplicitOptions } from './java-options.ts';
-import { type ServiceSpec, START_TIMEOUT_MS } from './java-service.ts';
+import type { ServiceSpec } from './java-service.ts';
 import { releaseLibraries } from './kafka-release.ts';
-import { PluginError, thrownError } from './plugin-error.ts';
+import { START_TIMEOUT_MS } from './liveness.ts';
+import { forOperator, PluginError, thrownError } from './plugin-error.ts';
 
 const MAX_OUTPUT_BYTES = 64 << 20;
 
-/** Throws PluginError. */
+/** Throws a PluginError whose message is only for the operator. */
 export function callOnceSync(
   spec: ServiceSpec,
   method: string,
@@ -45,7 +46,7 @@ export function callOnceSync(
       throw new PluginError(`${title} is unavailable, because Java has failed (${why})`);
     }
     const response: HostResponse = JSON.parse(line);
-    if ('thrown' in response) throw thrownError(title, name, response.thrown);
+    if ('thrown' in response) throw forOperator(thrownError(title, name, response.thrown));
     return response.result;
   };
   resultOf(0, 'open');

@@ -3,12 +3,14 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import { withoutImplicitOptions } from './java-options.ts';
+import { Liveness, SILENT_MS } from './liveness.ts';
 import type { JavaException } from './plugin-error.ts';
 
 export interface HostCall {
   readonly service: number;
   readonly method: string;
-  readonly args: unknown;
+  /** As JSON. */
+  readonly args: string;
 }
 
 export type HostResponse = { readonly result: unknown } | { readonly thrown: JavaException };
@@ -17,13 +19,13 @@ export type CallOutcome = HostResponse | { readonly missing: string };
 
 export interface HostEvents {
   readonly onOutput: (line: string) => void;
+  /** The JVM has stopped responding. It may go on again. */
+  readonly onSilent: () => void;
   readonly onEnd: (why: string) => void;
 }
 
-/** How long a response may be overdue before the JVM is killed. A pause of this process alone never lasts both. */
-export const OVERDUE_MS = 5_000;
-/** Without pings, only a client's request would show that the JVM is paused. */
-const PING = { intervalMs: 1_000, silentAfter: 3, killedAfter: 15, line: '{"id":0,"method":"ping"}\n' };
+const STOP_TIMEOUT_MS = 5_000;
+const PING = '{"id":0,"method":"ping"}';
 const MAX_UNSENT_BYTES = 64 << 20;
 const MAX_LINE = 1_000;
 /** Neither a part of a stack trace, nor one of the two lines that follow the cause of each failed start. */
@@ -37,17 +39,20 @@ export class HostProcess {
   readonly #events: HostEvents;
   readonly #exited: Promise<unknown>;
   readonly #waiting = new Map<number, (outcome: CallOutcome) => void>();
+  readonly #liveness: Liveness;
   #lastId = 0;
   #lastOutput = '';
-  /** They begin with the first response, because a start may take long. */
-  #pings: NodeJS.Timeout | undefined;
-  /** A count and not a time, so that a pause of this process does not count against the JVM. */
-  #waitingPings = 0;
   #endedBecause: string | null = null;
 
-  /** Only a waiting call keeps this process alive. The JVM ends when its socket closes. */
+  /** The JVM does not keep this process alive. It ends when its socket closes. */
   constructor(command: readonly string[], environment: Readonly<NodeJS.ProcessEnv>, events: HostEvents) {
     this.#events = events;
+    this.#liveness = new Liveness({
+      ping: () => this.#write(PING),
+      isCallWaiting: () => this.#waiting.size > 0,
+      onSilent: events.onSilent,
+      onHung: () => this.#end('was killed, because it did not respond'),
+    });
     const env = withoutImplicitOptions(environment);
     // `detached`: after Ctrl-C, the broker's controlled shutdown still needs the plug-ins.
     const child = spawn('sh', [...WITH_SOCKET, ...command], {
@@ -73,24 +78,22 @@ export class HostProcess {
     return this.#child.pid;
   }
 
-  get isSilent(): boolean {
-    return this.#waitingPings > PING.silentAfter;
+  /** How long the JVM has left a ping without a response. */
+  get silentMs(): number {
+    return this.#liveness.silentMs;
   }
 
-  /** `title` names the plug-in if it hangs. */
-  call(call: HostCall, title: string, timeoutMs: number): Promise<CallOutcome> {
-    if ((this.#socket?.writableLength ?? 0) > MAX_UNSENT_BYTES) this.#end('was killed, because it read no calls');
+  /** Waits until the call or the JVM ends, however long that takes. */
+  call({ service, method, args }: HostCall): Promise<CallOutcome> {
+    if (this.silentMs >= SILENT_MS && (this.#socket?.writableLength ?? 0) > MAX_UNSENT_BYTES)
+      this.#end('was killed, because it read no calls');
     if (this.#endedBecause !== null) return Promise.resolve({ missing: this.#endedBecause });
     const id = ++this.#lastId;
-    this.#socket?.write(`${JSON.stringify({ id, ...call })}\n`);
+    this.#write(`{"id":${id},"service":${service},"method":${JSON.stringify(method)},"args":${args}}`);
+    this.#liveness.noteCall();
     return new Promise((resolve) => {
-      let timer = setTimeout(() => {
-        timer = setTimeout(() => this.#end(`was killed, because ${title} hung`), OVERDUE_MS).unref();
-        resolve({ missing: `it gave no response in ${timeoutMs / 1000} s` });
-      }, timeoutMs);
       this.#waiting.set(id, (outcome) => {
         this.#waiting.delete(id);
-        clearTimeout(timer);
         resolve(outcome);
       });
     });
@@ -99,19 +102,17 @@ export class HostProcess {
   async stop(): Promise<void> {
     this.#child.ref();
     this.#socket?.end();
-    const timer = setTimeout(() => this.#end('was killed, because it did not stop'), OVERDUE_MS);
+    const timer = setTimeout(() => this.#end('was killed, because it did not stop'), STOP_TIMEOUT_MS);
     await this.#exited;
     clearTimeout(timer);
   }
 
-  #ping(): void {
-    if (++this.#waitingPings > PING.killedAfter) this.#end('was killed, because it did not respond');
-    else if (this.#socket?.writable === true) this.#socket.write(PING.line);
+  #write(line: string): void {
+    if (this.#socket?.writable === true) this.#socket.write(`${line}\n`);
   }
 
   #receive(line: string): void {
-    this.#waitingPings = 0;
-    this.#pings ??= setInterval(() => this.#ping(), PING.intervalMs).unref();
+    this.#liveness.noteResponse();
     let response: HostResponse & { readonly id: number };
     try {
       response = JSON.parse(line);
@@ -126,7 +127,7 @@ export class HostProcess {
     if (this.#endedBecause !== null) return;
     const missing = `the JVM of the plug-ins ${how}`;
     this.#endedBecause = missing;
-    clearInterval(this.#pings);
+    this.#liveness.stop();
     this.#child.kill('SIGKILL');
     this.#socket?.destroy();
     this.#events.onEnd(missing);

@@ -4,7 +4,7 @@ import type { Log } from '../base/log.ts';
 import { LogRate } from '../base/log-rate.ts';
 import { hostCommand } from './host-command.ts';
 import { HostProcess } from './host-process.ts';
-import { HostedService, type JavaService, type ServiceSpec, START_TIMEOUT_MS } from './java-service.ts';
+import { HostedService, type JavaService, type ServiceSpec } from './java-service.ts';
 import { isFetched, KAFKA_VERSION, kafkaClassPath } from './kafka-release.ts';
 
 /** The delay before a restart doubles while the runs are shorter than {@link STEADY_MS}. */
@@ -58,7 +58,7 @@ export class PluginJvm {
     this.#start();
   }
 
-  /** One sentence for each plug-in that fails. */
+  /** One sentence for each plug-in that fails. Clients may read them. */
   problems(): readonly string[] {
     return [...this.#services.values()].flatMap(({ problem }) => problem ?? []);
   }
@@ -74,7 +74,7 @@ export class PluginJvm {
 
   async #close(id: number, title: string): Promise<void> {
     if (!this.#services.delete(id) || this.#host === null) return;
-    const outcome = await this.#host.call({ service: id, method: 'close', args: null }, title, START_TIMEOUT_MS);
+    const outcome = await this.#host.call({ service: id, method: 'close', args: 'null' });
     if ('thrown' in outcome)
       this.log('warn', 'plugin-failed', { problem: `${title} does not close: ${outcome.thrown.text}` });
   }
@@ -99,6 +99,9 @@ export class PluginJvm {
     try {
       const host: HostProcess = new HostProcess(hostCommand(this.#env, this.#javaOptions), this.#env, {
         onOutput: (line) => this.#logOutput(line),
+        onSilent: () => {
+          if (this.#host === host) for (const service of this.#services.values()) service.noteJvmSilent();
+        },
         onEnd: (why) => {
           if (performance.now() - startMs > STEADY_MS) this.#delayMs = FIRST_DELAY_MS;
           if (this.#host === host) this.#startLater(why);

@@ -148,7 +148,7 @@ function leaderProblems(controllers: readonly SurveyedController[]): HealthProbl
 
 function pluginProblems({ status }: SurveyedController): HealthProblem[] {
   if (typeof status === 'string' || status.pluginProblem === undefined) return [];
-  const todo = 'requests that need it fail; see plugin-output in the log of that node';
+  const todo = 'requests that need it fail; see plugin-failed and plugin-output in the log of that node';
   return [{ code: 'plugin-failing', message: `controller ${status.nodeId}: ${status.pluginProblem}; ${todo}` }];
 }
 

@@ -2,7 +2,9 @@
 import { messageOf } from '../../base/error.ts';
 import type { BuiltPrincipal } from '../../base/sasl-login.ts';
 import type { JavaService } from '../../jvm/java-service.ts';
+import { PluginError } from '../../jvm/plugin-error.ts';
 import type { TlsSession } from '../tls/tls-session.ts';
+import { claimedUser } from './claimed-user.ts';
 import type { AsyncExchange, Identity, SaslOutcome } from './exchange.ts';
 
 interface Accepted {
@@ -34,22 +36,30 @@ const OUTAGE_INTERVAL_MS = 1_000;
 
 let lastId = 0;
 
-/** `onOutage` is called when the service fails, and each second while the client waits for it. */
+/**
+ * `onOutage` is called if the service is down when a message fails, and each second in which it is down while the
+ * client waits. Nothing that a client sends, and no slow handler, is an outage.
+ */
 export function javaExchange(
-  service: Pick<JavaService, 'call'>,
+  service: Pick<JavaService, 'call' | 'isDown'>,
+  mechanism: string,
   client: LoginClient,
   onOutage: () => void,
 ): AsyncExchange {
   const id = ++lastId;
-  let count = 0;
+  let user: string | null = null;
+  const reportIfDown = (): void => {
+    if (service.isDown) onOutage();
+  };
   const next = async (message: Uint8Array): Promise<SaslOutcome> => {
-    const waiting = setInterval(onOutage, OUTAGE_INTERVAL_MS).unref();
-    const args = { ...client, id, isFirst: count++ === 0, message: Buffer.from(message).toString('base64') };
+    const waiting = setInterval(reportIfDown, OUTAGE_INTERVAL_MS).unref();
+    const args = { ...client, id, isFirst: user === null, message: Buffer.from(message).toString('base64') };
+    user ??= `${client.address} ${claimedUser(mechanism, message)}`;
     try {
-      return outcomeOf((await service.call('next', args)) as ServerStep);
+      return outcomeOf((await service.call('next', args, user)) as ServerStep);
     } catch (thrown) {
-      onOutage();
-      return { kind: 'failed', why: messageOf(thrown) };
+      reportIfDown();
+      return { kind: 'failed', why: thrown instanceof PluginError ? thrown.detail : messageOf(thrown) };
     } finally {
       clearInterval(waiting);
     }

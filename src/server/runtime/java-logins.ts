@@ -29,7 +29,7 @@ export class JavaLogins {
   /** By title. */
   readonly #services = new Map<string, JavaService>();
 
-  /** `onOutage`: a login by the mechanism of the nodes cannot be checked now. */
+  /** `onOutage`: the plug-in for the mechanism of the nodes is down, and a client needs it. */
   constructor(config: NodeConfig, onOutage: () => void) {
     this.#config = config;
     this.#onOutage = onOutage;
@@ -44,7 +44,7 @@ export class JavaLogins {
   exchange(port: PortConfig, mechanism: string, client: LoginClient): AsyncExchange {
     const found = specsOf(port, this.#config).find((each) => each.mechanism === mechanism);
     const spec = must(found, 'the port has no such mechanism');
-    return javaExchange(this.#open(spec), client, spec.isOwn ? this.#onOutage : () => {});
+    return javaExchange(this.#open(spec), mechanism, client, spec.isOwn ? this.#onOutage : () => {});
   }
 
   close(): void {
@@ -73,6 +73,7 @@ function specsOf({ names, security }: PortConfig, config: NodeConfig): readonly 
       className: 'quorate.ServerLogin',
       title: `the check of logins by ${mechanism} at ${listener}`,
       options: () => ({ ...options, properties: config.kafkaOriginals?.() }),
+      isOpenToAnyone: true,
       mechanism,
       isOwn,
       isOptional: ofNodes === null && sasl.mechanisms.length > 0 && !isSaslMechanism(mechanism),

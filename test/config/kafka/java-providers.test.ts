@@ -40,7 +40,7 @@ test("starts one JVM, and keeps the secrets out of the broker's file and of repo
 });
 
 test('tries a provider that fails only once', () => {
-  const thrown = { classes: [], message: null, text: 'sealed' };
+  const thrown = { clientMessage: null, text: 'sealed' };
   expect(() => load('a.Failing', ID, { thrown })).toThrow('node.id: the config provider a.Failing has thrown sealed');
   expect(starts()).toBe(1);
 });

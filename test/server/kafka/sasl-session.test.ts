@@ -36,12 +36,13 @@ let byToken: boolean;
 let isCurrent: boolean;
 /** Takes the place of the JVM; null: the login does not need it. */
 let checkInJava: (() => Promise<ServerStep>) | null;
+let isJavaDown: boolean;
 let outages: number;
 let maxSessionMsOf: Record<string, number>;
 
 beforeEach(async () => {
   [lines, sockets, maxSessionMs, failureDelayMs, byToken, isCurrent] = [[], [], 0, 0, false, true];
-  [checkInJava, outages, maxSessionMsOf] = [null, 0, {}];
+  [checkInJava, isJavaDown, outages, maxSessionMsOf] = [null, false, 0, {}];
   listener = new KafkaListener({
     service: new FakeService(),
     node: ownNode(),
@@ -62,7 +63,12 @@ beforeEach(async () => {
       mechanisms: ['PLAIN', 'SCRAM-SHA-256'],
       exchange: (mechanism: SaslMechanism) => {
         if (checkInJava !== null)
-          return javaExchange({ call: checkInJava }, { address: '', tls: null }, () => outages++);
+          return javaExchange(
+            { call: checkInJava, isDown: isJavaDown },
+            mechanism,
+            { address: '', tls: null },
+            () => outages++,
+          );
         const identity = { user: ALICE.name, validForMs: 60_000, byToken: true, isCurrent: () => isCurrent } as const;
         const accepted = { kind: 'accepted', bytes: new Uint8Array(), identity } as const;
         return byToken ? { next: () => accepted } : users.exchange(mechanism);
@@ -301,10 +307,17 @@ describe('a login that Java checks', () => {
 
   test('fails without the JVM, with an error after which clients try again', async () => {
     checkInJava = () => Promise.reject(new PluginError('its JVM has ended'));
+    isJavaDown = true;
     const socket = await client();
     await expect(authenticateOn(socket, ALICE)).rejects.toMatchObject({ code: 'UNKNOWN_SERVER_ERROR' });
     expect(await quorum(socket)).toBeNull();
     expect([outages, ...lines]).toEqual([1, expect.stringContaining('its JVM has ended')]);
+  });
+
+  test('that fails while the JVM is alive is no outage, and only the log gets the reason', async () => {
+    checkInJava = () => Promise.reject(new PluginError('it has failed', 'ldap://admin:secret@directory', 'thrown'));
+    await expect(authenticateOn(await client(), ALICE)).rejects.toThrow(/^the controller cannot check this login now/);
+    expect([outages, ...lines]).toEqual([0, expect.stringContaining('admin:secret')]);
   });
 
   test("ends a client's frames with its session, but not those of a controller", async () => {

@@ -83,10 +83,11 @@ export class JavaAuthorizer {
   /** Whether each action is allowed. Rejects with PluginError. */
   async authorize(context: RequestContext, actions: readonly Action[]): Promise<readonly boolean[]> {
     const verdicts: boolean[] = [];
+    const user = `${context.host} ${context.principal.name}`;
     for (let at = 0; at < actions.length; at += ACTIONS_PER_CALL) {
       this.#sendAcls();
       const args = { ...context, actions: actions.slice(at, at + ACTIONS_PER_CALL), aclVersion: this.#feed?.version };
-      const results = (await this.#service.call('authorize', args)) as readonly boolean[] | null;
+      const results = (await this.#service.call('authorize', args, user)) as readonly boolean[] | null;
       if (results === null)
         throw new PluginError(
           `${this.title} has not loaded its rules yet; try again, and list all nodes in super.users`,

@@ -36,7 +36,7 @@ export class PrincipalBuilder {
       .digest('base64');
     let built: PluginPrincipal | null | undefined;
     const build = async (): Promise<PluginPrincipal | null> => {
-      built = (await this.#service.call('build', { ...client, tls })) as PluginPrincipal | null;
+      built = (await this.#service.call('build', { ...client, tls }, key)) as PluginPrincipal | null;
       return built;
     };
     return async (isOfMember) => {

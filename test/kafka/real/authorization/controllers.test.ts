@@ -90,13 +90,13 @@ describe.skipIf(kafkaProblem() !== null)('a Java authorizer', () => {
       expect(await createEveryWay(cluster, 'orders')).toEqual(Array(4).fill(ALLOWED));
       expect((await atConsole('alice', cluster.address(1, 'http'), '/api/settings/topics/orders')).status).toBe(403);
       expect(await createEveryWay(cluster, 'throw')).toEqual(
-        [
-          'gold, /127.0.0.9, CONTROLLER, SASL_PLAINTEXT, 19, app',
-          ...['test', 'quorate', 'quorate'].map((id) => `PLAIN, /127.0.0.1, CONTROLLER, SASL_PLAINTEXT, 19, ${id}`),
-        ].map((context) =>
-          expect.stringContaining(`$Acls has thrown java.lang.IllegalStateException: [Staff:alice, ${context}]`),
-        ),
+        Array(4).fill(expect.stringMatching(/\$Acls has failed; the controller's log says why$/)),
       );
+      for (const context of [
+        'gold, /127.0.0.9, CONTROLLER, SASL_PLAINTEXT, 19, app',
+        ...['test', 'quorate'].map((id) => `PLAIN, /127.0.0.1, CONTROLLER, SASL_PLAINTEXT, 19, ${id}`),
+      ])
+        expect(cluster.log(1)).toContain(`$Acls has thrown java.lang.IllegalStateException: [Staff:alice, ${context}]`);
 
       process.kill(pluginJvmOf(cluster, 1), 'SIGKILL');
       await until(async () => (await admin.describeAcls(orders)).acls.length === 1, 'the ACLs in the next JVM');

@@ -142,9 +142,9 @@ describe.skipIf(kafkaProblem() !== null)('controllers', { timeout: 900_000 }, ()
     const withoutCertificate = as('kafka', 'of-kafka').filter((line) => !line.includes('keystore'));
     await expect(listAcls(cluster, withoutCertificate)).rejects.toThrow('needs a trusted certificate too');
     await expect(listAcls(cluster, [...transport, 'security.protocol=SSL'])).rejects.toThrow('it is not authenticated');
+    await expect(listAcls(cluster, as('faulty', 'of-faulty'))).rejects.toThrow('the user or the password is wrong');
+    expect(cluster.log(1) + cluster.log(2)).toMatch(/authentication-failed.*the directory is down/);
     expect(eventCount(cluster, 'plugin-failed')).toBe(0);
-    await expect(listAcls(cluster, as('faulty', 'of-faulty'))).rejects.toThrow('cannot check this login now');
-    expect(cluster.log(1) + cluster.log(2)).toMatch(/plugin-failed.*the directory is down/);
 
     await cluster.stop(1);
     appendFileSync(cluster.file(1), `${handlerKey}=com.example.Missing\n`);

@@ -41,6 +41,6 @@ public final class Rules implements CreateTopicPolicy, AlterConfigPolicy {
     if (request.contains("777")) throw new ConfigException("no: " + request);
     if (request.contains("throws")) throw new IllegalStateException("a bug");
     if (request.contains("dies")) Runtime.getRuntime().halt(7);
-    while (request.contains("hangs")) LockSupport.park();
+    if (request.contains("slow")) LockSupport.parkNanos(40_000_000_000L);
   }
 }

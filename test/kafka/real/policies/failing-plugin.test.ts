@@ -70,12 +70,14 @@ describe.skipIf(kafkaProblem() !== null)('a plug-in', { timeout: 120_000 }, () =
     expect(stdout + stderr).toContain('Invalid maximum heap size: -Xmx1Q');
   });
 
-  test('that throws allows nothing, and health and an alert say so', async () => {
+  test('that throws allows nothing, and health and an alert say so, but only the log has the text', async () => {
     const prometheus = await RealPrometheus.scraping(dir, [url]);
     onTestFinished(() => prometheus.stop());
-    const problem = 'the policy Rules has thrown java.lang.IllegalStateException: a bug';
+    const problem = "the policy Rules has failed; the controller's log says why";
     expect(await change('throws')).toBe(problem);
     expect(await health()).toContain(`controller 1: ${problem}`);
+    expect(await health()).not.toContain('a bug');
+    expect(log).toContain('the policy Rules has thrown java.lang.IllegalStateException: a bug');
     await prometheus.untilFired('PluginFailing');
     expect(await change('fine')).toBe('done');
     expect(await health()).toMatch(/Healthy: +yes/);
@@ -83,18 +85,17 @@ describe.skipIf(kafkaProblem() !== null)('a plug-in', { timeout: 120_000 }, () =
   });
 
   test('that ends its JVM allows nothing, and is started again', async () => {
-    expect(await change('dies')).toContain(
-      'the policy Rules is unavailable: the JVM of the plug-ins has ended with exit code 7',
-    );
+    expect(await change('dies')).toContain('the policy Rules is unavailable: its JVM has ended');
     await untilWorking();
+    expect(log).toContain('the JVM of the plug-ins has ended with exit code 7');
     expect(jvmPids()).toHaveLength(2);
   });
 
-  test('that hangs allows nothing, and is started again', async () => {
-    expect(await change('hangs')).toBe('the policy Rules is unavailable: it gave no response in 10 s');
+  test('that is too slow allows nothing, but keeps its JVM', async () => {
+    expect(await change('slow')).toBe('the policy Rules is unavailable: it gave no response in 30 s');
     expect(await health()).toContain('controller 1: the policy Rules is unavailable');
     await untilWorking();
-    expect(log).toContain('was killed, because the policy Rules hung');
+    expect(jvmPids()).toHaveLength(2);
   });
 
   test('whose JVM is paused is named by health and started again, without any request', async () => {

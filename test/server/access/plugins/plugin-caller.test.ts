@@ -49,7 +49,7 @@ beforeEach(async () => {
   const config = nodeConfig(parseConfig('/s.properties', FILE, { hostname: 'h', environment: {} }).config, null);
   const all = new AccessPlugins(
     config,
-    { open: () => ({ ready: Promise.resolve(), call, close: () => {} }) },
+    { open: () => ({ ready: Promise.resolve(), isDown: false, onDown: () => () => {}, call, close: () => {} }) },
     () => {},
   );
   const topics = { all: () => TOPICS, byId: () => undefined, byName: () => ({}) };
