@@ -6,6 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { QuorateError } from '../src/base/error.ts';
 import type { AdminClient } from '../src/client/admin-client.ts';
 import type { Cluster } from '../test/e2e/cluster.ts';
+import { access } from './access.ts';
 import { acls } from './acls.ts';
 import { attached } from './attached.ts';
 import {
@@ -49,6 +50,7 @@ const note = (what: string, value: string, goal = ''): void => {
 };
 
 const BENCHMARKS: Readonly<Record<string, () => Promise<void>>> = {
+  access: () => access(note),
   acls: () => acls(note),
   attached: () => attached(note),
   startup,
