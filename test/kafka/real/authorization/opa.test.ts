@@ -8,8 +8,9 @@ import { RollingMigration } from '../rolling-migration.ts';
 import { expectToOutliveOutages } from './jvm-outages.ts';
 import { type OpaServer, opaProblem, startOpa } from './opa-server.ts';
 import { compilePlugins, fetchPlugin } from './plugin-jars.ts';
-import { allVerdicts } from './requests.ts';
+
 import { asKafkaClient, BUILDER_LINE, LOGIN_LINES } from './staff.ts';
+import { allVerdicts } from './staff-verdicts.ts';
 
 const dir = scratchForEachTest();
 const LINES = [
@@ -55,7 +56,9 @@ describe.skipIf(opaProblem() !== null)('the OPA authorizer', MIGRATION_TIMEOUT, 
     const cluster = await MigratingCluster.start({ ...shape, quorum: 'static', lines: [...LINES, ...opa.lines] });
     destroyAfterTest(cluster);
     const onKafka = await verdictsOf(cluster, 'on-kafka');
-    expect(onKafka.forwarded).toContain('alice CreateTopics: alice-tmp policy, new topic denied, new-tmp topic denied');
+    expect(onKafka.forwarded).toContain(
+      'alice CreateTopics: alice-tmp policy, new topic denied, new-tmp topic denied, payroll topic denied',
+    );
 
     const migration = new RollingMigration(cluster);
     const migrate = async (id: number): Promise<void> => {
