@@ -128,9 +128,15 @@ function finishKafka(input: KafkaInput, host: HostEnvironment): LoadedConfig {
     ...(!file.isForBroker && { kafkaConfigs: describedConfigs(file) }),
     ...((topic || configs) && { policyClasses: { ...(topic && { topic }), ...(configs && { configs }) } }),
     hasKafkaKey: (key: string) => file.isSet(key),
-    kafkaOriginals: () => file.originals(),
+    kafkaOriginals: () => withBothIds(file.originals()),
   };
   return { ...loaded, config: deepFreeze({ ...config, security, ...written }) };
+}
+
+/** Kafka fills in the one of these two keys that is missing. Older plug-ins read only `broker.id`. */
+function withBothIds(values: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
+  const id = values['node.id'] ?? values['broker.id'];
+  return id === undefined ? values : { 'node.id': id, 'broker.id': id, ...values };
 }
 
 function unlessInvalid(load: () => LoadedConfig): LoadedConfig | null {

@@ -1,6 +1,8 @@
 /** What an authorizer learns about a request. `java/authorization/AuthorizerService.java` reads it. */
 import type { AclOperation, AclResourceType } from '../../../metadata/security/security-records.ts';
-import { APIS } from '../../../net/kafka/wire/apis.ts';
+import type { ADMIN_SERVICE, BROKER_SERVICE, RAFT_SERVICE } from '../../../net/channel/service-definitions.ts';
+import { APIS, type ApiName } from '../../../net/kafka/wire/apis.ts';
+import type { Command } from '../../../schema/commands/commands.ts';
 import type { RequestHead } from '../caller.ts';
 
 export interface PluginPrincipal {
@@ -30,27 +32,59 @@ export interface Action {
   readonly logIfDenied: boolean;
 }
 
-/** Kafka's key for each request. Quorate's own requests have that of the most similar one. */
-const API_KEYS: Readonly<Record<string, number>> = {
-  ...Object.fromEntries(Object.entries(APIS).map(([name, { key }]) => [name, key])),
+/** Quorate's commands and gRPC methods, without those that Kafka has under the same name. */
+type OwnRequest = Exclude<
+  Command['kind'] | keyof (typeof ADMIN_SERVICE & typeof BROKER_SERVICE & typeof RAFT_SERVICE),
+  ApiName
+>;
+
+/** Kafka's key for the most similar request. A new command does not compile until it has one. */
+const OWN_KEYS: Readonly<Record<OwnRequest, number>> = {
   CancelMoveJob: APIS.AlterPartitionReassignments.key,
+  CancelRestart: APIS.UnregisterBroker.key,
   ChangeVoters: APIS.AddRaftVoter.key,
+  CheckHealth: APIS.DescribeCluster.key,
+  Commands: APIS.DescribeCluster.key,
   DemoteBrokers: APIS.ElectLeaders.key,
+  DescribeAuditLog: APIS.DescribeCluster.key,
+  DescribeBrokers: APIS.DescribeCluster.key,
   DescribeClientQuotas: 48,
   DescribeDelegationToken: 41,
+  DescribeElectionHistory: APIS.DescribeQuorum.key,
+  DescribeFeatures: APIS.ApiVersions.key,
+  DescribeLeaderships: APIS.Metadata.key,
+  DescribeListeners: APIS.DescribeCluster.key,
+  DescribeMoveJobs: APIS.ListPartitionReassignments.key,
+  DescribeNode: APIS.DescribeConfigs.key,
+  DescribeRestart: APIS.DescribeCluster.key,
+  DescribeStopImpact: APIS.Metadata.key,
   DescribeTopics: APIS.Metadata.key,
   Epoch: APIS.Vote.key,
+  Explain: APIS.Metadata.key,
   Follow: APIS.Fetch.key,
+  ListConfigResources: 74,
   ListTopics: APIS.Metadata.key,
+  PrepareHandBack: APIS.RemoveRaftVoter.key,
   PromoteBrokers: APIS.ElectLeaders.key,
+  RecommissionBroker: APIS.AlterPartitionReassignments.key,
   RegisterBroker: APIS.BrokerRegistration.key,
   ReportNode: APIS.BrokerHeartbeat.key,
+  Session: APIS.BrokerHeartbeat.key,
   StartMoveJob: APIS.AlterPartitionReassignments.key,
+  // Like this request, a restart takes brokers out of service.
+  StartRestart: APIS.UnregisterBroker.key,
   ThrottleMoveJob: APIS.AlterPartitionReassignments.key,
+  TransferLeadership: APIS.ElectLeaders.key,
 };
 
+const API_KEYS: ReadonlyMap<string, number> = new Map([
+  ...Object.entries(APIS).map(([name, { key }]) => [name, key] as const),
+  ...Object.entries(OWN_KEYS),
+]);
+
+/** An HTTP route counts as DescribeCluster. The commands that it runs have their own keys. */
 export function apiKeyFor(api: string): number {
-  return API_KEYS[api] ?? APIS.DescribeCluster.key;
+  return API_KEYS.get(api) ?? APIS.DescribeCluster.key;
 }
 
 /**
