@@ -31,6 +31,10 @@ interface JavaError {
   readonly errorMessage: string;
 }
 
+interface Results {
+  readonly results: readonly unknown[];
+}
+
 export interface AclCommandsOptions {
   readonly title: string;
   /** Calls the authorizer, after it has got the current ACLs. */
@@ -89,9 +93,13 @@ export class AclCommands {
     const refusal = ({ errorCode, errorMessage }: JavaError): Failure =>
       failure(errorCodeOf(errorCode), `${title} refuses ${command.kind}: ${errorMessage}`);
     try {
-      const outcome = (await call(command.kind, { ...context, command })) as JavaError | { readonly results: unknown };
+      const outcome = (await call(command.kind, { ...context, command })) as JavaError | Results;
       if ('errorCode' in outcome) return failed(refusal(outcome));
-      return { kind: 'reply', reply: replyOf(command, outcome.results, refusal) };
+      const { results } = outcome;
+      if (command.kind === 'DescribeAcls') return { kind: 'reply', reply: replyOf(command, results, refusal) };
+      const wanted = command.kind === 'CreateAcls' ? command.acls.length : command.filters.length;
+      if (results.length < wanted) return failed(tooFewResults(title, command.kind, results.length, wanted));
+      return { kind: 'reply', reply: replyOf(command, results.slice(0, wanted), refusal) };
     } catch (thrown) {
       return failed(failureOf(thrown));
     }
@@ -100,6 +108,12 @@ export class AclCommands {
   #submit(command: Command, origin: Origin | undefined): Promise<CommandResult> {
     return new Promise((done) => this.#options.submit(command, done, origin));
   }
+}
+
+/** Some authorizers keep their rules elsewhere, and return an empty list for every change. */
+function tooFewResults(title: string, kind: AclChange['kind'], count: number, wanted: number): Failure {
+  const what = `${title} has returned ${count} of ${wanted} results for ${kind}, so it may have changed nothing`;
+  return failure('UNKNOWN_SERVER_ERROR', `${what}; check its rules, and change them with its own tools`);
 }
 
 function replyOf({ kind }: AclCommand, results: unknown, refusal: (error: JavaError) => Failure): Reply {

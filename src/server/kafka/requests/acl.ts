@@ -1,5 +1,6 @@
 /** ACL requests in Kafka's protocol. */
 
+import { must } from '../../../base/assert.ts';
 import { type Failure, failure, isFailure } from '../../../base/error.ts';
 import {
   ACL_OPERATIONS,
@@ -37,7 +38,9 @@ export const createAcls: Handler<'CreateAcls'> = ({ body }, context, respond) =>
   run(context, { kind: 'CreateAcls', acls, validateOnly: false }, (reply, problem) => {
     const results = (reply?.results ?? acls.map(() => ({ failure: problem }))).values();
     respond({
-      results: read.map((acl) => problemOf(isFailure(acl) ? acl : (results.next().value?.failure ?? null))),
+      results: read.map((acl) =>
+        problemOf(isFailure(acl) ? acl : must(results.next().value, 'each ACL has a result').failure),
+      ),
     });
   });
 };
@@ -55,7 +58,7 @@ export const deleteAcls: Handler<'DeleteAcls'> = ({ body }, context, respond) =>
       filterResults: read.map((filter) => {
         if (isFailure(filter)) return { ...problemOf(filter), matchingAcls: [] };
         if (reply === null) return { ...problemOf(problem), matchingAcls: [] };
-        const acls = results.next().value?.acls ?? [];
+        const { acls } = must(results.next().value, 'each filter has a result');
         return { ...problemOf(null), matchingAcls: acls.map((acl) => ({ ...problemOf(null), ...wireAcl(acl) })) };
       }),
     });
