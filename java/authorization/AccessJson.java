@@ -62,8 +62,12 @@ final class AccessJson {
     return Errors.forCode(error.get("errorCode").shortValue()).exception(error.get("errorMessage").textValue());
   }
 
+  /** As in Kafka, the text of an unexpected exception is only logged, because it can contain secrets. */
   static Object writeError(Throwable thrown) {
-    return map("errorCode", Errors.forException(thrown).code(), "errorMessage", thrown.toString());
+    Errors error = Errors.forException(thrown);
+    if (error != Errors.UNKNOWN_SERVER_ERROR) return map("errorCode", error.code(), "errorMessage", thrown.toString());
+    System.err.println("The authorizer has failed at a request for ACLs: " + thrown);
+    return map("errorCode", error.code(), "errorMessage", thrown.getClass().getName() + "; see the controller's log");
   }
 
   private static String nameOf(Enum<?> value) {

@@ -10,6 +10,7 @@ import java.util.*;
 import java.util.concurrent.*;
 import org.apache.kafka.common.ClusterResource;
 import org.apache.kafka.common.Endpoint;
+import org.apache.kafka.common.Reconfigurable;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.AuthorizerNotReadyException;
 import org.apache.kafka.common.metrics.Metrics;
@@ -33,6 +34,8 @@ public final class AuthorizerService implements Service {
   private final Authorizer authorizer;
   /** null: the authorizer keeps its rules elsewhere. */
   private final MetadataAcls acls;
+  /** null: the authorizer is not Reconfigurable. */
+  private final DynamicConfigs dynamicConfigs;
   /** By listener. */
   private final Map<String, CompletableFuture<Void>> starts = new HashMap<>();
 
@@ -49,6 +52,8 @@ public final class AuthorizerService implements Service {
       acls = authorizer instanceof ClusterMetadataAuthorizer ? connectAcls(options.path("acls")) : null;
       // An authorizer that waits for the ACLs gets them only after the node has joined the quorum.
       for (CompletableFuture<Void> start : starts.values()) if (acls == null || start.isDone()) start.get();
+      dynamicConfigs = authorizer instanceof Reconfigurable ? new DynamicConfigs((Reconfigurable) authorizer, configs) : null;
+      reconfigure(options.path("dynamicConfigs"));
       warmUp(options.get("warmUp"));
     } catch (Exception | Error failure) {
       // The start is tried again, and must not leave threads behind each time.
@@ -67,6 +72,9 @@ public final class AuthorizerService implements Service {
       case "updateAcls":
         acls.update(args);
         return null;
+      case "reconfigure":
+        reconfigure(args);
+        return null;
       case "nextMutation":
         return acls.nextMutation();
       case "endMutation":
@@ -84,12 +92,16 @@ public final class AuthorizerService implements Service {
 
   @Override
   public boolean isOrdered(String method) {
-    return method.equals("updateAcls");
+    return method.equals("updateAcls") || method.equals("reconfigure");
   }
 
   @Override
   public void close() throws IOException {
     authorizer.close();
+  }
+
+  private void reconfigure(JsonNode configs) {
+    if (dynamicConfigs != null) dynamicConfigs.update(Service.texts(configs));
   }
 
   /** Whether each action is allowed; null: the authorizer is not ready. */

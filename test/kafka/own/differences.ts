@@ -13,7 +13,10 @@ const OF_THE_TESTS: readonly (readonly [RegExp, string])[] = [
     /#test\w*ynchronousAuthorizer/,
     "the test shares static fields with the controller's plug-in, which runs in another JVM",
   ],
-  [/#testReconfigureControllerAuthorizer/, "the test reads the controller's authorizer, which gets no dynamic configs"],
+  [
+    /#testReconfigureControllerAuthorizer/,
+    "the test reads a field of the controller's authorizer, which runs in another JVM",
+  ],
   [/#testSnapshotCount/, "the test looks for files in the controller's directory"],
   [
     /EndToEndClusterIdTest#|#test(MonitorableServerPlugins|MetricsReporterUpdate|KRaftControllerMetrics|JMXFilter)/,

@@ -6,15 +6,18 @@ import type { ControllerService } from '../../../engine/driver/ports.ts';
 import type { JavaService } from '../../../jvm/java-service.ts';
 import { PluginError } from '../../../jvm/plugin-error.ts';
 import type { PluginJvm } from '../../../jvm/plugin-jvm.ts';
+import type { ConfigsView } from '../../../metadata/configs.ts';
 import type { KnownTopics } from '../../../schema/commands/needs.ts';
 import { AclCommands, type Mutation } from './acl-commands.ts';
 import { AclFeed, type AclList } from './acl-feed.ts';
+import { ConfigFeed } from './config-feed.ts';
 import { LastResults } from './last-results.ts';
 import type { Action, RequestContext } from './request-context.ts';
 import { authorizerService, ownContext, UNLOGGED_CLUSTER_ACTION } from './services.ts';
 
 export interface AuthorizedState {
   readonly acls: AclList;
+  readonly configs: Pick<ConfigsView, 'configsOf'>;
   readonly topics: KnownTopics & { all(): Iterable<{ readonly name: string }> };
 }
 
@@ -35,6 +38,7 @@ export class JavaAuthorizer {
   readonly aclCommands: AclCommands;
   readonly #config: NodeConfig;
   readonly #service: JavaService;
+  readonly #configFeed: ConfigFeed;
   readonly #members: LastResults<true>;
   /** Those of `super.users` that the plug-in has accepted as members. Not every authorizer reads that key. */
   readonly #superUsers = new Set<string>();
@@ -45,9 +49,12 @@ export class JavaAuthorizer {
   #isClosed = false;
 
   constructor(config: NodeConfig, node: AuthorizedNode, jvm: Pick<PluginJvm, 'open'>) {
+    const configs = () => this.#loadedAcls() && node.state().configs;
+    this.#configFeed = new ConfigFeed(configs, config.nodeId, (method, args) => this.#service.call(method, args));
     const running = (): object => {
       this.#feed?.reset();
-      return { clusterId: node.service().status().clusterId, acls: this.#feed?.takeUpdate() };
+      const dynamicConfigs = this.#configFeed.takeAll();
+      return { clusterId: node.service().status().clusterId, acls: this.#feed?.takeUpdate(), dynamicConfigs };
     };
     const spec = must(authorizerService(config, running), 'the configuration has no Java authorizer');
     this.className = config.security.plugins?.authorizer ?? '';
@@ -70,6 +77,7 @@ export class JavaAuthorizer {
   /** Rejects with PluginError. */
   async start(): Promise<void> {
     await this.#service.ready;
+    this.#configFeed.start();
     if ((await this.#service.call('usesMetadata', null)) === true) {
       this.#feed = new AclFeed(() => this.#loadedAcls());
       void this.#serveMutations();
@@ -114,6 +122,7 @@ export class JavaAuthorizer {
 
   close(): void {
     this.#isClosed = true;
+    this.#configFeed.close();
     this.#service.close();
   }
 
@@ -128,6 +137,7 @@ export class JavaAuthorizer {
   }
 
   #sendAcls(): void {
+    this.#configFeed.sendChanges();
     const update = this.#feed?.takeUpdate() ?? null;
     if (update === null) return;
     this.#service.call('updateAcls', update).catch((thrown: unknown) => {

@@ -2,7 +2,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.security.cert.X509Certificate;
 import java.util.*;
+import java.util.concurrent.CompletionStage;
 import javax.net.ssl.SSLPeerUnverifiedException;
+import org.apache.kafka.common.Reconfigurable;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.security.auth.*;
 import org.apache.kafka.metadata.authorizer.StandardAuthorizer;
@@ -55,6 +59,41 @@ public class TestPlugins {
             context.principal(), ((Employee) context.principal()).badge, context.clientAddress(), context.listenerName(),
             context.securityProtocol(), context.requestType(), context.clientId()).toString());
       return super.authorize(context, actions);
+    }
+  }
+
+  /** Denies everything to the user of the config "blocked.user". It adds no ACLs, and returns no result for them. */
+  public static class Blocking extends StandardAuthorizer implements Reconfigurable {
+    private volatile Object blocked;
+
+    @Override
+    public void configure(Map<String, ?> configs) {
+      super.configure(configs);
+      if (!configs.get("node.id").equals(configs.get("broker.id"))) throw new ConfigException("no broker.id");
+    }
+
+    public Set<String> reconfigurableConfigs() {
+      return Set.of("blocked.user");
+    }
+
+    public void validateReconfiguration(Map<String, ?> configs) {
+      if ("node".equals(configs.get("blocked.user"))) throw new ConfigException("nodes cannot be blocked");
+      if (!(configs.get("num.io.threads") instanceof Integer)) throw new ConfigException("no types or defaults");
+    }
+
+    public void reconfigure(Map<String, ?> configs) {
+      blocked = configs.get("blocked.user");
+    }
+
+    @Override
+    public List<AuthorizationResult> authorize(AuthorizableRequestContext context, List<Action> actions) {
+      boolean isBlocked = context.principal().getName().equals(blocked);
+      return Collections.nCopies(actions.size(), isBlocked ? AuthorizationResult.DENIED : AuthorizationResult.ALLOWED);
+    }
+
+    @Override
+    public List<CompletionStage<AclCreateResult>> createAcls(AuthorizableRequestContext context, List<AclBinding> acls) {
+      return List.of();
     }
   }
 

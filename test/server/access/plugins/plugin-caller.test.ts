@@ -6,6 +6,7 @@ import { isFailure, succeeded } from '../../../../src/base/error.ts';
 import { parseConfig } from '../../../../src/config/load-config.ts';
 import { nodeConfig } from '../../../../src/config/node-config.ts';
 import { PluginError } from '../../../../src/jvm/plugin-error.ts';
+import { ConfigTable } from '../../../../src/metadata/configs.ts';
 import { AclTable } from '../../../../src/metadata/security/acls.ts';
 import { ADMIN_SERVICE } from '../../../../src/net/channel/service-definitions.ts';
 import { asBuffer } from '../../../../src/net/channel/stream-writer.ts';
@@ -53,7 +54,10 @@ beforeEach(async () => {
     () => {},
   );
   const topics = { all: () => TOPICS, byId: () => undefined, byName: () => ({}) };
-  await all.start({ service: () => service, state: () => ({ acls: new AclTable(), topics }) });
+  await all.start({
+    service: () => service,
+    state: () => ({ acls: new AclTable(), configs: new ConfigTable(), topics }),
+  });
   await nextTurn();
   const plugins = all.at({ names: ['CONTROLLER'] }, () => undecidedHeartbeats++);
   const options = { aclAuthorizer: null, anonymous: 'User:ANONYMOUS', plugins };
