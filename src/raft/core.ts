@@ -64,6 +64,8 @@ export class Core {
   votedIncarnationId: Uuid | null = null;
   /** When a leader last answered this node, or when this node last led; null: never. */
   leaderRespondedMs: number | null = null;
+  /** The first high watermark that a leader has reported since the start. It can be far beyond this node's log. */
+  firstLeaderHighWatermark: Offset | null = null;
   /** When a leader last served a fetch from the end of this node's log. A flush that is pending began then. */
   fetchedMs: number = Number.NEGATIVE_INFINITY;
   /** What other voters said about their logs while this node's log was empty. */

@@ -119,6 +119,11 @@ export class Raft {
     return askReadOffset(this.#core);
   }
 
+  /** What was committed when this node first followed a leader after its start; null: it has followed none. */
+  get firstLeaderHighWatermark(): Offset | null {
+    return this.#core.firstLeaderHighWatermark;
+  }
+
   /** Whether there is a leader, and no sign that it is gone. */
   get hasLeader(): boolean {
     const { role } = this.#core;

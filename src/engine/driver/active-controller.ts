@@ -13,7 +13,7 @@ import { sometimes } from '../../base/coverage.ts';
 import { type ErrorCode, type Failure, failure, isFailure, messageOf } from '../../base/error.ts';
 import { type Offset, offset } from '../../base/ids.ts';
 import type { BoundUse } from '../../base/limiter.ts';
-import type { ControllerCore } from '../../controller/controller.ts';
+import type { ControllerWithoutHandlers, GuardedController } from '../../controller/access/guarded-controller.ts';
 import type { Now, Outcome, Steps, TickOutcome, TransactionOutcome } from '../../controller/outcome.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { requiredLevelProblem } from '../../metadata/record-levels.ts';
@@ -22,15 +22,14 @@ import { transactionMarkOf } from '../../metadata/transaction-filter.ts';
 import type { Raft } from '../../raft/raft.ts';
 import { because } from '../../raft/role-change-reason.ts';
 import { encodeRecords } from '../../schema/bytes/records.ts';
-import { type Command, isRead, type ReadCommand, type Reply } from '../../schema/commands/commands.ts';
+import { isRead, type ReadCommand, type Reply } from '../../schema/commands/commands.ts';
 import type { CommandResult, LeaderAddress } from '../../schema/descriptions.ts';
-import { CommandQueue, type WaitingCommand } from './command-queue.ts';
+import { CommandQueue, type Submitted, type WaitingCommand } from './command-queue.ts';
 import type { DriverContext } from './context.ts';
 import { DecisionLog } from './decision-log.ts';
 import type { StateHashes } from './hashes/state-hashes.ts';
 import type { Measured } from './options.ts';
 import { type Done, failed, lost, PendingReplies } from './pending-replies.ts';
-import type { ReplyParts } from './ports.ts';
 import { LongQueries } from './reads/long-queries.ts';
 import { RunningQuery, runShortQuery } from './reads/running-query.ts';
 import { UncommittedUnits } from './uncommitted-units.ts';
@@ -74,7 +73,8 @@ const WAITS: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['UNCOMMITTED_TAIL_FULL
 export class ActiveController {
   readonly #context: ActiveControllerDependencies;
   readonly #state: MetadataState;
-  readonly #controller: ControllerCore;
+  readonly #controller: ControllerWithoutHandlers;
+  readonly #guarded: GuardedController;
   readonly #hashes: StateHashes;
   readonly #pending: PendingReplies;
   readonly #commands: CommandQueue;
@@ -98,12 +98,14 @@ export class ActiveController {
   constructor(
     context: ActiveControllerDependencies,
     state: MetadataState,
-    controller: ControllerCore,
+    controller: ControllerWithoutHandlers,
+    guarded: GuardedController,
     hashes: StateHashes,
   ) {
     this.#context = context;
     this.#state = state;
     this.#controller = controller;
+    this.#guarded = guarded;
     this.#hashes = hashes;
     const { maxWaitingCommands } = context.options.limits;
     this.#pending = new PendingReplies((deadlineMs, nowMs) => this.#measured('commit', deadlineMs, nowMs));
@@ -112,7 +114,7 @@ export class ActiveController {
     this.#heldHeartbeats = new CommandQueue(maxWaitingCommands);
     this.#queries = new LongQueries(
       maxWaitingCommands,
-      ({ command, parts }) => new RunningQuery(controller, state, command, context.now(), parts),
+      (query) => new RunningQuery(guarded, state, query, context.now()),
     );
     this.#stableOffset = offset(state.appliedEndOffset);
     this.#decisions = new DecisionLog(
@@ -166,7 +168,7 @@ export class ActiveController {
   }
 
   /** Queues a command. It is answered at once only if too many are waiting, in a queue or for their commit. */
-  submit(command: Command, onResult: Done, parts: ReplyParts | null = null): void {
+  submit({ command, client, done: onResult, parts }: Submitted): void {
     const lane = command.kind === 'BrokerHeartbeat' ? 'heartbeats' : 'commands';
     const queue = lane === 'heartbeats' ? this.#heartbeats : this.#commands;
     const waiting = this.#pendingCount[lane];
@@ -180,8 +182,10 @@ export class ActiveController {
     const { now, options, limiters } = this.#context;
     const { limit } = limiters[lane];
     const deadlineMs = now().monotonicMs + options.timers.commandTimeoutMs;
-    if (waiting < limit && queue.offer({ command, deadlineMs, done, parts })) return;
-    done(failed(failure('OVERLOADED', `${limit} commands are waiting already; try again in a moment`)));
+    // Clients without rights get only half of the places, so that they cannot keep out a broker's heartbeat.
+    const ownLimit = waiting < limit / 2 || this.#guarded.mightRun(client, command) ? limit : Math.ceil(limit / 2);
+    if (waiting < ownLimit && queue.offer({ command, client, deadlineMs, done, parts })) return;
+    done(failed(failure('OVERLOADED', `${ownLimit} commands are waiting already; try again in a moment`)));
     limiters[lane].noteRefused();
   }
 
@@ -313,12 +317,16 @@ export class ActiveController {
     if (next === undefined) return false;
     this.#measured('queue', next.deadlineMs, now.monotonicMs);
     if (isRead(next.command)) this.#read({ ...next, command: next.command }, now);
-    else this.#perform(this.#controller.execute(next.command, now, this.#context.raft.logEndOffset), next);
+    else this.#perform(this.#execute(next, now), next);
     return true;
   }
 
+  #execute({ client, command }: WaitingCommand, now: Now): Outcome {
+    return this.#guarded.execute(client, command, now, this.#context.raft.logEndOffset);
+  }
+
   #read(query: WaitingCommand<ReadCommand>, now: Now): void {
-    const result = runShortQuery(this.#controller, query.command, now);
+    const result = runShortQuery(this.#guarded, query, now);
     // This cannot overflow: all waiting commands share one limit.
     if (result === null) this.#queries.offer(query);
     else this.#respond(query, result);
@@ -341,7 +349,7 @@ export class ActiveController {
     const held = this.#transaction === null ? this.#heldHeartbeats.take() : undefined;
     const next = held ?? this.#heartbeats.take();
     if (next === undefined) return false;
-    const outcome = this.#controller.execute(next.command, this.#context.now(), this.#context.raft.logEndOffset);
+    const outcome = this.#execute(next, this.#context.now());
     const writes = outcome.kind === 'transaction' || (outcome.kind === 'records' && outcome.records.length > 0);
     if (!writes || this.#transaction === null) this.#perform(outcome, next);
     else {

@@ -13,6 +13,11 @@ export class BrokerConnection {
     this.#service = service;
   }
 
+  /** Whether a broker has used it. */
+  get isIdentified(): boolean {
+    return this.#brokerId !== null;
+  }
+
   /** Notes a request of this broker. The connection belongs to the first one that it names. */
   identify(brokerId: number): void {
     if (this.#isOver || brokerId < 0 || this.#brokerId !== null) return;

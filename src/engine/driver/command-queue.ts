@@ -1,16 +1,24 @@
 /** Commands that wait to be executed, limited in number, each with a deadline. */
+
 import { sometimes } from '../../base/coverage.ts';
 import { failure } from '../../base/error.ts';
 import { Queue } from '../../base/queue.ts';
+import type { Client } from '../../controller/access/client.ts';
 import type { Command } from '../../schema/commands/commands.ts';
 import type { LeaderAddress } from '../../schema/descriptions.ts';
 import { type Done, failed } from './pending-replies.ts';
 import type { ReplyParts } from './ports.ts';
 
 /** A command that has not been executed yet. */
-export interface WaitingCommand<C extends Command = Command> {
-  readonly command: C;
+export interface WaitingCommand<C extends Command = Command> extends Submitted<C> {
   readonly deadlineMs: number;
+}
+
+/** A command as it has arrived. */
+export interface Submitted<C extends Command = Command> {
+  readonly command: C;
+  /** null: it may do everything. */
+  readonly client: Client | null;
   readonly done: Done;
   /** Takes the parts of a long response; null: the response is sent as a whole. */
   readonly parts: ReplyParts | null;

@@ -8,6 +8,7 @@ import type { Failure } from '../../base/error.ts';
 import type { Offset } from '../../base/ids.ts';
 import type { Limiter } from '../../base/limiter.ts';
 import type { Log } from '../../base/log.ts';
+import type { Lag } from '../../controller/access/client.ts';
 import type { CrashDetector } from '../../controller/brokers/crash-detector.ts';
 import type { Now } from '../../controller/outcome.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
@@ -32,6 +33,8 @@ export interface DriverContext extends Omit<DriverPorts, 'scheduler'>, Recovered
   readonly replaceState: (state: MetadataState) => void;
   /** The end of the committed records outside of an open transaction. */
   readonly stableOffset: () => Offset;
+  /** Why this node has not caught up since its start; null: it has. */
+  readonly lag: () => Lag | null;
   readonly leader: () => LeaderAddress | null;
   /** Carries out the effects of consensus. */
   readonly runEffects: () => void;

@@ -1,6 +1,6 @@
 /** Carries out the effects of the active controller, and passes their results back. */
 import { assertNever } from '../../base/assert.ts';
-import type { ControllerCore } from '../../controller/controller.ts';
+import type { ControllerWithoutHandlers } from '../../controller/access/guarded-controller.ts';
 import type { ControllerEffect } from '../../controller/effects.ts';
 import type { StopRequest } from '../../controller/restart/restart-turn.ts';
 import type { BetterLeader } from '../../controller/sickness/better-leader.ts';
@@ -25,7 +25,7 @@ export class ControllerEffects {
     this.#context = context;
   }
 
-  run(controller: ControllerCore): void {
+  run(controller: ControllerWithoutHandlers): void {
     for (const effect of controller.takeEffects(this.#context.clock.monotonicMs())) this.#perform(effect, controller);
   }
 
@@ -36,7 +36,7 @@ export class ControllerEffects {
     return request;
   }
 
-  #perform(effect: ControllerEffect, controller: ControllerCore): void {
+  #perform(effect: ControllerEffect, controller: ControllerWithoutHandlers): void {
     const { clock, guard, replicaLogs, report } = this.#context;
     switch (effect.kind) {
       case 'logHealingWait':

@@ -14,31 +14,31 @@
  */
 
 import { assertNever } from '../../base/assert.ts';
-import { type Failure, failure } from '../../base/error.ts';
 import { type Epoch, type Offset, offset } from '../../base/ids.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
+import type { Lag } from '../../controller/access/client.ts';
 import type { BrokerEvidence, FetchEvidence } from '../../controller/brokers/broker-evidence.ts';
 import { CrashDetector } from '../../controller/brokers/crash-detector.ts';
 import type { StopCheck, StopRequest } from '../../controller/restart/restart-turn.ts';
 import { MetadataState } from '../../metadata/metadata-state.ts';
+import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { RaftEffect, RaftEvent } from '../../raft/events.ts';
 import { Raft } from '../../raft/raft.ts';
 import { because, type RoleChangeReason } from '../../raft/role-change-reason.ts';
 import type { RaftStatus, ReplicaDescription } from '../../raft/status.ts';
-import { type Command, isRead, type Sickness } from '../../schema/commands/commands.ts';
+import type { Command, Sickness } from '../../schema/commands/commands.ts';
 import type { DiskSpace } from '../../schema/commands/disk-space.ts';
 import type { ListenerVerdict } from '../../schema/commands/listener-checks.ts';
-import type { CommandResult, FinalizedFeatures, LeaderAddress, NodeStatus } from '../../schema/descriptions.ts';
+import type { FinalizedFeatures, LeaderAddress, NodeStatus } from '../../schema/descriptions.ts';
 import type { MetadataLog } from '../storage/log/log.ts';
 import { anotherProcess } from './another-process.ts';
-import { notController } from './command-queue.ts';
+import { CatchUp } from './catch-up.ts';
+import { CommandRouter, STOPPING } from './command-router.ts';
 import type { DriverContext } from './context.ts';
 import { ControllerEffects } from './controller-effects.ts';
 import { DiskHealth } from './disk-health.ts';
 import { FollowStreams } from './follow-streams.ts';
 import { StateWatch } from './hashes/state-watch.ts';
-import { HeldCommands } from './held-commands.ts';
-import { HeldElections } from './held-elections.ts';
 import { type DriverInspection, type DriverLoad, nodeStatus } from './inspection.ts';
 import { buildMachine, type Machine } from './machine.ts';
 import type { DriverOptions, DriverPorts } from './options.ts';
@@ -50,11 +50,12 @@ import type {
   LocalFollowRequest,
   RaftInbox,
   ReplyParts,
+  Sender,
 } from './ports.ts';
 import { QuorumService } from './quorum-service.ts';
 import { QuorumWarnings } from './quorum-warnings.ts';
 import { RaftResponses } from './raft-responses.ts';
-import { isForFollowers, StateReads } from './reads/state-reads.ts';
+import { StateReads } from './reads/state-reads.ts';
 import { recoverNode } from './recover-node.ts';
 import { RoleChangeWatch } from './role-changes.ts';
 import { Snapshots } from './snapshots/snapshots.ts';
@@ -62,7 +63,6 @@ import { Turns } from './turns.ts';
 
 /** How long one turn may work before other work gets its turn. */
 const STEP_MS = 3;
-const STOPPING: Failure = failure('SHUTTING_DOWN', 'this controller is stopping');
 
 /** Satisfies the dependencies of every part. */
 interface Wiring extends DriverContext {
@@ -77,8 +77,8 @@ export class Driver implements ControllerService {
   readonly #raft: Raft;
   readonly #log: MetadataLog;
   #machine: Machine;
-  readonly #held: HeldCommands;
-  readonly #heldElections: HeldElections;
+  readonly #catchUp: CatchUp;
+  readonly #router: CommandRouter;
   readonly #controllerEffects: ControllerEffects;
   readonly #stateReads: StateReads;
   readonly #follow: FollowStreams;
@@ -132,6 +132,7 @@ export class Driver implements ControllerService {
     const { maxWaitingCommands, maxUncommittedBytes } = options.limits;
     this.#log = node.log;
     this.#raft = new Raft(node.raftOptions, node.restored, random, clock.monotonicMs());
+    this.#catchUp = new CatchUp(this.#raft);
     const context: Wiring = {
       ...node,
       disk,
@@ -155,6 +156,7 @@ export class Driver implements ControllerService {
       machine: () => this.#machine,
       replaceState: (loaded) => this.#replaceState(loaded),
       stableOffset: () => this.#stableOffset(),
+      lag: () => this.#catchUp.lag,
       leader: () => this.#leader(),
       runEffects: () => this.#runEffects(),
       resign: (reason) => this.#wantResigned(reason),
@@ -165,14 +167,16 @@ export class Driver implements ControllerService {
       fatal: (error) => this.#fatal(error),
     };
     this.#context = context;
-    this.#held = new HeldCommands(clock, maxWaitingCommands);
-    this.#heldElections = new HeldElections(context);
     this.#controllerEffects = new ControllerEffects(context);
     this.#warnings = new QuorumWarnings(context.report);
     this.#diskHealth = new DiskHealth(context);
     this.#stateWatch = new StateWatch(context);
     this.#machine = buildMachine(context, state, this.#stateWatch);
     this.#stateReads = new StateReads(context);
+    this.#router = new CommandRouter(
+      { ...context, role: () => this.#role, isStopping: () => this.#stopping },
+      this.#stateReads,
+    );
     this.#snapshots = new Snapshots(context);
     this.#raftResponses = new RaftResponses(context, this.#snapshots.store);
     this.#quorum = new QuorumService(context, this.#stateWatch);
@@ -191,41 +195,30 @@ export class Driver implements ControllerService {
 
   // --- the service ---------------------------------------------------------------------------------------------------
 
-  submit(command: Command, done: Done, _origin?: unknown, parts: ReplyParts | null = null): void {
-    if (!this.#turns.isStopped && this.#heldElections.hold(command, () => this.#route(command, done, parts)))
-      this.#turns.request();
-    else this.#route(command, done, parts);
-  }
-
-  #route(command: Command, done: Done, parts: ReplyParts | null): void {
-    if (this.#turns.isStopped || this.#stopping) {
-      this.#queueResult(done, failed(STOPPING, this.#leader()));
-    } else if (
-      isRead(command) &&
-      (command.consistency === 'local' || (this.#role === 'follower' && isForFollowers(command)))
-    ) {
-      this.#stateReads.submit(command, (result) => this.#queueResult(done, result), parts);
-      this.#turns.request();
-    } else if (this.#role !== 'leader') {
-      const leader = this.#leader();
-      if (!this.#raft.hasLeader && this.#held.hold(command, done, parts)) this.#turns.request();
-      else this.#queueResult(done, failed(notController(leader), leader));
-    } else {
-      this.#machine.active.submit(command, (result) => this.#queueResult(done, result), parts);
-      this.#turns.request();
-    }
+  submit(command: Command, done: Done, sender?: Sender, parts: ReplyParts | null = null): void {
+    this.#router.submit({ command, client: sender?.client ?? null, done, parts });
   }
 
   describeQuorum(...args: Parameters<ControllerService['describeQuorum']>): void {
     this.#quorum.describe(...args);
   }
 
-  changeVoters(...[change, dryRun, done]: Parameters<ControllerService['changeVoters']>): void {
-    this.#quorum.changeVoters(change, dryRun, done);
+  changeVoters(...args: Parameters<ControllerService['changeVoters']>): void {
+    this.#quorum.changeVoters(...args);
   }
 
-  transferLeadership(...[to, dryRun, done]: Parameters<ControllerService['transferLeadership']>): void {
-    this.#quorum.transferLeadership(to, dryRun, done);
+  transferLeadership(...args: Parameters<ControllerService['transferLeadership']>): void {
+    this.#quorum.transferLeadership(...args);
+  }
+
+  /** The newest state. It changes between turns, and a snapshot replaces it. */
+  get state(): ReadonlyState {
+    return this.#machine.state;
+  }
+
+  /** Why this node has not caught up since its start; null: it has. */
+  get lag(): Lag | null {
+    return this.#catchUp.lag;
   }
 
   follow(request: LocalFollowRequest, sink: FollowSink): FollowHandle {
@@ -392,10 +385,11 @@ export class Driver implements ControllerService {
     this.#diskHealth.run();
     let more = this.#machine.active.active ? false : this.#machine.standby.applySome(now + STEP_MS);
     this.#activateIfReady();
-    this.#held.run(this.#stopping || this.#raft.hasLeader, this);
+    this.#catchUp.update(this.#machine.active.active, this.#machine.standby.appliedThrough);
+    this.#router.releaseCommands();
     if (this.#machine.active.run(now + STEP_MS)) more = true;
     this.#controllerEffects.run(this.#machine.controller);
-    this.#heldElections.run();
+    this.#router.releaseElections();
     this.#resignIfRequested();
     if (this.#stateReads.run(now + STEP_MS)) more = true;
     if (this.#snapshots.run(now + STEP_MS, this.#stableOffset())) more = true;
@@ -414,19 +408,13 @@ export class Driver implements ControllerService {
     const atMs = Math.min(
       this.#raft.nextDeadlineMs,
       this.#machine.active.nextDeadlineMs,
-      this.#held.nextDeadlineMs,
-      this.#heldElections.nextDeadlineMs,
+      this.#router.nextDeadlineMs,
       this.#diskHealth.nextDeadlineMs,
       this.#snapshots.nextDeadlineMs,
       this.#quorum.nextDeadlineMs,
       this.#stateReads.nextDeadlineMs,
     );
     this.#turns.requestAt(atMs);
-  }
-
-  /** The client gets its result even when there are no more turns, and never within its own call. */
-  #queueResult(done: Done, result: CommandResult): void {
-    this.#turns.addCallback(() => done(result));
   }
 
   // --- effects -------------------------------------------------------------------------------------------------------
@@ -505,6 +493,7 @@ export class Driver implements ControllerService {
     // Commands that were sent to this node as the new leader are refused for now.
     this.#machine.active.deactivate(this.#leader());
     this.#stateReads.rolledBack();
+    this.#follow.rolledBack();
     this.#machine = buildMachine(this.#context, state, this.#stateWatch);
     this.#machine.standby.committedTo(this.#highWatermark ?? offset(state.appliedEndOffset));
   }
@@ -519,6 +508,7 @@ export class Driver implements ControllerService {
     this.#machine.active.deactivate(this.#leader());
     if (!wasActive) return;
     this.#stateReads.rolledBack();
+    this.#follow.rolledBack();
     this.#snapshots.generator.rolledBack(this.#machine.active.stableOffset);
     this.#stateWatch.hashes.rolledBack(this.#machine.active.stableOffset);
     this.#machine.standby.restart(this.#machine.active.stableOffset);
@@ -573,11 +563,10 @@ export class Driver implements ControllerService {
   // --- errors and shutdown -------------------------------------------------------------------------------------------
 
   #close(): void {
-    this.#held.run(true, this);
-    this.#heldElections.releaseAll();
+    this.#router.releaseAll();
     this.#machine.active.deactivate(this.#leader());
     this.#stateReads.failAll(failed(STOPPING, this.#leader()));
-    // From here on `#queueResult` waits for no turn, so requests that one of the last answers causes are answered too.
+    // From here on a result waits for no turn, so requests that one of the last answers causes are answered too.
     this.#turns.stop();
     this.#turns.runCallbacks();
     this.#follow.failAll(STOPPING);

@@ -8,24 +8,31 @@
  *    at its position or contains it.
  * 2. At most one read is in progress for each stream, and none while its sink is full.
  * 3. Bytes with a wrong checksum are never sent: the node stops.
+ * 4. A client gets no record and no snapshot beyond its permit, and its stream ends with its right.
  */
 
 import { sometimes } from '../../base/coverage.ts';
 import { type Failure, failure, isFailure, QuorateError } from '../../base/error.ts';
 import { type Offset, type OffsetAndEpoch, offset } from '../../base/ids.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
+import { type AppliedState, StreamPermit } from '../../controller/access/stream-permit.ts';
 import { readBatchHeader } from '../../schema/bytes/batch.ts';
 import type { ReadResult } from '../storage/log/log.ts';
 import type { SnapshotFile } from '../storage/snapshot-files.ts';
 import type { DriverContext } from './context.ts';
+import type { Machine } from './machine.ts';
 import { FOLLOW_MESSAGE_BYTES } from './options.ts';
 import type { FollowHandle, FollowSink, LocalFollowRequest } from './ports.ts';
 import type { Snapshots } from './snapshots/snapshots.ts';
 
-type Dependencies = Pick<DriverContext, 'fatal' | 'leader' | 'log' | 'options' | 'stableOffset'>;
+interface Dependencies extends Pick<DriverContext, 'fatal' | 'leader' | 'log' | 'options' | 'stableOffset' | 'wake'> {
+  readonly machine: () => Pick<Machine, 'guarded' | 'state'>;
+}
 
 interface Stream {
   readonly sink: FollowSink;
+  /** null: the follower may read everything. */
+  readonly permit: StreamPermit | null;
   /** The next offset to send; null: not begun. */
   position: Offset | null;
   /** The position that the follower asked for, until it has been checked. */
@@ -34,7 +41,8 @@ interface Stream {
   reading: boolean;
   /** The stable offset that was last sent to the follower. */
   sentOffset: Offset | null;
-  snapshot: (SnapshotFile & { sent: number }) | null;
+  /** `sent`: its bytes so far; null: the sink has not been told of it. */
+  snapshot: (SnapshotFile & { sent: number | null }) | null;
   readonly minSnapshotOffset: number;
 }
 
@@ -63,8 +71,10 @@ export class FollowStreams {
   }
 
   add(request: LocalFollowRequest, sink: FollowSink): FollowHandle {
+    const { client = null } = request;
     const stream: Stream = {
       sink,
+      permit: client && new StreamPermit(client, this.#context.wake),
       position: null,
       claimed: request.position,
       ready: true,
@@ -97,12 +107,32 @@ export class FollowStreams {
   /** Sends all followers what has become stable. */
   stableTo(stableOffset: Offset): void {
     this.#stableOffset = stableOffset;
-    for (const stream of this.#streams) this.#pump(stream);
+    this.start();
   }
 
-  /** Serves a stream that has just been added. */
+  /** The state was rolled back or replaced. */
+  rolledBack(): void {
+    for (const { permit } of this.#streams) permit?.rolledBack();
+  }
+
+  /** Serves all streams, also one that has just been added. */
   start(): void {
-    if (this.#stableOffset !== null) this.stableTo(this.#stableOffset);
+    if (this.#streams.size === 0) return;
+    const newest = this.#appliedState();
+    const stable = this.#context.stableOffset();
+    for (const stream of this.#streams) {
+      stream.permit?.update(newest, stable);
+      const refusal = stream.permit?.refusal ?? null;
+      if (refusal === null) this.#pump(stream);
+      else this.#fail(stream, refusal);
+    }
+  }
+
+  /** null: it has a part of a transaction. */
+  #appliedState(): AppliedState | null {
+    const { state, guarded } = this.#context.machine();
+    if (state.openTransactionOffset !== null) return null;
+    return { state: guarded.accessState(), endOffset: state.appliedEndOffset };
   }
 
   failAll(why: Failure): void {
@@ -117,8 +147,10 @@ export class FollowStreams {
   #pump(stream: Stream): void {
     const stable = this.#stableOffset;
     if (stable === null || !stream.ready || stream.reading || !this.#streams.has(stream)) return;
+    const permitted = stream.permit === null ? Number.POSITIVE_INFINITY : stream.permit.endOffset;
+    if (permitted === null) return;
     if (stream.snapshot !== null) {
-      this.#sendSnapshot(stream);
+      if (stream.snapshot.id.offset <= permitted) this.#sendSnapshot(stream);
       return;
     }
     const position = stream.position ?? this.#begin(stream, stable);
@@ -134,8 +166,9 @@ export class FollowStreams {
       if (stream.sentOffset !== stable) this.#send(stream, [], stable);
       return;
     }
+    if (position >= permitted) return;
     stream.reading = true;
-    this.#context.log.read(position, stable, this.#messageBytes, (batches) => {
+    this.#context.log.read(position, offset(Math.min(stable, permitted)), this.#messageBytes, (batches) => {
       stream.reading = false;
       if (this.#stopIfUnreadable(batches) || !this.#streams.has(stream)) return;
       if (batches instanceof Error) this.#fail(stream, batches);
@@ -216,8 +249,7 @@ export class FollowStreams {
       stream.position = snapshot?.id.offset ?? this.#context.log.startOffset;
     } else {
       sometimes('driver: snapshot served');
-      stream.snapshot = { ...snapshot, sent: 0 };
-      stream.ready = stream.sink.snapshotBegin(snapshot.id, snapshot.sizeBytes);
+      stream.snapshot = { ...snapshot, sent: null };
     }
     this.#pump(stream);
   }
@@ -225,7 +257,14 @@ export class FollowStreams {
   #sendSnapshot(stream: Stream): void {
     const { snapshot } = stream;
     if (snapshot === null || !stream.ready || stream.reading) return;
-    if (snapshot.sent >= snapshot.sizeBytes) {
+    const { sent } = snapshot;
+    if (sent === null) {
+      snapshot.sent = 0;
+      stream.ready = stream.sink.snapshotBegin(snapshot.id, snapshot.sizeBytes);
+      this.#pump(stream);
+      return;
+    }
+    if (sent >= snapshot.sizeBytes) {
       stream.snapshot = null;
       stream.position = snapshot.id.offset;
       stream.ready = stream.sink.snapshotEnd();
@@ -233,14 +272,14 @@ export class FollowStreams {
       return;
     }
     stream.reading = true;
-    this.#snapshots.store.read(snapshot.id, snapshot.sent, this.#messageBytes, (result) => {
+    this.#snapshots.store.read(snapshot.id, sent, this.#messageBytes, (result) => {
       stream.reading = false;
       if (!this.#streams.has(stream)) return;
       if (isFailure(result)) {
         this.#fail(stream, result);
         return;
       }
-      snapshot.sent += result.bytes.length;
+      snapshot.sent = sent + result.bytes.length;
       stream.ready = stream.sink.snapshotChunk(result.bytes);
       this.#sendSnapshot(stream);
     });

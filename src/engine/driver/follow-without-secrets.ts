@@ -5,9 +5,9 @@ import { type Failure, failure, QuorateError } from '../../base/error.ts';
 import type { Offset, OffsetAndEpoch } from '../../base/ids.ts';
 import { WithoutSecrets } from '../../schema/bytes/without-secrets.ts';
 import type { LeaderAddress } from '../../schema/descriptions.ts';
-import type { ControllerService, FollowHandle, FollowSink } from './ports.ts';
+import type { FollowHandle, FollowSink, ServiceForClients } from './ports.ts';
 
-type Follows = Pick<ControllerService, 'follow'>;
+type Follows = Pick<ServiceForClients, 'follow'>;
 
 export function followedWithoutSecrets(service: Follows): Follows {
   return {

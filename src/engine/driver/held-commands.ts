@@ -4,10 +4,8 @@
  */
 import type { Clock } from '../../base/clock.ts';
 import { sometimes } from '../../base/coverage.ts';
-import type { Command } from '../../schema/commands/commands.ts';
-import { CommandQueue, notController } from './command-queue.ts';
-import { type Done, failed } from './pending-replies.ts';
-import type { ControllerService, ReplyParts } from './ports.ts';
+import { CommandQueue, notController, type Submitted } from './command-queue.ts';
+import { failed } from './pending-replies.ts';
 
 /** Most elections take less. */
 const TIMEOUT_MS = 200;
@@ -26,19 +24,19 @@ export class HeldCommands {
   }
 
   /** False: too many wait already. */
-  hold(command: Command, done: Done, parts: ReplyParts | null): boolean {
-    return this.#queue.offer({ command, deadlineMs: this.#clock.monotonicMs() + TIMEOUT_MS, done, parts });
+  hold({ command, client, done, parts }: Submitted): boolean {
+    return this.#queue.offer({ command, client, deadlineMs: this.#clock.monotonicMs() + TIMEOUT_MS, done, parts });
   }
 
   /**
    * Submits all commands again when the election is over. Until then it refuses those that have waited for too long.
    */
-  run(isOver: boolean, service: Pick<ControllerService, 'submit'>): void {
+  run(isOver: boolean, submit: (command: Submitted) => void): void {
     for (let next = this.#queue.peek(); next !== undefined; next = this.#queue.peek()) {
       if (!isOver && next.deadlineMs > this.#clock.monotonicMs()) return;
       this.#queue.take();
       sometimes(isOver ? 'driver: command held until a leader was known' : 'driver: election outlasted a command');
-      if (isOver) service.submit(next.command, next.done, undefined, next.parts ?? undefined);
+      if (isOver) submit(next);
       else next.done(failed(notController(null)));
     }
   }

@@ -1,12 +1,12 @@
 /** Holds unclean elections until the brokers have reported their log ends. */
 
 import { LOG_END_TIMEOUT_MS } from '../../controller/partitions/log-end-elections.ts';
-import type { Command } from '../../schema/commands/commands.ts';
+import type { Submitted } from './command-queue.ts';
 import type { DriverContext } from './context.ts';
 import type { Machine } from './machine.ts';
 
 interface Dependencies extends Pick<DriverContext, 'clock' | 'options'> {
-  readonly machine: () => Pick<Machine, 'active' | 'controller'>;
+  readonly machine: () => Pick<Machine, 'active' | 'controller' | 'guarded'>;
 }
 
 interface HeldElection {
@@ -28,10 +28,12 @@ export class HeldElections {
   }
 
   /** Delays `submit` if the command is an election that needs log ends. False: it can be submitted at once. */
-  hold(command: Command, submit: () => void): boolean {
+  hold({ command, client }: Submitted, submit: () => void): boolean {
     if (command.kind !== 'ElectLeaders' || command.electionType === 'PREFERRED') return false;
     const { clock, machine, options } = this.#context;
     if (this.#held.length >= options.limits.maxWaitingCommands) return false;
+    // A client without the right must not make the controller ask the brokers.
+    if (!machine().guarded.mightRun(client, command)) return false;
     const nowMs = clock.monotonicMs();
     const isReady = machine().controller.refreshLogEnds(nowMs);
     if (isReady === null) return false;

@@ -3,6 +3,7 @@
  * standby way to apply records. All of them are recreated when a snapshot from another node replaces the state.
  */
 
+import { type ControllerWithoutHandlers, GuardedController } from '../../controller/access/guarded-controller.ts';
 import { ControllerCore } from '../../controller/controller.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { ActiveController, type ActiveControllerDependencies } from './active-controller.ts';
@@ -12,11 +13,12 @@ import { Standby, type StandbyDependencies } from './standby.ts';
 
 type Dependencies = ActiveControllerDependencies &
   StandbyDependencies &
-  Pick<DriverContext, 'controllerOptions' | 'crashes' | 'fileDefaults' | 'fileMinimums' | 'options' | 'random'>;
+  Pick<DriverContext, 'controllerOptions' | 'crashes' | 'fileDefaults' | 'fileMinimums' | 'lag' | 'options' | 'random'>;
 
 export interface Machine {
   readonly state: MetadataState;
-  readonly controller: ControllerCore;
+  readonly controller: ControllerWithoutHandlers;
+  readonly guarded: GuardedController;
   readonly standby: Standby;
   readonly active: ActiveController;
 }
@@ -35,10 +37,12 @@ export function buildMachine(context: Dependencies, state: MetadataState, { hash
     context.fileMinimums,
     context.fileDefaults,
   );
+  const guarded = new GuardedController(controller, state, context.lag);
   return {
     state,
     controller,
+    guarded,
     standby: new Standby(context, state, hashes),
-    active: new ActiveController(context, state, controller, hashes),
+    active: new ActiveController(context, state, controller, guarded, hashes),
   };
 }

@@ -1,5 +1,6 @@
 import type { Failure } from '../../base/error.ts';
 import type { NodeId, Offset, OffsetAndEpoch } from '../../base/ids.ts';
+import type { Client } from '../../controller/access/client.ts';
 import type { BrokerEvidence, FetchEvidence } from '../../controller/brokers/broker-evidence.ts';
 import type { DiskRequest, DiskResult } from '../../controller/moves/disk-reports.ts';
 import type { LogEndRequest, LogEndResult } from '../../controller/partitions/log-end-reports.ts';
@@ -77,29 +78,38 @@ export interface ReplyParts {
   add(part: Reply): void;
 }
 
-/** What a node offers to the code that serves clients. */
+/** The sender of a request. */
+export interface Sender extends Origin {
+  /** Its rights are checked when the request is decided. null: it may do everything. */
+  readonly client: Client | null;
+}
+
+/** The sender of what the node requests for its own purposes. */
+export const THIS_NODE: Sender = { principal: null, address: null, client: null };
+
+/** What a node offers. A request without a sender is one of the node itself. */
 export interface ControllerService {
   /**
    * Runs a command on the active controller. Any controller answers a query if it leads or follows, or if the client
-   * accepts what this node has applied (`local`). Calls back exactly once, never from within the call. `origin`: for
-   * the log. `parts`: takes the parts of a long response; without it, the reply has all of it.
+   * accepts what this node has applied (`local`). Calls back exactly once, never from within the call. `parts`: takes
+   * the parts of a long response; without it, the reply has all of it.
    */
-  submit(command: Command, done: (result: CommandResult) => void, origin?: Origin, parts?: ReplyParts): void;
+  submit(command: Command, done: (result: CommandResult) => void, sender?: Sender, parts?: ReplyParts): void;
   /**
    * The quorum as the leader sees it, confirmed by a majority like every read. Other nodes answer NOT_CONTROLLER. With
    * `local`, any node answers at once with what it knows.
    */
-  describeQuorum(done: DescribeQuorumDone, consistency?: Consistency): void;
+  describeQuorum(done: DescribeQuorumDone, consistency?: Consistency, sender?: Sender): void;
   /**
    * Adds or removes a voter, at the active controller. Calls back once that is committed, or (`dryRun`) if it would be
-   * allowed. `origin`: for the log.
+   * allowed.
    */
-  changeVoters(change: VoterChange, dryRun: boolean, done: QuorumChangeDone, origin?: Origin): void;
+  changeVoters(change: VoterChange, dryRun: boolean, done: QuorumChangeDone, sender?: Sender): void;
   /**
    * Hands leadership to a voter, or (null) to the one with the longest log. Calls back when that has begun, or
-   * (`dryRun`) if it would be allowed. `origin`: for the log.
+   * (`dryRun`) if it would be allowed.
    */
-  transferLeadership(to: NodeId | null, dryRun: boolean, done: LeadershipTransferDone, origin?: Origin): void;
+  transferLeadership(to: NodeId | null, dryRun: boolean, done: LeadershipTransferDone, sender?: Sender): void;
   /** Follows the stable records from a position. Works on any controller. */
   follow(request: LocalFollowRequest, sink: FollowSink): FollowHandle;
   /** Takes an observation about a broker's process. Works on any controller. */
@@ -109,7 +119,18 @@ export interface ControllerService {
   finalizedFeatures(): FinalizedFeatures;
 }
 
+/** The service as the listeners see it: they cannot request anything without naming its sender. */
+export interface ServiceForClients extends Pick<ControllerService, 'noteEvidence' | 'status' | 'finalizedFeatures'> {
+  submit(command: Command, done: (result: CommandResult) => void, sender: Sender, parts?: ReplyParts): void;
+  describeQuorum(done: DescribeQuorumDone, consistency: Consistency | undefined, sender: Sender): void;
+  changeVoters(change: VoterChange, dryRun: boolean, done: QuorumChangeDone, sender: Sender): void;
+  transferLeadership(to: NodeId | null, dryRun: boolean, done: LeadershipTransferDone, sender: Sender): void;
+  follow(request: LocalFollowRequest & Pick<Sender, 'client'>, sink: FollowSink): FollowHandle;
+}
+
 export interface LocalFollowRequest extends FollowRequest {
+  /** The stream ends with this client's right. null or left out: it may read everything. */
+  readonly client?: Client | null;
   /** If the newest snapshot ends below this offset, a follower without a position waits for a new one. */
   readonly minSnapshotOffset?: number;
 }
@@ -136,7 +157,10 @@ export interface FollowSink {
    * without knowing it yet, there is one call without batches.
    */
   batches(batches: readonly Uint8Array[], stableEndOffset: Offset, leader: LeaderAddress | null): boolean;
-  /** The stream has ended: the position does not exist in this log, the node is stopping, or a read failed. */
+  /**
+   * The stream has ended: the position does not exist in this log, the client has no right, the node is stopping, or a
+   * read failed.
+   */
   failed(failure: Failure): void;
 }
 

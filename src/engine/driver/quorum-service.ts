@@ -7,10 +7,19 @@
  * 2. Success: committed. OUTCOME_UNKNOWN: in the log of a former leader, or timed out. Any other error: never in the
  *    log.
  * 3. A description, a dry run's result and a rejection are confirmed like reads, unless the client asks for `local`.
+ * 4. A client's right is checked in the step that decides its request. A change is checked on the whole log, so a
+ *    leader that is still applying it makes changes only for super users.
  */
 
 import { type ErrorCode, type Failure, failure } from '../../base/error.ts';
 import type { NodeId, Offset } from '../../base/ids.ts';
+import {
+  authorizeRequest,
+  CHANGE_VOTERS,
+  DESCRIBE_QUORUM,
+  type OtherRequest,
+  TRANSFER_LEADERSHIP,
+} from '../../controller/access/authorize-request.ts';
 import type { VoterChange } from '../../raft/membership/voter-changes.ts';
 import type { Raft } from '../../raft/raft.ts';
 import type { ReplicaDescription as RaftReplica } from '../../raft/status.ts';
@@ -19,12 +28,14 @@ import type { FailureHere, LeaderAddress, QuorumDescription, ReplicaDescription 
 import { notController } from './command-queue.ts';
 import type { DriverContext } from './context.ts';
 import type { StateWatch } from './hashes/state-watch.ts';
-import type { DescribeQuorumDone, LeadershipTransferDone, QuorumChangeDone } from './ports.ts';
+import type { Machine } from './machine.ts';
+import type { DescribeQuorumDone, LeadershipTransferDone, QuorumChangeDone, Sender } from './ports.ts';
 import { ConfirmedReads, type ConfirmedReadsDependencies } from './reads/confirmed-reads.ts';
 
 type Dependencies = ConfirmedReadsDependencies &
   Pick<DriverContext, 'clock' | 'clusterId' | 'leader' | 'options' | 'runEffects' | 'wake' | 'withinTurn'> & {
     readonly raft: Pick<Raft, 'changeVoters' | 'describe' | 'ledEpoch' | 'transferLeadership'>;
+    readonly machine: () => Pick<Machine, 'active' | 'guarded'>;
   };
 
 /** A change of the voters that is in the log, but not committed. */
@@ -36,6 +47,11 @@ interface Waiting {
 
 /** Rejections that only tell the client to try again, here or elsewhere. They say nothing about the voters. */
 const RETRIABLE: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['NOT_CONTROLLER', 'SHUTTING_DOWN', 'REQUEST_TIMED_OUT']);
+
+const STILL_APPLYING = failure(
+  'NOT_CONTROLLER',
+  'this controller leads, but has not applied its whole log yet; until then only super users may change the quorum',
+);
 
 export class QuorumService {
   readonly #context: Dependencies;
@@ -53,10 +69,12 @@ export class QuorumService {
     return Math.min(this.#reads.nextDeadlineMs, ...this.#waiting.map(({ deadlineMs }) => deadlineMs));
   }
 
-  describe(done: DescribeQuorumDone, consistency: Consistency = 'linearizable'): void {
+  describe(done: DescribeQuorumDone, consistency: Consistency = 'linearizable', sender?: Sender): void {
     const { raft, leader } = this.#context;
     this.#withinTurn(done, () => {
-      if (consistency === 'local') done(this.#description());
+      const refusal = this.#refusal(sender, DESCRIBE_QUORUM);
+      if (refusal !== null) done({ ...refusal, leader: null });
+      else if (consistency === 'local') done(this.#description());
       else if (raft.ledEpoch === null) done({ ...notController(leader()), leader: leader() });
       else
         this.#reads.add((problem) => {
@@ -66,9 +84,9 @@ export class QuorumService {
     });
   }
 
-  changeVoters(change: VoterChange, dryRun: boolean, done: QuorumChangeDone): void {
+  changeVoters(change: VoterChange, dryRun: boolean, done: QuorumChangeDone, sender?: Sender): void {
     const { raft, clock, options, runEffects, wake } = this.#context;
-    this.#withinTurn(done, () => {
+    this.#changeIfAllowed(sender, CHANGE_VOTERS, done, () => {
       const result = raft.changeVoters(change, dryRun, clock.monotonicMs());
       runEffects();
       if (result.kind === 'appended') {
@@ -83,9 +101,9 @@ export class QuorumService {
     });
   }
 
-  transferLeadership(to: NodeId | null, dryRun: boolean, done: LeadershipTransferDone): void {
+  transferLeadership(to: NodeId | null, dryRun: boolean, done: LeadershipTransferDone, sender?: Sender): void {
     const { raft, clock, runEffects } = this.#context;
-    this.#withinTurn(done, () => {
+    this.#changeIfAllowed(sender, TRANSFER_LEADERSHIP, done, () => {
       const result = raft.transferLeadership(to, dryRun, clock.monotonicMs());
       runEffects();
       const fail = (problem: Failure): void => this.#respond((leader) => done({ ...problem, leader }));
@@ -145,6 +163,32 @@ export class QuorumService {
   #confirm(rejection: Failure | null, respond: (problem: Failure | null) => void): void {
     if (rejection !== null && RETRIABLE.has(rejection.code)) respond(rejection);
     else this.#reads.add((problem) => respond(problem ?? rejection));
+  }
+
+  /** Invariant 4. */
+  #changeIfAllowed(
+    sender: Sender | undefined,
+    request: OtherRequest,
+    done: (problem: FailureHere) => void,
+    change: () => void,
+  ): void {
+    const { machine, leader, raft } = this.#context;
+    this.#withinTurn(done, () => {
+      const client = sender?.client ?? null;
+      const needsWholeLog = client !== null && client.rules.kind !== 'roles' && !client.principal.isSuper;
+      if (needsWholeLog && !machine().active.active) {
+        done({ ...(raft.ledEpoch === null ? notController(leader()) : STILL_APPLYING), leader: leader() });
+        return;
+      }
+      const refusal = this.#refusal(sender, request);
+      if (refusal === null) change();
+      else done({ ...refusal, leader: null });
+    });
+  }
+
+  #refusal(sender: Sender | undefined, request: OtherRequest): Failure | null {
+    const client = sender?.client ?? null;
+    return client && authorizeRequest(client, this.#context.machine().guarded.accessState(), request);
   }
 
   #withinTurn(done: (problem: FailureHere) => void, work: () => void): void {

@@ -1,7 +1,9 @@
 /** Shows a follower of Kafka's quorum in the terms of a controller, for the code that serves clients. */
+
 import { type Offset, offset } from '../../base/ids.ts';
 import { ZERO_UUID } from '../../base/uuid.ts';
 import type { NodeConfig } from '../../config/config.ts';
+import type { Lag } from '../../controller/access/client.ts';
 import { MetadataState } from '../../metadata/metadata-state.ts';
 import type { NodeStatus } from '../../schema/descriptions.ts';
 import type { KafkaFollowerKind } from '../../server/console/api.ts';
@@ -54,6 +56,12 @@ export class FollowedView {
     const { highWatermark } = this.quorum.status();
     this.#hasCaughtUp ||= highWatermark !== null && highWatermark > 0 && this.appliedOffset() >= highWatermark;
     return this.#hasCaughtUp;
+  }
+
+  /** Why its ACLs may be ones that were deleted long ago; null: it has caught up since its start. */
+  lag(): Lag | null {
+    if (this.hasMetadata()) return null;
+    return this.leader() === null ? 'no leader' : 'behind the leader';
   }
 
   /** null: none has answered lately. */

@@ -53,7 +53,7 @@ export async function serveShadow(
   };
   try {
     await ports.javaLogins.start();
-    await ports.open({ grpc: servers.grpc, http: servers.http, kafka }, () => servers.state());
+    await ports.open({ grpc: servers.grpc, http: servers.http, kafka }, servers.metadata);
   } catch (thrown) {
     await close();
     throw thrown;

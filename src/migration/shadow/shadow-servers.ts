@@ -21,7 +21,7 @@ import { Histogram } from '../../server/metrics/histogram.ts';
 import type { MBeanFeed } from '../../server/metrics/mbean-feed.ts';
 import { RecentSamples, SAMPLE_INTERVAL_MS } from '../../server/metrics/recent-samples.ts';
 import { shadowMetrics } from '../../server/metrics/shadow-metrics.ts';
-import type { ControllerPorts } from '../../server/runtime/controller-ports.ts';
+import type { ControllerPorts, NodeMetadata } from '../../server/runtime/controller-ports.ts';
 import { metricsRoute, namesOf } from '../../server/runtime/http-routes.ts';
 import { busyMs } from '../../server/runtime/loop/loop-monitor.ts';
 import { ownVersion } from '../../server/runtime/own-version.ts';
@@ -44,7 +44,7 @@ export interface ShadowServersOptions {
   readonly program: KafkaFollowerKind;
   /** Makes the readiness of the whole node from that of the follower, for example with the node's broker. */
   readonly ready?: (own: Ready) => Ready;
-  /** For a stand-in: the metadata whose ACLs count, and its part in a rolling hand-back. */
+  /** For a stand-in: the users who may log in until it has caught up, and its part in a rolling hand-back. */
   readonly standIn?: { state(): ReadonlyState; readonly prepareHandBack: PrepareHandBack };
   readonly mbeans?: MBeanFeed | undefined;
   /** More routes. They replace those with the same path. */
@@ -56,6 +56,8 @@ export class ShadowServers {
   readonly grpc: GrpcServer;
   readonly http: HttpListener;
   readonly service: ShadowService;
+  /** What decides who may connect. */
+  readonly metadata: NodeMetadata;
   readonly #ports: ControllerPorts;
   readonly #view: FollowedView;
   /** Commits and flushes are not timed here, so the samples have no latencies. */
@@ -93,6 +95,10 @@ export class ShadowServers {
     this.service = new ShadowService(view, link, fileMinimums);
     this.#readiness = new Readiness(view.leaderSilentMs);
     this.#ready = ready?.(this.#readiness) ?? this.#readiness;
+    this.metadata = {
+      state: () => (standIn === undefined || view.hasMetadata() ? view : standIn).state(),
+      lag: () => view.lag(),
+    };
     this.grpc = this.#grpcServer(log, standIn);
     this.http = new HttpListener({
       routes: [
@@ -161,7 +167,7 @@ export class ShadowServers {
       // No driver is ever attached to these streams.
       raft: new RaftStreams(log),
       limits: { maxRequestBytes: view.config.limits.maxRequestBytes },
-      authorizer: ports.authorizerOf(ports.first, () => (standIn ?? view).state()),
+      authorizer: ports.authorizerOf(ports.first, this.metadata),
     });
   }
 

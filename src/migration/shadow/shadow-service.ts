@@ -14,6 +14,9 @@ import { type Failure, failure, isFailure } from '../../base/error.ts';
 import { offset } from '../../base/ids.ts';
 import { SeededRandom } from '../../base/random.ts';
 import type { HealthAdmin } from '../../client/health/health-admin.ts';
+import { authorizeCommand } from '../../controller/access/authorize-command.ts';
+import type { Client } from '../../controller/access/client.ts';
+import { GuardedController } from '../../controller/access/guarded-controller.ts';
 import type { FileMinimums } from '../../controller/configs/file-minimums.ts';
 import { ControllerCore } from '../../controller/controller.ts';
 import { resolveControllerOptions } from '../../controller/options.ts';
@@ -27,25 +30,14 @@ import type {
   LeadershipTransferDone,
   QuorumChangeDone,
   ReplyParts,
+  Sender,
 } from '../../engine/driver/ports.ts';
-import { RunningQuery, runShortQuery } from '../../engine/driver/reads/running-query.ts';
+import { type Query, RunningQuery, runShortQuery } from '../../engine/driver/reads/running-query.ts';
 import { STEP_SCAN_ROWS } from '../../engine/driver/recover-node.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { tokenSigner } from '../../net/sasl/token-signer.ts';
-import {
-  type Command,
-  type Consistency,
-  isRead,
-  type ReadCommand,
-  type Reply,
-} from '../../schema/commands/commands.ts';
-import type {
-  CommandResult,
-  FinalizedFeatures,
-  NodeStatus,
-  Origin,
-  QuorumDescription,
-} from '../../schema/descriptions.ts';
+import { type Command, type Consistency, isRead, type Reply } from '../../schema/commands/commands.ts';
+import type { CommandResult, FinalizedFeatures, NodeStatus, QuorumDescription } from '../../schema/descriptions.ts';
 import { failureOf } from '../../schema/refuse.ts';
 import { replyOf, resultOf } from '../../server/console/console-client.ts';
 import { Slices } from '../../server/console/slices.ts';
@@ -83,8 +75,8 @@ export class ShadowService implements ControllerService {
     this.#leader = new KafkaLeader(view, link);
   }
 
-  submit(command: Command, done: (result: CommandResult) => void, _origin?: Origin, parts?: ReplyParts): void {
-    void this.#run(command, parts ?? null)
+  submit(command: Command, done: (result: CommandResult) => void, sender?: Sender, parts?: ReplyParts): void {
+    void this.#run(command, sender?.client ?? null, parts ?? null)
       .catch(failureOf)
       .then((result) =>
         done(isFailure(result) ? { kind: 'failed', failure: result, leader: null } : { kind: 'reply', reply: result }),
@@ -130,26 +122,30 @@ export class ShadowService implements ControllerService {
     return { levels: state.features.all(), endOffset: offset(state.appliedEndOffset) };
   }
 
-  async #run(command: Command, parts: ReplyParts | null): Promise<Reply | Failure> {
-    if (command.kind === 'CheckHealth') return this.#checkHealth();
-    if (!isRead(command)) return this.#refuseChange();
+  async #run(command: Command, client: Client | null, parts: ReplyParts | null): Promise<Reply | Failure> {
     const view = this.#view;
+    if (!isRead(command)) {
+      const part = client && authorizeCommand(client, this.#core(view.state()).accessState(), command);
+      if (part !== null && isFailure(part)) return part;
+      return command.kind === 'CheckHealth' ? this.#checkHealth() : this.#refuseChange();
+    }
     const problem = command.consistency === 'local' ? null : await this.#catchUp();
     if (problem !== null) return problem;
     if (view.quorum.committed() === null)
       return failure('NOT_CONTROLLER', `${view.name} has not received Kafka's metadata yet`);
     const state = view.state();
-    const short = runShortQuery(this.#core(state), command, now());
+    const query = { command, client, parts };
+    const short = runShortQuery(this.#core(state), query, now());
     if (short !== null) return this.#withPosition(short, state.appliedEndOffset);
-    const long = this.#lastLongQuery.then(() => this.slices.run(this.#longQuery(command, parts)));
+    const long = this.#lastLongQuery.then(() => this.slices.run(this.#longQuery(query)));
     // The caller of the query gets its error.
     this.#lastLongQuery = Promise.allSettled([long]);
     return long;
   }
 
-  *#longQuery(command: ReadCommand, parts: ReplyParts | null): Generator<void, ReadReply | Failure> {
+  *#longQuery(wanted: Query): Generator<void, ReadReply | Failure> {
     const state = this.#view.state();
-    const query = new RunningQuery(this.#core(state), state, command, now(), parts);
+    const query = new RunningQuery(this.#core(state), state, wanted, now());
     try {
       for (;;) {
         const result = query.step();
@@ -168,7 +164,7 @@ export class ShadowService implements ControllerService {
   }
 
   /** It has no state of its own that a query reads, so each query gets a new one. */
-  #core(state: MetadataState): ControllerCore {
+  #core(state: MetadataState): GuardedController {
     const { quorum, config } = this.#view;
     const { clusterId, voters } = quorum.status();
     const options = resolveControllerOptions({
@@ -181,7 +177,9 @@ export class ShadowService implements ControllerService {
       signToken: tokenSigner(config.security.tokenSecretKey),
     });
     const isVoter = (id: number): boolean => voters.some((voter) => voter.id === id);
-    return new ControllerCore(state, options, new SeededRandom(0, 0), () => [], isVoter, undefined, this.#fileMinimums);
+    const random = new SeededRandom(0, 0);
+    const core = new ControllerCore(state, options, random, () => [], isVoter, undefined, this.#fileMinimums);
+    return new GuardedController(core, state, () => this.#view.lag());
   }
 
   /** Nothing can be proposed here. The check passes once all records that the leader has now are committed. */

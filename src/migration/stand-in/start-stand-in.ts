@@ -205,7 +205,7 @@ class StandInProcess implements RunningNode {
     });
     this.#parts = { link, standIn, servers, listener };
     try {
-      this.address = await ports.open({ grpc: servers.grpc, http: servers.http, kafka: listener }, () => standIn.state);
+      this.address = await ports.open({ grpc: servers.grpc, http: servers.http, kafka: listener }, servers.metadata);
     } catch (thrown) {
       await this.#closeParts();
       throw thrown;

@@ -5,11 +5,13 @@
  * 1. Each ReplyTo is used once and identifies one request on one stream.
  * 2. When a stream ends, each of its unanswered requests is cancelled, once; later responses to them are dropped.
  * 3. A controller that sends requests but does not read is limited: a request counts until its response was read.
+ * 4. The right of the other side is checked for each request, and again for its response, which may have newer records.
  */
 
 import { Metadata } from '@grpc/grpc-js';
 import { assert } from '../../base/assert.ts';
 import { type Failure, failure } from '../../base/error.ts';
+import type { NodeId } from '../../base/ids.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import type { Log } from '../../base/log.ts';
 import { LogRate } from '../../base/log-rate.ts';
@@ -55,8 +57,19 @@ export interface RaftCall {
   getPeer(): string;
 }
 
+/** The rights of the other side of a stream. */
+export interface PeerGuard {
+  /** Why it may not act as the controller with this id now; null: it may. */
+  refusal(id: NodeId): Failure | null;
+  /** Calls back if the right ends while the stream is idle. Returns a function that stops that. */
+  watch(ended: (why: Failure) => void): () => void;
+}
+
 /** One stream of one other controller. */
 interface Stream {
+  /** null: everybody may do everything. */
+  readonly guard: PeerGuard | null;
+  stopWatching: () => void;
   readonly name: RaftStreamName;
   readonly call: RaftCall;
   readonly inbox: RaftInbox;
@@ -71,6 +84,7 @@ interface Stream {
 interface Waiting {
   readonly stream: Stream;
   readonly correlationId: number;
+  readonly from: NodeId;
 }
 
 /** Number of rejections that are remembered as logged. */
@@ -99,7 +113,7 @@ export class RaftStreams {
   }
 
   /** Serves one call of `Fetch` or `Epoch`. */
-  serve(name: RaftStreamName, call: RaftCall, limiters: RaftStreamLimiters): void {
+  serve(name: RaftStreamName, call: RaftCall, limiters: RaftStreamLimiters, guard: PeerGuard | null = null): void {
     const inbox = this.#inbox;
     const refuse = (why: Failure): void => void call.emit('error', failedCall(why));
     if (inbox === null)
@@ -111,6 +125,8 @@ export class RaftStreams {
       this.#accept({
         name,
         call,
+        guard,
+        stopWatching: () => {},
         inbox,
         limiter: limiters.requests,
         inFlight: new Set(),
@@ -134,15 +150,20 @@ export class RaftStreams {
   respond(replyTo: ReplyTo, response: RaftResponse, batches: readonly Uint8Array[]): void {
     const waiting = this.#waiting.get(replyTo);
     if (waiting === undefined) return;
-    const { stream, correlationId } = waiting;
+    const { stream, correlationId, from } = waiting;
     this.#waiting.delete(replyTo);
     stream.inFlight.delete(replyTo);
-    if (!stream.isClosed) write(stream, encodeResponseFrame(correlationId, response, batches));
+    if (stream.isClosed) return;
+    const refusal = stream.guard?.refusal(from) ?? null;
+    if (refusal === null) write(stream, encodeResponseFrame(correlationId, response, batches));
+    // The driver is in the middle of a step, and must not hear of the stream's other requests now.
+    else queueMicrotask(() => this.#end(stream, refusal));
   }
 
   #accept(stream: Stream): void {
     const { call } = stream;
     this.#open.add(stream);
+    if (stream.guard !== null) stream.stopWatching = stream.guard.watch((why) => this.#end(stream, why));
     call.on('data', (bytes: Buffer) => this.#receive(stream, bytes));
     call.on('end', () => {
       this.#close(stream);
@@ -162,7 +183,10 @@ export class RaftStreams {
     const numbered = this.#decoded(stream, bytes);
     if (numbered === null) return;
     const { correlationId, message } = numbered;
-    if (!stream.limiter.tryAdmit(requestsOf(stream))) {
+    const refusal = message && (stream.guard?.refusal(message.replica.id) ?? null);
+    if (refusal !== null) {
+      this.#fail(stream, refusal);
+    } else if (!stream.limiter.tryAdmit(requestsOf(stream))) {
       this.#refuse(
         stream,
         failure('OVERLOADED', `${stream.limiter.limit} requests are unanswered on this stream already`),
@@ -172,7 +196,7 @@ export class RaftStreams {
     } else {
       const replyTo = this.#nextReplyTo++ as ReplyTo;
       assert(!this.#waiting.has(replyTo), 'raft streams 1: a ReplyTo must not be used twice');
-      this.#waiting.set(replyTo, { stream, correlationId });
+      this.#waiting.set(replyTo, { stream, correlationId, from: message.replica.id });
       stream.inFlight.add(replyTo);
       stream.lastRequest = message;
       stream.inbox.request(replyTo, message);
@@ -199,6 +223,10 @@ export class RaftStreams {
     this.#fail(stream, problem);
   }
 
+  #end(stream: Stream, problem: Failure): void {
+    if (!stream.isClosed) this.#fail(stream, problem);
+  }
+
   /** Ends the stream with an error. */
   #fail(stream: Stream, problem: Failure): void {
     this.#close(stream);
@@ -208,6 +236,7 @@ export class RaftStreams {
   #close(stream: Stream): void {
     if (stream.isClosed) return;
     stream.isClosed = true;
+    stream.stopWatching();
     this.#open.delete(stream);
     for (const replyTo of stream.inFlight) {
       this.#waiting.delete(replyTo);

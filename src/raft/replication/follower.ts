@@ -143,8 +143,9 @@ export function onFetchResponse(core: Core, role: Follower, fetchOffset: Offset,
   if (content.kind === 'batches') noteFetched(core, role.leaderId, sizeOf(content.batches));
   // Only a response to a fetch that matched the leader's log shows that our records are those committed (invariant 4).
   const isOnLeadersLog = content.kind === 'none' || content.kind === 'batches';
-  if (highWatermark !== null && isOnLeadersLog)
-    core.raiseHighWatermark(Math.min(highWatermark, core.log.end) as Offset);
+  if (highWatermark === null || !isOnLeadersLog) return;
+  core.firstLeaderHighWatermark ??= highWatermark;
+  core.raiseHighWatermark(Math.min(highWatermark, core.log.end) as Offset);
 }
 
 function sizeOf(batches: readonly StoredBatch[]): number {

@@ -10,6 +10,8 @@ export interface Need {
   readonly resourceName: string | null;
   /** The same operation on the cluster is sufficient if no ACL denies this one. */
   readonly orOnCluster?: true;
+  /** The client has named the topic by this id. A refusal must not reveal its name. */
+  readonly topicId?: Uuid;
 }
 
 /** The topics that exist. */
@@ -33,8 +35,9 @@ export function onTopics(
   known: KnownTopics,
 ): readonly Need[] {
   return topics.flatMap((topic) => {
-    const name = 'name' in topic ? topic.name : known.byId(topic.topicId)?.name;
-    return name === undefined ? [] : onTopic(operation, name);
+    if ('name' in topic) return onTopic(operation, topic.name);
+    const name = known.byId(topic.topicId)?.name;
+    return name === undefined ? [] : { ...onTopic(operation, name), topicId: topic.topicId };
   });
 }
 

@@ -166,11 +166,12 @@ export const deleteTopics = change<DeleteTopicsCommand, DeleteTopicsReply>('Dele
     ],
     throttleMs: localOnly,
   },
-  // A client that may see that there is no such topic is told so.
+  // Only a client that may describe a topic learns whether it exists.
   needs: ({ topics }, known) =>
     topics.flatMap((topic) => {
-      const isMissing = 'name' in topic && known.byName(topic.name) === undefined;
-      return onTopics(isMissing ? 'DESCRIBE' : 'DELETE', [topic], known);
+      if (!('name' in topic)) return onTopics('DELETE', [topic], known);
+      const toDescribe = onTopic('DESCRIBE', topic.name);
+      return known.byName(topic.name) === undefined ? toDescribe : [toDescribe, onTopic('DELETE', topic.name)];
     }),
   changes: ({ topics }) => ({
     event: 'topics-deleted',

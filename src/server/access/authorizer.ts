@@ -1,5 +1,5 @@
 /**
- * Decides what clients may do on a listener, whatever protocol they use: by roles, by ACLs, or by a plug-in.
+ * Finds out who the clients of a listener are, whatever protocol they use, and which rules decide about them.
  *
  * 1. The rights of a client depend only on its certificate, or on the user that it has logged in as. A Kafka broker
  *    forwards requests of its clients; then the client that the broker names needs the right.
@@ -10,14 +10,15 @@
 import { type Failure, failure } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
 import { ROLES } from '../../base/roles.ts';
+import type { AccessState, Client, Principal, Rules } from '../../controller/access/client.ts';
+import { MetadataState } from '../../metadata/metadata-state.ts';
 import { BoundedMap } from '../../net/bounded-map.ts';
-import type { AclAuthorizer } from './acl-authorizer.ts';
-import type { Caller, Connected } from './caller.ts';
+import { type Caller, type Connected, refusing } from './caller.ts';
 import { logDenial } from './denial.ts';
 import type { ListenerPlugins } from './plugins/access-plugins.ts';
 import { type PluginCallerOptions, pluginCaller } from './plugins/plugin-caller.ts';
 import { PrincipalCaller } from './principal-caller.ts';
-import { type AccessRules, type Principal, Principals } from './principals.ts';
+import { type AccessRules, Principals } from './principals.ts';
 
 /** The connection of a caller, which is the same for all principals that a broker names on it. */
 type Connection = Required<Pick<Connected, 'peer' | 'isCurrent'>>;
@@ -27,8 +28,10 @@ const MAX_LOGGED = 1000;
 
 /** How access is decided, if not only by roles. */
 export interface AuthorizerOptions {
-  /** ACLs decide instead of roles. */
-  readonly aclAuthorizer: AclAuthorizer | null;
+  /** ACLs decide instead of roles. `allowsIfNoAcl`: everybody may use resources without ACLs. */
+  readonly acls: { readonly allowsIfNoAcl: boolean } | null;
+  /** The newest metadata of this node. Roles do not need it. */
+  readonly state?: () => AccessState;
   /** The principal of clients that have not authenticated; null: they are refused. */
   readonly anonymous: string | null;
   /** A certificate alone gives a client no principal. */
@@ -45,12 +48,17 @@ export class Authorizer {
   readonly #principals: Principals;
   readonly #log: Log;
   readonly #options: AuthorizerOptions;
+  readonly #rules: Rules;
+  readonly #state: () => AccessState;
   readonly #logged = new BoundedMap<string, true>(MAX_LOGGED);
+  #isInTrial = false;
 
-  constructor(rules: AccessRules, log: Log, options: AuthorizerOptions = { aclAuthorizer: null, anonymous: null }) {
+  constructor(rules: AccessRules, log: Log, options: AuthorizerOptions = { acls: null, anonymous: null }) {
     this.#principals = new Principals(rules);
     this.#log = log;
     this.#options = options;
+    this.#rules = options.acls === null ? { kind: 'roles' } : { kind: 'acls', ...options.acls };
+    this.#state = options.state ?? noMetadata();
   }
 
   get hasPlugins(): boolean {
@@ -65,8 +73,10 @@ export class Authorizer {
     const options: PluginCallerOptions = {
       plugins,
       connected,
-      log: this.#log,
       builtIn: (name, host) => this.#known({ peer, isCurrent }, host, this.#built(name)),
+      withVerdicts: (name, host, verdicts) =>
+        this.#known({ peer, isCurrent }, host, withoutRoles(name), false, { kind: 'plugin', verdicts }),
+      inTrial: (check) => this.#inTrial(check),
       refuse: (name, what, message) => this.#refuse(peer, name === null ? null : { name, subject: '' }, what, message),
     };
     return pluginCaller(options, hostOf(peer), usual);
@@ -74,9 +84,9 @@ export class Authorizer {
 
   /** The principal that a builder has named. Without an authorizer, Kafka allows it everything. */
   #built(name: string): Principal {
-    const { aclAuthorizer, anonymous } = this.#options;
+    const { acls, anonymous } = this.#options;
     const principal = this.#principals.named(name);
-    if (aclAuthorizer !== null) return principal;
+    if (acls !== null) return principal;
     return { ...principal, roles: new Set(ROLES), isSuper: principal.isSuper || anonymous !== null };
   }
 
@@ -109,39 +119,64 @@ export class Authorizer {
       isAnonymous: true,
       canReadSecrets: false,
       isSuper: false,
-      authorizeParts: refused,
-      authorizeRequest: refused,
-      aclsAllow: () => this.#options.aclAuthorizer === null,
+      ...refusing(refused),
+      aclsAllow: () => this.#options.acls === null,
       onBehalfOf: (name, from) => this.#known(connection, from, this.#principals.named(name)),
     };
   }
 
-  #known(connection: Connection, host: string, principal: Principal, isAnonymous = false): Caller {
-    return new PrincipalCaller(principal, {
+  #known(connection: Connection, host: string, principal: Principal, isAnonymous = false, rules = this.#rules): Caller {
+    const client: Client = {
+      principal,
       host,
-      isAnonymous,
+      rules,
+      isOnOpenListener: this.#options.anonymous !== null,
       isCurrent: connection.isCurrent,
-      aclAuthorizer: this.#options.aclAuthorizer,
-      allowsAnonymous: this.#options.anonymous !== null,
-      logDenials: (denials) => {
+      onRefusal: ({ request, message, denials }) => {
+        if (this.#isInTrial) return;
         for (const denial of denials) logDenial(this.#log, denial);
+        this.#refuse(connection.peer, principal, request, message);
       },
-      refuse: (what, message) => this.#refuse(connection.peer, principal, what, message),
+    };
+    return new PrincipalCaller(client, {
+      isAnonymous,
+      state: this.#state,
       onBehalfOf: (name, from) => this.#known(connection, from, this.#principals.named(name)),
     });
+  }
+
+  /** Runs a check whose refusals are not logged. */
+  #inTrial(check: () => unknown): void {
+    this.#isInTrial = true;
+    try {
+      check();
+    } finally {
+      this.#isInTrial = false;
+    }
   }
 
   /** Logs a refusal, once for each client and `what`, and returns it. */
   #refuse(peer: string, principal: Pick<Principal, 'name' | 'subject'> | null, what: string, message: string): Failure {
     const who = principal === null ? hostOf(peer) : `${principal.subject} ${principal.name}`;
     const key = `${who} ${what}`;
-    if (!this.#logged.has(key)) {
+    if (!this.#isInTrial && !this.#logged.has(key)) {
       this.#logged.set(key, true);
       const { name = null, subject = null } = principal ?? {};
       this.#log('warn', 'access-refused', { peer, principal: name, subject, message });
     }
     return failure('CLUSTER_AUTHORIZATION_FAILED', message);
   }
+}
+
+/** Only the authorizer decides about it. */
+function withoutRoles(name: string): Principal {
+  return { name, subject: '', roles: new Set(), isSuper: false, brokerId: null };
+}
+
+/** A state on which no ACL allows anything. */
+function noMetadata(): () => AccessState {
+  const { acls, topics } = new MetadataState();
+  return () => ({ acls, topics, lag: null });
 }
 
 /** The host of `address:port`. */

@@ -3,9 +3,12 @@ import type { PeerCertificate } from 'node:tls';
 import type { Failure } from '../../base/error.ts';
 import type { Role } from '../../base/roles.ts';
 import type { SaslLogin } from '../../base/sasl-login.ts';
+import type { AllowedPart } from '../../controller/access/allowed-part.ts';
+import type { PeerRequest } from '../../controller/access/authorize-peer.ts';
+import type { Client } from '../../controller/access/client.ts';
+import type { ServiceForClients } from '../../engine/driver/ports.ts';
 import type { Command } from '../../schema/commands/commands.ts';
 import type { Need } from '../../schema/commands/needs.ts';
-import type { AllowedPart } from './allowed-part.ts';
 
 /** The client of a connection. */
 export interface Connected {
@@ -44,7 +47,7 @@ export interface Forwarded {
   readonly caller: Caller | null;
 }
 
-/** The rights of a client. The methods named `authorize…` log what they refuse. */
+/** A client, as the listeners see it. Its verdicts come from `src/controller/access`. */
 export interface Caller {
   /** `User:name`; null: the client has not authenticated, or no rule names it. */
   readonly name: string | null;
@@ -52,22 +55,26 @@ export interface Caller {
   readonly isKnown: boolean;
   /** Not authenticated; `name` is the one that all such clients share. */
   readonly isAnonymous: boolean;
-  /** The client may do more than read, and so gets the secrets in the metadata too. */
+  /** If it may follow the metadata, it gets the secrets in it too. */
   readonly canReadSecrets: boolean;
   /** One of the super users. */
   readonly isSuper: boolean;
   /** A Java authorizer decides for it. */
   readonly hasJavaAuthorizer?: boolean;
+  /** What travels with its requests to the driver, or why all of them are refused. */
+  asClient(): Client | Failure;
   /**
-   * The part of a command that the client may execute, or why it may execute nothing. With ACLs, topics and resources
-   * are refused one by one. `orRole`: a role that is sufficient too.
+   * The verdict on a command on this node's newest state. Use it only if no driver of this node decides the command:
+   * `submitFor` is the way to run one.
    */
-  authorizeParts(command: Command, orRole?: Role | undefined): AllowedPart | Failure;
+  authorizeParts(command: Command): AllowedPart | Failure;
   /**
    * Why a request that is not a command is refused; `what` names it in the message. `need`: what ACLs must allow; null:
-   * nothing; left out: the need that corresponds to the role.
+   * nothing; left out: the need that corresponds to the role. The verdict holds only until the next `await`.
    */
   authorizeRequest(what: string, role: Role, need?: Need | null): Failure | null;
+  /** Why a request at the raft port is refused. */
+  authorizePeer(request: PeerRequest): Failure | null;
   /** Whether ACLs allow it, without logging; always true if roles decide, which are not as detailed. */
   aclsAllow(need: Need): boolean;
   /** The principal of this name, for which this caller sends requests; `host`: the address of that client. */
@@ -77,11 +84,20 @@ export interface Caller {
    * `check` may run several times, and logs nothing. Consulting the result with the same `request` adds to it.
    */
   consult?(request: RequestHead, check: (caller: Caller) => unknown): Promise<Caller>;
+  /** Only with Java plug-ins: what runs a command in place of the controller; null: the controller does. */
+  serviceFor?(command: Command): Pick<ServiceForClients, 'submit'> | null;
+  /** Only with Java plug-ins: whether the driver may find the verdicts on a command outdated. */
+  mayAskAgain?(command: Command): boolean;
   /** Only with Java plug-ins, which get the bytes of a forwarded principal. */
   readForwarded?(principal: Uint8Array, host: string): Promise<Forwarded | Failure>;
 }
 
-export type Rights = Pick<Caller, 'authorizeParts' | 'authorizeRequest' | 'aclsAllow'>;
+export type Checks = Pick<Caller, 'asClient' | 'authorizeParts' | 'authorizeRequest' | 'authorizePeer' | 'aclsAllow'>;
+
+/** The checks of a client that may do nothing. `why` is called for each. */
+export function refusing(why: () => Failure): Checks {
+  return { asClient: why, authorizeParts: why, authorizeRequest: why, authorizePeer: why, aclsAllow: () => false };
+}
 
 /** {@link Caller.consult} for any caller. */
 export async function consulted(

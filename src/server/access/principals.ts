@@ -1,8 +1,10 @@
 /** Derives the rights of a client from its certificate: subject → name of the principal → roles. Pure. */
+
 import { X509Certificate } from 'node:crypto';
 import type { PeerCertificate } from 'node:tls';
 import { ROLES, type Role } from '../../base/roles.ts';
 import type { PrincipalRule } from '../../config/config.ts';
+import type { Principal } from '../../controller/access/client.ts';
 import { nameLine, subjectOf } from '../../net/tls/subject.ts';
 import { subjectRule } from './subject-pattern.ts';
 
@@ -20,19 +22,6 @@ export interface AccessRules {
   readonly principalRules: readonly PrincipalRule[];
   /** Principals that have every role. */
   readonly superUsers: readonly string[];
-}
-
-/** A client with a certificate of a trusted authority, or one that such a client names. */
-export interface Principal {
-  /** `User:name`; null: no rule names this subject. */
-  readonly name: string | null;
-  /** Most specific part first, such as `CN=x,OU=y`; empty: there is none. */
-  readonly subject: string;
-  readonly roles: ReadonlySet<Role>;
-  /** One of the super users. */
-  readonly isSuper: boolean;
-  /** The only broker that it may act for; null: any. */
-  readonly brokerId: number | null;
 }
 
 /** Compiled rules. */

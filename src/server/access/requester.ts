@@ -20,16 +20,3 @@ export function withRequester(caller: CallerIdentity | null, command: Command): 
       return command;
   }
 }
-
-/** Whether a user manages only its own tokens, which requires no role. The controller checks the owner. */
-export function managesOwnTokens(command: Command): boolean {
-  switch (command.kind) {
-    case 'CreateDelegationToken':
-      return command.owner === null || command.owner === command.requester?.principal;
-    case 'RenewDelegationToken':
-    case 'ExpireDelegationToken':
-      return true;
-    default:
-      return false;
-  }
-}

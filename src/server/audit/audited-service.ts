@@ -46,7 +46,7 @@ export function withAudit(
       };
       service.transferLeadership(to, dryRun, dryRun ? done : addAndFinish, origin);
     },
-    describeQuorum: (done, consistency) => service.describeQuorum(done, consistency),
+    describeQuorum: (...args) => service.describeQuorum(...args),
     follow: (request, sink) => service.follow(request, sink),
     noteEvidence: (evidence) => service.noteEvidence(evidence),
     status: () => service.status(),

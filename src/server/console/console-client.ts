@@ -74,7 +74,9 @@ export class ConsoleClient implements ConsoleReader {
       this.#mustKnowLeader();
       return this.client.get().transferLeadership(to, { dryRun, timeoutMs: COMMAND_TIMEOUT_MS });
     }
-    return resultOf<LeadershipTransfer>((done) => this.node.service.transferLeadership(to, dryRun, done, origin));
+    return resultOf<LeadershipTransfer>((done) =>
+      this.node.service.transferLeadership(to, dryRun, done, { ...origin, client: null }),
+    );
   }
 
   async describeQuorum(): Promise<QuorumDescription> {
@@ -124,7 +126,9 @@ export async function replyOf<C extends Command>(
   command: C,
   origin?: Origin,
 ): Promise<Replies[C['kind']]> {
-  const result = await new Promise<CommandResult>((done) => service.submit(command, done, origin));
+  const result = await new Promise<CommandResult>((done) =>
+    service.submit(command, done, origin && { ...origin, client: null }),
+  );
   if (result.kind === 'failed') throw errorOf(result.failure);
   return result.reply as Replies[C['kind']];
 }

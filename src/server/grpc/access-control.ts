@@ -1,7 +1,7 @@
 /**
  * Access control of a gRPC listener whose clients authenticate. Every call, unary or stream, is checked for the role of
- * its method before its handler runs. Every command is checked again, because a stream carries commands of several
- * roles, and a broker's certificate may be valid for one id only.
+ * its method before its handler runs. A command, a stream of the log and a change of the quorum get their own verdict
+ * later, when the driver decides them.
  */
 
 import { TLSSocket } from 'node:tls';
@@ -75,7 +75,9 @@ export class AccessControl {
 
 /** Why `caller` may not use a method at all; null: it may. */
 export function methodRefusal(caller: Caller, { path, role }: BytesMethod): Failure | null {
-  return role === 'anyone' ? null : caller.authorizeRequest(nameOf(path), role);
+  if (role === 'anyone') return null;
+  const name = nameOf(path);
+  return role === 'controller' ? caller.authorizePeer({ name, sender: null }) : caller.authorizeRequest(name, role);
 }
 
 export function consultOnMethod(caller: Caller, method: BytesMethod): Promise<Caller> {

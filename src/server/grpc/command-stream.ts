@@ -12,14 +12,14 @@
  *    counts against the budget.
  * 5. At most `maxReadsPerStream` reads are in flight; the next one waits, and so do the commands behind it. A small
  *    read can have a large response, and this limits the work for a client that does not read, or has gone.
- * 6. While Java plug-ins decide about a command, those behind it wait, so that all are submitted in order.
+ * 6. While Java plug-ins decide about a command, those behind it wait, so that all are decided in order.
  */
 
 import { totalLength } from '../../base/bytes.ts';
 import { type Failure, failure, isFailure } from '../../base/error.ts';
 import type { Limiter } from '../../base/limiter.ts';
 import { BrokerConnection } from '../../engine/driver/broker-connection.ts';
-import type { ControllerService } from '../../engine/driver/ports.ts';
+import type { ServiceForClients } from '../../engine/driver/ports.ts';
 import { type Account, CHUNK_OVERHEAD_BYTES } from '../../net/budget/connection-budget.ts';
 import type { GrpcLimits } from '../../net/channel/options.ts';
 import { type FailedCall, failedCall } from '../../net/channel/status.ts';
@@ -34,10 +34,10 @@ import {
 import { type Command, isRead } from '../../schema/commands/commands.ts';
 import type { CommandResult, Origin } from '../../schema/descriptions.ts';
 import { failureOf } from '../../schema/refuse.ts';
-import { type AllowedPart, wholeOf } from '../access/allowed-part.ts';
-import { type Caller, decide } from '../access/caller.ts';
+import type { Caller } from '../access/caller.ts';
 import { givenBy } from '../access/mutation-client.ts';
 import { withRequester } from '../access/requester.ts';
+import { consultedOn, noteBroker, submitFor } from '../access/submit-for.ts';
 import { EncodedParts, joinedFrame, responseTooLarge } from './reply-parts.ts';
 
 /** The approximate maximum size of a frame with several answers. */
@@ -67,7 +67,7 @@ export interface SharedByStreams {
 export class CommandStream {
   readonly #name: CommandStreamName;
   readonly #call: CommandCall;
-  readonly #service: ControllerService;
+  readonly #service: ServiceForClients;
   readonly #broker: BrokerConnection;
   readonly #limits: GrpcLimits;
   readonly #caller: Caller | null;
@@ -97,7 +97,7 @@ export class CommandStream {
   constructor(
     name: CommandStreamName,
     call: CommandCall,
-    service: ControllerService,
+    service: ServiceForClients,
     limits: GrpcLimits,
     caller: Caller | null,
     account: Account,
@@ -185,37 +185,41 @@ export class CommandStream {
     }
     const caller = this.#caller;
     const refusal = this.#tooMany();
-    if (refusal === null && caller?.consult !== undefined) void this.#submitAfterVerdict(number, command, caller);
-    else this.#submit(number, command, refusal ?? caller?.authorizeParts(command) ?? wholeOf(command));
+    if (refusal !== null) this.#respond(number, { kind: 'failed', failure: refusal, leader: null });
+    else if (caller?.consult !== undefined) void this.#submitAfterVerdict(number, command, caller);
+    else this.#submit(number, command, caller);
   }
 
   async #submitAfterVerdict(number: number, command: Command, caller: Caller): Promise<void> {
     this.#awaitsVerdict = true;
     this.#settle();
-    const part = await decide(caller, command.kind, (client) => client.authorizeParts(command)).catch(failureOf);
+    try {
+      const client = await consultedOn(caller, command);
+      if (this.#state === 'closed') return;
+      if (client.mayAskAgain?.(command) !== true) this.#submit(number, command, client);
+      else await new Promise<void>((responded) => this.#submit(number, command, client, responded));
+    } catch (thrown) {
+      this.#respond(number, { kind: 'failed', failure: failureOf(thrown), leader: null });
+    }
     this.#awaitsVerdict = false;
-    if (this.#state === 'closed') return;
-    this.#submit(number, command, part);
-    this.#account.run(this.#step);
+    if (this.#state !== 'closed') this.#account.run(this.#step);
   }
 
-  #submit(number: number, command: Command, part: AllowedPart | Failure): void {
-    if (isFailure(part)) {
-      this.#respond(number, { kind: 'failed', failure: part, leader: null });
-      return;
-    }
+  #submit(number: number, command: Command, caller: Caller | null, responded?: () => void): void {
     this.#inFlight++;
     const reads = isRead(command) ? 1 : 0;
     this.#readsInFlight += reads;
-    this.#broker.noteCommand(command);
-    const parts = new EncodedParts(part, (reply) => encodeResultFrame(number, { kind: 'reply', reply }));
+    noteBroker(this.#broker, caller, command);
+    const parts = new EncodedParts((reply) => encodeResultFrame(number, { kind: 'reply', reply }));
     const done = (result: CommandResult): void => {
       this.#submittedBytes -= Math.ceil(this.#submittedBytes / this.#inFlight--);
       this.#readsInFlight -= reads;
       this.#broker.noteResult(command, result);
       this.#respond(number, result, parts);
+      responded?.();
     };
-    (part.service ?? this.#service).submit(givenBy(part.command, this.#origin.principal), done, this.#origin, parts);
+    const origin = this.#origin;
+    submitFor(caller, this.#service, { command: givenBy(command, origin.principal), origin, done, parts });
   }
 
   #tooMany(): Failure | null {

@@ -2,7 +2,7 @@
 
 import { failure } from '../../base/error.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
-import type { ControllerService } from '../../engine/driver/ports.ts';
+import type { ServiceForClients } from '../../engine/driver/ports.ts';
 import type { Account } from '../../net/budget/connection-budget.ts';
 import type { GrpcLimits } from '../../net/channel/options.ts';
 import { failedCall } from '../../net/channel/status.ts';
@@ -11,14 +11,14 @@ import type { Caller } from '../access/caller.ts';
 import { type CommandCall, CommandStream } from './command-stream.ts';
 
 export class CommandStreams {
-  readonly #service: ControllerService;
+  readonly #service: ServiceForClients;
   readonly #limits: GrpcLimits;
   readonly #open = new Set<CommandStream>();
   readonly #streams: Limiter;
   readonly #commands: Limiter;
   readonly #responseBytes: Limiter;
 
-  constructor(service: ControllerService, limits: GrpcLimits) {
+  constructor(service: ServiceForClients, limits: GrpcLimits) {
     this.#service = service;
     this.#limits = limits;
     this.#streams = new Limiter('command_streams', limits.maxCommandStreams);

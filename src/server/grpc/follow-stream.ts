@@ -2,10 +2,14 @@
  * Serves one `Follow` call: sends what the driver provides, as stored bytes or as expanded records. Pauses the driver
  * when the limit of waiting bytes is reached, and resumes it when most of them have been sent.
  */
+
 import type { ServerWritableStream } from '@grpc/grpc-js';
-import type { Failure } from '../../base/error.ts';
+import { type Failure, succeeded } from '../../base/error.ts';
 import type { Offset, OffsetAndEpoch } from '../../base/ids.ts';
-import type { ControllerService, FollowHandle, FollowSink } from '../../engine/driver/ports.ts';
+import { FOLLOW } from '../../controller/access/authorize-request.ts';
+import type { Client } from '../../controller/access/client.ts';
+import { followedWithoutSecrets } from '../../engine/driver/follow-without-secrets.ts';
+import type { FollowHandle, FollowSink, ServiceForClients } from '../../engine/driver/ports.ts';
 import { type GrpcLimits, MAX_KEPT_REQUEST_BYTES } from '../../net/channel/options.ts';
 import { failedCall } from '../../net/channel/status.ts';
 import { StreamWriter } from '../../net/channel/stream-writer.ts';
@@ -22,20 +26,30 @@ import {
   type GrpcFollowRequest,
 } from '../../schema/follow-messages.ts';
 import { failureOf, refuse } from '../../schema/refuse.ts';
+import type { Caller } from '../access/caller.ts';
+import { watchVerdict } from '../access/plugins/watch-verdict.ts';
 
 /** The approximate maximum size of a frame with several stored batches. A larger batch gets its own frame. */
 const FRAME_BYTES = 1024 * 1024;
 
-/** Serves one call from its first to its last message. Throws if the request is invalid. */
+/** Serves one call from its first to its last message, or until the client's right ends. Throws if it is invalid. */
 export function serveFollow(
   call: ServerWritableStream<Buffer, Buffer>,
-  service: Pick<ControllerService, 'follow'>,
+  service: Pick<ServiceForClients, 'follow'>,
   limits: GrpcLimits,
+  caller: Caller | null,
 ): void {
   const { length } = call.request;
   if (length > MAX_KEPT_REQUEST_BYTES)
     refuse(`a request to follow has ${length} bytes, at most ${MAX_KEPT_REQUEST_BYTES} are allowed`);
-  new FollowStream(call, followRequest.decode(call.request), limits).start(service);
+  const client = caller && succeeded(caller.asClient());
+  const stream = new FollowStream(call, followRequest.decode(call.request), limits);
+  stream.start(caller?.canReadSecrets === false ? followedWithoutSecrets(service) : service, client);
+  const check = (consulted: Caller): Failure | null => consulted.authorizeRequest(FOLLOW.name, FOLLOW.role);
+  call.once(
+    'close',
+    watchVerdict(caller, FOLLOW.name, check, (why) => stream.end(why)),
+  );
 }
 
 class FollowStream implements FollowSink {
@@ -58,10 +72,16 @@ class FollowStream implements FollowSink {
     call.on('close', () => this.#cancel());
   }
 
-  start(service: Pick<ControllerService, 'follow'>): void {
+  start(service: Pick<ServiceForClients, 'follow'>, client: Client | null): void {
     const { position, followerName } = this.#request;
-    this.#handle = service.follow({ position, followerName }, this);
+    this.#handle = service.follow({ position, followerName, client }, this);
     if (this.#closed) this.#handle.cancel();
+  }
+
+  /** Ends the stream with an error, although the driver could go on. */
+  end(why: Failure): void {
+    this.#handle?.cancel();
+    this.failed(why);
   }
 
   snapshotBegin(id: OffsetAndEpoch, sizeBytes: number): boolean {
@@ -149,9 +169,7 @@ class FollowStream implements FollowSink {
     try {
       return step();
     } catch (error) {
-      const problem = failureOf(error);
-      this.#handle?.cancel();
-      this.failed(problem);
+      this.end(failureOf(error));
       return false;
     }
   }

@@ -10,6 +10,7 @@ import type { Arrival } from '../../net/port/port.ts';
 import type { Caller } from '../access/caller.ts';
 import { type AccessControl, consultOnMethod, methodRefusal } from './access-control.ts';
 import type { CommandStreams } from './command-streams.ts';
+import { type IdentifyPeer, peerGuard } from './peer-guard.ts';
 
 /** Requests of controllers contain no records, and have a few hundred bytes. */
 const MAX_RAFT_REQUEST_BYTES = 256 * 1024;
@@ -18,6 +19,7 @@ export interface FramedServices {
   readonly streams: FramedStreams;
   readonly raft: RaftStreams;
   readonly raftLimiters: RaftStreamLimiters;
+  readonly identifyPeer: IdentifyPeer;
   readonly commands: CommandStreams;
   readonly limits: GrpcLimits;
   /** null: everybody may do everything. */
@@ -43,7 +45,7 @@ function methodOf(greeting: Greeting): BytesMethod {
 }
 
 function serve(socket: Socket, greeting: Greeting, caller: Caller | null, services: FramedServices): void {
-  const { streams, raft, raftLimiters, commands, limits } = services;
+  const { streams, raft, raftLimiters, identifyPeer, commands, limits } = services;
   const refusal = caller && methodRefusal(caller, methodOf(greeting));
   if (greeting === GREETINGS.peer) {
     streams.take(socket, {
@@ -51,7 +53,7 @@ function serve(socket: Socket, greeting: Greeting, caller: Caller | null, servic
       refusal,
       serve: (name, call) => {
         if (name !== 'fetch' && name !== 'epoch') return false;
-        raft.serve(name, call, raftLimiters);
+        raft.serve(name, call, raftLimiters, peerGuard(name, call, caller, identifyPeer));
         return true;
       },
       maxBytes: MAX_RAFT_REQUEST_BYTES,

@@ -9,7 +9,6 @@ import { type Failure, failure } from '../../base/error.ts';
 import { isContinued } from '../../controller/query-steps.ts';
 import type { ReplyParts } from '../../engine/driver/ports.ts';
 import { isRead, type Reply } from '../../schema/commands/commands.ts';
-import type { AllowedPart, Completion } from '../access/allowed-part.ts';
 
 export interface EncodedPart {
   readonly bytes: Uint8Array;
@@ -18,34 +17,25 @@ export interface EncodedPart {
 }
 
 export class EncodedParts implements ReplyParts {
-  readonly #allowed: AllowedPart;
   readonly #encode: (part: Reply) => Uint8Array;
-  #complete: Completion;
   #parts: EncodedPart[] = [];
 
-  constructor(allowed: AllowedPart, encode: (part: Reply) => Uint8Array) {
-    this.#allowed = allowed;
+  constructor(encode: (part: Reply) => Uint8Array) {
     this.#encode = encode;
-    this.#complete = allowed.completion();
   }
 
   begin(): void {
-    this.#complete = this.#allowed.completion();
     this.#parts = [];
   }
 
   add(part: Reply): void {
-    this.#add(part, false);
+    this.#parts.push({ bytes: this.#encode(part), isContinued: isContinued(part) });
   }
 
   /** Returns all parts, including `last`. */
   end(last: Reply): readonly EncodedPart[] {
-    this.#add(last, true);
+    this.add(last);
     return this.#parts;
-  }
-
-  #add(part: Reply, isLast: boolean): void {
-    this.#parts.push({ bytes: this.#encode(this.#complete(part, isLast)), isContinued: isContinued(part) });
   }
 }
 

@@ -17,7 +17,6 @@ import {
 import { failure, QuorateError } from '../../base/error.ts';
 import type { BoundUse } from '../../base/limiter.ts';
 import { packageFile } from '../../base/package-files.ts';
-import { followedWithoutSecrets } from '../../engine/driver/follow-without-secrets.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
 import { sharedJvm } from '../../jvm/plugin-jvm.ts';
 import { type Account, accountOf } from '../../net/budget/connection-budget.ts';
@@ -50,6 +49,7 @@ import { serveFollow } from './follow-stream.ts';
 import { takeFramed } from './framed-connections.ts';
 import { Health } from './health.ts';
 import { meterCall, meteredInjector } from './metered-streams.ts';
+import { type IdentifyPeer, peerGuard } from './peer-guard.ts';
 import { reflection } from './reflection.ts';
 import { UnaryMethods } from './unary-methods.ts';
 
@@ -75,6 +75,8 @@ export interface GrpcServerOptions {
   readonly nearLimits?: (() => readonly LimitUse[] | null) | undefined;
   /** Receives the raft requests of other controllers: the transport's `incoming`. */
   readonly raft: RaftStreams;
+  /** Left out: no controller is a voter here. */
+  readonly identifyPeer?: IdentifyPeer;
   readonly limits?: Partial<GrpcLimits>;
   /** Checks the rights of clients; null: clients need not authenticate, and may do everything. */
   readonly authorizer: Authorizer | null;
@@ -115,7 +117,7 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
   // Calls are read before they are refused, so clients that have not authenticated get a server with a small limit.
   const unauthenticated = new Server(channelOptions({ ...limits, maxRequestBytes: UNAUTHENTICATED_REQUEST_BYTES }));
   const servers = [server, unauthenticated];
-  const { service, raft } = options;
+  const { service, raft, identifyPeer = () => 'no voter' } = options;
   const access = options.authorizer && new AccessControl(options.authorizer);
   const raftLimiters = raftStreamLimiters(limits);
   const commands = new CommandStreams(service, limits);
@@ -154,15 +156,16 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
       register(servers, methods[name], handlers[name], access, accounts);
     }
   };
+  const ofController = (name: 'fetch' | 'epoch'): Handler =>
+    ofMember((call) => raft.serve(name, call, raftLimiters, peerGuard(name, call, callerOf(call), identifyPeer)));
   add(RAFT_SERVICE, {
-    Fetch: ofMember((call) => raft.serve('fetch', call, raftLimiters)),
-    Epoch: ofMember((call) => raft.serve('epoch', call, raftLimiters)),
+    Fetch: ofController('fetch'),
+    Epoch: ofController('epoch'),
   });
   add(BROKER_SERVICE, {
     ...calls,
     Session: ofMember((call, account) => commands.serve('session', call, callerOf(call), account)),
-    Follow: (call) =>
-      serveFollow(call, callerOf(call)?.canReadSecrets === false ? followedWithoutSecrets(service) : service, limits),
+    Follow: (call) => serveFollow(call, service, limits, callerOf(call)),
   });
   add(ADMIN_SERVICE, {
     ...calls,
@@ -173,7 +176,7 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
   const ServerReflectionInfo = reflection(() => readFileSync(packageFile('dist/descriptors.binpb')));
   add(REFLECTION_SERVICE, { ServerReflectionInfo });
   add(FIRST_REFLECTION_SERVICE, { ServerReflectionInfo });
-  const framed = { streams: new FramedStreams(), raft, raftLimiters, commands, limits, access };
+  const framed = { streams: new FramedStreams(), raft, raftLimiters, identifyPeer, commands, limits, access };
   const isDuplex = (path: string): boolean => duplexPaths.has(path);
   const connections = {
     accepted: meteredInjector(server, limits.maxRequestBytes, isDuplex),

@@ -2,9 +2,9 @@
 
 import type { ServerWritableStream } from '@grpc/grpc-js';
 import { assert } from '../../base/assert.ts';
-import { type Failure, failure, isFailure, QuorateError } from '../../base/error.ts';
+import { type Failure, failure, isFailure, QuorateError, succeeded } from '../../base/error.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
-import type { ControllerService, LeadershipTransferDone, QuorumChangeDone } from '../../engine/driver/ports.ts';
+import type { LeadershipTransferDone, QuorumChangeDone, Sender, ServiceForClients } from '../../engine/driver/ports.ts';
 import type { GrpcLimits } from '../../net/channel/options.ts';
 import type { ADMIN_SERVICE, BROKER_SERVICE } from '../../net/channel/service-definitions.ts';
 import { failedCall } from '../../net/channel/status.ts';
@@ -30,10 +30,10 @@ import { type DescribeNode, nodeDescription, nodeQuery } from '../../schema/node
 import { changeVoters, describeQuorum, transferLeadership } from '../../schema/quorum-requests.ts';
 import { failureOf } from '../../schema/refuse.ts';
 import { systemUserOf } from '../../schema/request-context.ts';
-import { type AllowedPart, wholeOf } from '../access/allowed-part.ts';
-import { decide } from '../access/caller.ts';
+import type { Caller } from '../access/caller.ts';
 import { givenBy } from '../access/mutation-client.ts';
 import { withRequester } from '../access/requester.ts';
+import { consultedOn, senderOf, submitFor } from '../access/submit-for.ts';
 import type { AccessControl } from './access-control.ts';
 import { EncodedParts, joinedReply, responseTooLarge } from './reply-parts.ts';
 
@@ -46,7 +46,7 @@ type UnaryName = Exclude<keyof typeof BROKER_SERVICE | keyof typeof ADMIN_SERVIC
 
 /** The unary methods of BrokerService and AdminService, with a common limit. */
 export class UnaryMethods {
-  readonly #service: ControllerService;
+  readonly #service: ServiceForClients;
   readonly #limits: GrpcLimits;
   readonly #access: AccessControl | null;
   readonly #limiter: Limiter;
@@ -56,7 +56,7 @@ export class UnaryMethods {
   #unreadBytes = 0;
 
   /** If `access` is null, everybody may do everything. */
-  constructor(service: ControllerService, limits: GrpcLimits, access: AccessControl | null) {
+  constructor(service: ServiceForClients, limits: GrpcLimits, access: AccessControl | null) {
     this.#service = service;
     this.#limits = limits;
     this.#access = access;
@@ -98,29 +98,29 @@ export class UnaryMethods {
       ),
       DescribeQuorum: this.#bounded((call) => {
         const { consistency } = describeQuorum.decode(call.request);
-        this.#service.describeQuorum((result) => this.#end(call, result, quorumDescription), consistency);
+        this.#service.describeQuorum(
+          (result) => this.#end(call, result, quorumDescription),
+          consistency,
+          this.#senderOf(call),
+        );
       }),
       ChangeVoters: this.#bounded((call) => {
         const { change, dryRun } = changeVoters.decode(call.request);
         const done: QuorumChangeDone = (problem) => this.#end(call, problem ?? {}, EMPTY);
-        this.#service.changeVoters(change, dryRun, done, this.#originOf(call));
+        this.#service.changeVoters(change, dryRun, done, this.#senderOf(call));
       }),
       TransferLeadership: this.#bounded((call) => {
         const { to, dryRun } = transferLeadership.decode(call.request);
         const done: LeadershipTransferDone = (result) => this.#end(call, result, leadershipTransfer);
-        this.#service.transferLeadership(to, dryRun, done, this.#originOf(call));
+        this.#service.transferLeadership(to, dryRun, done, this.#senderOf(call));
       }),
     };
   }
 
   #command({ kind, request, reply: replyOf }: Declaration<Command, Reply>): UnaryHandler {
-    const submit = (call: UnaryCall, part: AllowedPart | Failure): void => {
-      if (isFailure(part)) {
-        this.#fail(call, part);
-        return;
-      }
-      const parts = new EncodedParts(part, (reply) => replyOf.encode(reply));
-      const respond = (result: CommandResult): void => {
+    const submit = (call: UnaryCall, caller: Caller | null, command: Command): void => {
+      const parts = new EncodedParts((reply) => replyOf.encode(reply));
+      const done = (result: CommandResult): void => {
         if (result.kind === 'failed') {
           this.#fail(call, result.failure, result.leader);
           return;
@@ -129,17 +129,25 @@ export class UnaryMethods {
         this.#reply(call, joinedReply(parts.end(result.reply)), result.reply);
       };
       const origin = this.#originOf(call);
-      (part.service ?? this.#service).submit(givenBy(part.command, origin.principal), respond, origin, parts);
+      submitFor(caller, this.#service, { command: givenBy(command, origin.principal), origin, done, parts });
     };
     return this.#bounded((call) => {
       const caller = this.#access?.callerOf(call) ?? null;
       const command = withRequester(caller, request.decode(call.request));
-      if (caller?.consult === undefined) submit(call, caller?.authorizeParts(command) ?? wholeOf(command));
+      if (caller?.consult === undefined) submit(call, caller, command);
       else
-        decide(caller, kind, (client) => client.authorizeParts(command))
-          .then((part) => submit(call, call.cancelled ? failure('UNREACHABLE', 'the call was cancelled') : part))
+        consultedOn(caller, command)
+          .then((client) => {
+            if (call.cancelled) this.#fail(call, failure('UNREACHABLE', 'the call was cancelled'));
+            else submit(call, client, command);
+          })
           .catch((thrown: unknown) => this.#fail(call, failureOf(thrown)));
     });
+  }
+
+  /** Throws if the client may send nothing. */
+  #senderOf(call: UnaryCall): Sender {
+    return succeeded(senderOf(this.#access?.callerOf(call) ?? null, this.#originOf(call)));
   }
 
   #originOf(call: UnaryCall): Origin {

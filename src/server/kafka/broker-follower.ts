@@ -9,9 +9,11 @@
  *    continue.
  * 4. One message of the stream is processed at a time; what does not fit into a response waits for the next request.
  */
+
 import { type Failure, failure } from '../../base/error.ts';
 import { type Offset, type OffsetAndEpoch, offset } from '../../base/ids.ts';
-import type { ControllerService, FollowHandle, FollowSink } from '../../engine/driver/ports.ts';
+import type { Client } from '../../controller/access/client.ts';
+import type { FollowHandle, FollowSink, ServiceForClients } from '../../engine/driver/ports.ts';
 import type { KafkaBatch } from '../../net/kafka/log/stored-batch.ts';
 import { type ReleasedBatch, TransactionHold } from '../../net/kafka/log/transactions.ts';
 import type { EncodedBatches } from './encoded-batches.ts';
@@ -22,7 +24,7 @@ export type Followed =
   | { readonly kind: 'snapshot'; readonly id: OffsetAndEpoch }
   | { readonly kind: 'failed'; readonly failure: Failure };
 
-type Follows = Pick<ControllerService, 'follow'>;
+type Follows = Pick<ServiceForClients, 'follow'>;
 
 interface PendingFetch {
   readonly maxBytes: number;
@@ -36,6 +38,8 @@ export class BrokerFollower {
   #stream: FollowedStream | null = null;
   /** The id of the broker, from its last request. */
   brokerId = -1;
+  /** The client of its last request. A stream ends with the right of the client that began it. */
+  client: Client | null = null;
 
   constructor(service: Follows, encoded: EncodedBatches, name: string) {
     this.#service = service;
@@ -157,7 +161,7 @@ class FollowedStream implements FollowSink {
   constructor(
     service: Follows,
     encoded: EncodedBatches,
-    { name, brokerId }: Pick<BrokerFollower, 'name' | 'brokerId'>,
+    { name, brokerId, client }: Pick<BrokerFollower, 'name' | 'brokerId' | 'client'>,
     position: OffsetAndEpoch | null,
     beyond: Offset | null,
     minSnapshotOffset: Offset | undefined,
@@ -168,7 +172,7 @@ class FollowedStream implements FollowSink {
     this.#has = beyond ?? position?.offset ?? offset(0);
     this.next = this.#has;
     this.#handle = service.follow(
-      { position, followerName: name, ...(minSnapshotOffset && { minSnapshotOffset }) },
+      { position, followerName: name, client, ...(minSnapshotOffset && { minSnapshotOffset }) },
       this,
     );
   }

@@ -2,13 +2,10 @@
 import { messageOf } from '../../base/error.ts';
 import type { Request } from '../../net/kafka/wire/frames.ts';
 import { type Caller, consulted, type RequestHead } from '../access/caller.ts';
-import { guardRefusal } from './refusals.ts';
+import { guardRefusal, isOpen } from './refusals.ts';
 import { BROKER_LOGGER, loggerRefusal } from './requests/own-node.ts';
 import { maySeeConfigs } from './requests/topic.ts';
 import type { Context } from './serving.ts';
-
-/** These need no principal. */
-const OPEN_APIS: readonly Request['api'][] = ['ApiVersions', 'SaslHandshake', 'SaslAuthenticate'];
 
 /** Calls `serve` with the context for this request. `disconnect` is called if a later step throws. */
 export function consultPlugins(
@@ -18,7 +15,7 @@ export function consultPlugins(
   disconnect: () => void,
 ): void {
   const { api, apiVersion, clientId, correlationId } = request;
-  if (context.caller === null || OPEN_APIS.includes(api)) {
+  if (context.caller === null || isOpen(api)) {
     serve(context);
     return;
   }

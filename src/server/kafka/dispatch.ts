@@ -5,7 +5,7 @@ import { WireError } from '../../net/kafka/wire/wire-error.ts';
 import type { Forwarded } from '../access/caller.ts';
 import { forwardedBy } from '../access/forwarded.ts';
 import { consultPlugins } from './consult-plugins.ts';
-import { GUARDS, guardRefusal } from './refusals.ts';
+import { guardOf, guardRefusal } from './refusals.ts';
 import * as acl from './requests/acl.ts';
 import * as broker from './requests/broker.ts';
 import * as config from './requests/config.ts';
@@ -21,7 +21,7 @@ import * as topic from './requests/topic.ts';
 import { describeTopicPartitions } from './requests/topic-pages.ts';
 import * as user from './requests/user.ts';
 import { saslAuthenticate, saslHandshake } from './sasl-session.ts';
-import type { Context, Handler, Handlers, Respond } from './serving.ts';
+import { type Context, type Handler, type Handlers, isNotLeading, type Respond } from './serving.ts';
 
 /** Called once with the frame of the response, or null to end the connection. */
 type Done = (frame: Uint8Array | null) => void;
@@ -184,9 +184,10 @@ function serve<A extends ApiName>(request: RequestOf<A>, frame: Uint8Array, cont
   }
   const respond = (fields: ResponseFields<A> | null): void =>
     done(fields === null ? null : encoded(request, context, fields));
-  const guard = GUARDS[request.api];
+  const guard = guardOf(request.api);
   const refusal = context.caller && guardRefusal(request, context.caller);
   if (guard && refusal) {
+    if (isNotLeading(refusal)) context.notLeading?.();
     context.turns.after(guard.afterMs ?? 0, () => respond(guard.refused(request.body, refusal)));
     return;
   }

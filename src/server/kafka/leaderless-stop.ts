@@ -11,9 +11,11 @@
  * 3. That epoch is far above the broker's. A broker crashes if it hears of two leaders of one epoch, and the quorum may
  *    elect one while the broker closes its logs.
  */
+
 import { ERROR_NUMBERS } from '../../base/error.ts';
 import { idForBroker } from '../../net/kafka/log/control-records.ts';
 import type { Endpoint } from '../../raft/membership/voters.ts';
+import { onCluster } from '../../schema/commands/needs.ts';
 import { brokerHeartbeat } from './requests/broker.ts';
 import { fetch, NO_LEADER_DELAY_MS } from './requests/fetch.ts';
 import { endpointOf, type Handler, type Interceptor } from './serving.ts';
@@ -63,12 +65,16 @@ export function leaderlessStop({ nodeId, endpoints, mayStopAlone }: LeaderlessSt
     );
   };
 
-  // The usual handler checks the client's rights, and serves it if this node has become the leader after all.
+  // The usual handler serves the client if this node has become the leader after all.
   const permitStop: Handler<'BrokerHeartbeat'> = (request, context, respond) =>
     brokerHeartbeat(request, context, (usual) => {
       const { brokerId, wantShutDown } = request.body;
       const isWaiting = brokerId === nodeId && wantShutDown && usual?.errorCode === ERROR_NUMBERS.NOT_CONTROLLER;
-      respond(isWaiting && mayStopAlone() ? { errorCode: ERROR_NUMBERS.NONE, shouldShutDown: true } : usual);
+      const isBroker = (): boolean =>
+        !context.caller?.authorizeRequest(request.api, 'broker', onCluster('CLUSTER_ACTION'));
+      respond(
+        isWaiting && mayStopAlone() && isBroker() ? { errorCode: ERROR_NUMBERS.NONE, shouldShutDown: true } : usual,
+      );
     });
 
   return {

@@ -1,6 +1,5 @@
 /**
- * The role for each request that is not a command, and its response if the client lacks that role. Commands are checked
- * when they are run (`run` in serving.ts).
+ * What each request needs, and its response if the client lacks that. A request does not compile without an entry.
  *
  * No response here stops a broker: a broker that gets CLUSTER_AUTHORIZATION_FAILED from a Fetch or FetchSnapshot exits
  * at once.
@@ -28,8 +27,6 @@ interface Guard<A extends ApiName> {
   readonly afterMs?: number;
 }
 
-const { TOPIC_AUTHORIZATION_FAILED } = ERROR_NUMBERS;
-
 /** As in Kafka, the requests of an election need CLUSTER_ACTION. */
 const VOTER_GUARD = {
   role: 'broker',
@@ -37,10 +34,43 @@ const VOTER_GUARD = {
   afterMs: 500,
 } as const;
 
-export const GUARDS: { readonly [A in ApiName]?: Guard<A> } = {
+/** The request becomes a command, which gets its verdict when it is decided (`run` in serving.ts). */
+const AS_COMMAND = 'as a command';
+/** A client needs the request to log in. */
+const OPEN = 'open';
+
+const ACCESS: { readonly [A in ApiName]: Guard<A> | typeof AS_COMMAND | typeof OPEN } = {
+  ApiVersions: OPEN,
+  SaslHandshake: OPEN,
+  SaslAuthenticate: OPEN,
+  AllocateProducerIds: AS_COMMAND,
+  AlterClientQuotas: AS_COMMAND,
+  AlterConfigs: AS_COMMAND,
+  AlterPartition: AS_COMMAND,
+  AlterPartitionReassignments: AS_COMMAND,
+  AlterUserScramCredentials: AS_COMMAND,
+  AssignReplicasToDirs: AS_COMMAND,
+  BrokerHeartbeat: AS_COMMAND,
+  BrokerRegistration: AS_COMMAND,
+  CreateAcls: AS_COMMAND,
+  CreateDelegationToken: AS_COMMAND,
+  CreatePartitions: AS_COMMAND,
+  CreateTopics: AS_COMMAND,
+  DeleteAcls: AS_COMMAND,
+  DeleteTopics: AS_COMMAND,
+  DescribeAcls: AS_COMMAND,
+  DescribeConfigs: AS_COMMAND,
+  DescribeUserScramCredentials: AS_COMMAND,
+  ElectLeaders: AS_COMMAND,
+  ExpireDelegationToken: AS_COMMAND,
+  IncrementalAlterConfigs: AS_COMMAND,
+  ListPartitionReassignments: AS_COMMAND,
+  RenewDelegationToken: AS_COMMAND,
+  UnregisterBroker: AS_COMMAND,
+  UpdateFeatures: AS_COMMAND,
   Fetch: {
     role: 'readOnly',
-    refused: ({ topics }) => ({ responses: topics.slice(0, 1).map(withheld) }),
+    refused: ({ topics }, failure) => ({ responses: topics.slice(0, 1).map((topic) => withheld(topic, failure)) }),
     afterMs: 500,
   },
   FetchSnapshot: { role: 'readOnly', refused: () => null },
@@ -57,9 +87,9 @@ export const GUARDS: { readonly [A in ApiName]?: Guard<A> } = {
   DescribeTopicPartitions: {
     role: 'readOnly',
     need: () => null,
-    refused: ({ topics }) => ({
+    refused: ({ topics }, failure) => ({
       topics: topics.map(({ name }) => ({
-        errorCode: TOPIC_AUTHORIZATION_FAILED,
+        errorCode: topicError(failure),
         name,
         topicId: ZERO_UUID,
         partitions: [],
@@ -76,21 +106,37 @@ export const GUARDS: { readonly [A in ApiName]?: Guard<A> } = {
   Envelope: { role: 'broker', refused: (_, failure) => problemOf(failure) },
 };
 
+/** null: the request has none. */
+export function guardOf<A extends ApiName>(api: A): Guard<A> | null {
+  const access: Guard<A> | string = ACCESS[api];
+  return typeof access === 'string' ? null : access;
+}
+
+/** Whether a request needs no principal. */
+export function isOpen(api: ApiName): boolean {
+  return ACCESS[api] === OPEN;
+}
+
 /** Why the guard of a request refuses it; null: it passes, or has none. */
 export function guardRefusal<A extends ApiName>({ api, body }: RequestOf<A>, caller: Caller): Failure | null {
-  const guard = GUARDS[api];
+  const guard = guardOf(api);
   return guard ? caller.authorizeRequest(api, guard.role, guard.need?.(body)) : null;
+}
+
+/** A controller that has not caught up sends the client to another one. */
+function topicError({ code }: Failure): number {
+  return code === 'NOT_CONTROLLER' ? ERROR_NUMBERS.NOT_LEADER_OR_FOLLOWER : ERROR_NUMBERS.TOPIC_AUTHORIZATION_FAILED;
 }
 
 type Fetched = ResponseFields<'Fetch'>['responses'][number];
 
-function withheld({ topic, topicId, partitions }: RequestBody<'Fetch'>['topics'][number]): Fetched {
+function withheld({ topic, topicId, partitions }: RequestBody<'Fetch'>['topics'][number], failure: Failure): Fetched {
   return {
     topic,
     topicId,
     partitions: partitions.slice(0, 1).map(({ partition, currentLeaderEpoch }) => ({
       partitionIndex: partition,
-      errorCode: TOPIC_AUTHORIZATION_FAILED,
+      errorCode: topicError(failure),
       highWatermark: -1,
       // If the response has an older epoch, the broker ignores it silently, and repeats the request at once.
       currentLeader: { leaderId: -1, leaderEpoch: currentLeaderEpoch },

@@ -1,19 +1,19 @@
 /** The context of a request: who sends it, and how it is answered. */
 
-import { ERROR_NUMBERS, type Failure, isFailure } from '../../base/error.ts';
+import { ERROR_NUMBERS, type Failure, succeeded } from '../../base/error.ts';
 import type { Epoch, OffsetAndEpoch } from '../../base/ids.ts';
 import type { Role } from '../../base/roles.ts';
 import type { FetchAdmission } from '../../brokers/core/restore-guard.ts';
 import type { Address } from '../../config/address.ts';
 import type { BrokerConnection } from '../../engine/driver/broker-connection.ts';
-import type { ControllerService, ReplyParts } from '../../engine/driver/ports.ts';
+import { type ReplyParts, type Sender, type ServiceForClients, THIS_NODE } from '../../engine/driver/ports.ts';
 import type { ApiName, ResponseFields } from '../../net/kafka/wire/apis.ts';
 import type { EncodedList } from '../../net/kafka/wire/coder.ts';
 import { type Request, type RequestOf, responseList } from '../../net/kafka/wire/frames.ts';
 import type { Command, DescribeBrokersCommand, Replies } from '../../schema/commands/commands.ts';
 import type { CommandResult, LeaderAddress, Origin } from '../../schema/descriptions.ts';
-import { type AllowedPart, wholeOf } from '../access/allowed-part.ts';
-import { type Caller, consulted, type RequestHead } from '../access/caller.ts';
+import type { Caller, RequestHead } from '../access/caller.ts';
+import { consultedOn, noteBroker, senderOf, submitFor } from '../access/submit-for.ts';
 import type { BrokerFollower } from './broker-follower.ts';
 import type { BrokerPositions } from './broker-positions.ts';
 import { kafkaError } from './errors.ts';
@@ -22,7 +22,7 @@ import type { SaslSession } from './sasl-session.ts';
 import type { Turns } from './turns.ts';
 
 export interface Context {
-  readonly service: ControllerService;
+  readonly service: ServiceForClients;
   /** The rights of the client; null: it may do everything. */
   readonly caller: Caller | null;
   /** Left out: the listener has no Java plug-ins. */
@@ -105,24 +105,12 @@ type Done<C extends Command> = (reply: Replies[C['kind']] | null, failure: Failu
 
 /** Runs a command. `orRole`: a role that is sufficient too. */
 export function run<C extends Command>(context: Context, command: C, done: Done<C>, orRole?: Role | undefined): void {
-  authorize(context, command, orRole, (part) => {
-    if (isFailure(part)) done(null, part);
-    else submit<C>(context, part, (reply, failure) => done(reply && part.completion()(reply), failure));
-  });
+  submit(context, command, done, { orRole });
 }
 
-function authorize(
-  { caller, plugins }: Context,
-  command: Command,
-  orRole: Role | undefined,
-  next: (part: AllowedPart | Failure) => void,
-): void {
-  if (caller === null || plugins === undefined) {
-    next(caller?.authorizeParts(command, orRole) ?? wholeOf(command));
-    return;
-  }
-  const check = (client: Caller): AllowedPart | Failure => client.authorizeParts(command, orRole);
-  plugins.after(consulted(caller, plugins.head, check), (client) => next(check(client)));
+/** The client of a request that has passed its guard, for the driver. */
+export function senderIn({ caller, origin }: Context): Sender {
+  return succeeded(senderOf(caller, origin));
 }
 
 /**
@@ -137,29 +125,21 @@ export function ask<C extends Command, T>(
   add: (into: T, part: Replies[C['kind']]) => void,
   done: (collected: T, failure: Failure | null) => void,
 ): void {
-  authorize(context, command, undefined, (allowed) => {
-    let collected = begin();
-    if (isFailure(allowed)) {
-      done(collected, allowed);
-      return;
+  let collected = begin();
+  const parts: ReplyParts = {
+    begin: () => {
+      collected = begin();
+    },
+    add: (part) => add(collected, part as Replies[C['kind']]),
+  };
+  const ended: Done<C> = (last, failure) => {
+    if (last === null) done(begin(), failure);
+    else {
+      add(collected, last);
+      done(collected, null);
     }
-    let complete = allowed.completion();
-    const parts: ReplyParts = {
-      begin: () => {
-        collected = begin();
-        complete = allowed.completion();
-      },
-      add: (part) => add(collected, complete(part, false) as Replies[C['kind']]),
-    };
-    const ended: Done<C> = (last, failure) => {
-      if (last === null) done(begin(), failure);
-      else {
-        add(collected, complete(last));
-        done(collected, null);
-      }
-    };
-    submit(context, allowed, ended, parts);
-  });
+  };
+  submit(context, command, ended, { parts });
 }
 
 /** Like {@link ask}, for a response that becomes the array `field` of the response. `itemsOf` converts one part. */
@@ -177,12 +157,31 @@ export function askForList<A extends ApiName, C extends Command, T>(
 
 /** All brokers. Every client that gets a response may know their addresses. */
 export function describeBrokers(context: Context, done: Done<DescribeBrokersCommand>): void {
-  submit(context, wholeOf({ kind: 'DescribeBrokers', brokerIds: null, consistency: 'local' }), done);
+  const command = { kind: 'DescribeBrokers', brokerIds: null, consistency: 'local' } as const;
+  context.service.submit(command, resultHandler(context, command, done), THIS_NODE);
 }
 
-function submit<C extends Command>(context: Context, part: AllowedPart, done: Done<C>, parts?: ReplyParts): void {
-  const { command, service = context.service } = part;
-  const ended = (result: CommandResult): void => {
+function submit<C extends Command>(
+  context: Context,
+  command: C,
+  done: Done<C>,
+  { orRole, parts }: { readonly orRole?: Role | undefined; readonly parts?: ReplyParts },
+): void {
+  const { caller, plugins, service, broker, origin } = context;
+  const submitAs = (client: Caller | null): void => {
+    noteBroker(broker, client, command);
+    submitFor(client, service, { command, origin, done: resultHandler(context, command, done), parts, orRole });
+  };
+  if (caller === null || plugins === undefined) submitAs(caller);
+  else plugins.after(consultedOn(caller, command, plugins.head), submitAs);
+}
+
+function resultHandler<C extends Command>(
+  context: Context,
+  command: C,
+  done: Done<C>,
+): (result: CommandResult) => void {
+  return (result) => {
     context.broker.noteResult(command, result);
     if (result.kind === 'reply') done(result.reply as Replies[C['kind']], NO_FAILURE);
     else {
@@ -190,8 +189,6 @@ function submit<C extends Command>(context: Context, part: AllowedPart, done: Do
       done(null, result.failure);
     }
   };
-  context.broker.noteCommand(command);
-  service.submit(command, ended, context.origin, parts);
 }
 
 /** Whether the error tells Kafka's brokers and clients to ask the leader instead. */

@@ -6,8 +6,10 @@
  * 1. A change is made only if a policy has allowed exactly that change.
  * 2. Checked commands take turns, so that each dry run sees the commands before it. No other command waits.
  */
+
 import { type Failure, failure, messageOf } from '../../base/error.ts';
-import type { ControllerService } from '../../engine/driver/ports.ts';
+import { unlogged as withoutLog } from '../../controller/access/client.ts';
+import type { ControllerService, Sender } from '../../engine/driver/ports.ts';
 import { PluginError } from '../../jvm/plugin-error.ts';
 import type { Command } from '../../schema/commands/commands.ts';
 import type { CommandResult } from '../../schema/descriptions.ts';
@@ -35,7 +37,7 @@ export function withPolicies<S extends Submitter>(service: S, unlogged: Submitte
     if (waiting >= MAX_WAITING_COMMANDS) return run(() => TOO_MANY);
     waiting++;
     turns = turns.then(async () => {
-      run(await verdictsOn(await requestsOf(command, unlogged), ask));
+      run(await verdictsOn(await requestsOf(command, unlogged, origin), ask));
       waiting--;
     });
   };
@@ -47,7 +49,7 @@ function isChecked(command: Command): command is Checked {
 }
 
 /** If the dry run fails, the command itself gets the same error, or finds no verdicts. */
-async function requestsOf(command: Checked, unlogged: Submitter): Promise<readonly PolicyRequest[]> {
+async function requestsOf(command: Checked, unlogged: Submitter, sender?: Sender): Promise<readonly PolicyRequest[]> {
   const requests: PolicyRequest[] = [];
   const policy: PolicyVerdicts = (request) => {
     requests.push(request);
@@ -55,7 +57,9 @@ async function requestsOf(command: Checked, unlogged: Submitter): Promise<readon
   };
   // The client's quota is charged only once.
   const free = command.kind === 'CreateTopics' ? { kind: command.kind, topics: command.topics } : command;
-  await new Promise<CommandResult>((done) => unlogged.submit({ ...free, validateOnly: true, policy }, done));
+  // A policy hears only of what the client has the right to do.
+  const client = sender && { ...sender, client: sender.client && withoutLog(sender.client) };
+  await new Promise<CommandResult>((done) => unlogged.submit({ ...free, validateOnly: true, policy }, done, client));
   return requests;
 }
 

@@ -8,7 +8,7 @@ import { type Failure, isFailure } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
 import type { LogEventName } from '../../base/log-events.ts';
 import { LogRate } from '../../base/log-rate.ts';
-import type { ControllerService } from '../../engine/driver/ports.ts';
+import type { ControllerService, Sender } from '../../engine/driver/ports.ts';
 import { type Command, declarationOf, type Reply } from '../../schema/commands/commands.ts';
 import type { Change, Changes } from '../../schema/commands/declared.ts';
 import type { CommandResult, Origin } from '../../schema/descriptions.ts';
@@ -23,7 +23,15 @@ const NO_CLIENT: Origin = { principal: null, address: null };
  * Errors that are not logged: clients retry after them, or nothing had to be done. Missing rights are logged where they
  * are checked.
  */
-const PASSING: ReadonlySet<string> = new Set(['NOT_CONTROLLER', 'OVERLOADED', 'SHUTTING_DOWN', 'ELECTION_NOT_NEEDED']);
+const PASSING: ReadonlySet<string> = new Set([
+  'NOT_CONTROLLER',
+  'OVERLOADED',
+  'SHUTTING_DOWN',
+  'ELECTION_NOT_NEEDED',
+  'CLUSTER_AUTHORIZATION_FAILED',
+  'TOPIC_AUTHORIZATION_FAILED',
+  'GROUP_AUTHORIZATION_FAILED',
+]);
 
 export interface LoggedService extends ControllerService {
   /** Writes the lines that are still collecting changes. */
@@ -39,32 +47,32 @@ export function withCommandLog(service: ControllerService, log: Log): LoggedServ
   const heldBack = new HeldBack(logAfterReply);
   const registrationRate = new LogRate();
   return {
-    submit(command, done, origin, parts) {
+    submit(command, done, sender, parts) {
       const logAndFinish = (result: CommandResult): void => {
         done(result);
-        if (!('validateOnly' in command && command.validateOnly)) logCommand(command, result, origin ?? NO_CLIENT);
-        if (result.kind === 'reply') heldBack.log(command, result.reply, origin ?? NO_CLIENT);
+        if (!('validateOnly' in command && command.validateOnly)) logCommand(command, result, originOf(sender));
+        if (result.kind === 'reply') heldBack.log(command, result.reply, originOf(sender));
       };
-      service.submit(command, logAndFinish, origin, parts);
+      service.submit(command, logAndFinish, sender, parts);
     },
-    describeQuorum: (done, consistency) => service.describeQuorum(done, consistency),
-    changeVoters(change, dryRun, done, origin) {
+    describeQuorum: (...args) => service.describeQuorum(...args),
+    changeVoters(change, dryRun, done, sender) {
       const logAndFinish: typeof done = (problem) => {
-        if (problem === null && !dryRun) log('info', 'voters-changed', { ...change, ...(origin ?? NO_CLIENT) });
-        if (!dryRun) refusals.log('ChangeVoters', [{ name: null, failure: problem }], origin ?? NO_CLIENT);
+        if (problem === null && !dryRun) log('info', 'voters-changed', { ...change, ...originOf(sender) });
+        if (!dryRun) refusals.log('ChangeVoters', [{ name: null, failure: problem }], originOf(sender));
         done(problem);
       };
-      service.changeVoters(change, dryRun, logAndFinish, origin);
+      service.changeVoters(change, dryRun, logAndFinish, sender);
     },
-    transferLeadership(to, dryRun, done, origin) {
+    transferLeadership(to, dryRun, done, sender) {
       const logAndFinish: typeof done = (result) => {
         const refusal = isFailure(result) ? result : null;
         if (!isFailure(result) && !dryRun)
-          log('info', 'leadership-transferred', { to: result.to, ...(origin ?? NO_CLIENT) });
-        if (!dryRun) refusals.log('TransferLeadership', [{ name: null, failure: refusal }], origin ?? NO_CLIENT);
+          log('info', 'leadership-transferred', { to: result.to, ...originOf(sender) });
+        if (!dryRun) refusals.log('TransferLeadership', [{ name: null, failure: refusal }], originOf(sender));
         done(result);
       };
-      service.transferLeadership(to, dryRun, logAndFinish, origin);
+      service.transferLeadership(to, dryRun, logAndFinish, sender);
     },
     follow: (request, sink) => service.follow(request, sink),
     noteEvidence: (evidence) => service.noteEvidence(evidence),
@@ -94,6 +102,13 @@ export function withCommandLog(service: ControllerService, log: Log): LoggedServ
     const detail = { brokerId, code, reason: message, ...origin, ...(dropped === 0 ? {} : { untold: dropped }) };
     log('warn', 'broker-registration-rejected', detail);
   }
+}
+
+/** What a log line may show of a sender. */
+function originOf(sender: Sender | undefined): Origin {
+  if (sender === undefined) return NO_CLIENT;
+  const { principal, address, systemUser } = sender;
+  return systemUser === undefined ? { principal, address } : { principal, address, systemUser };
 }
 
 interface ChangeLine {

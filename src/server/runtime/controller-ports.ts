@@ -11,14 +11,15 @@ import type { Log } from '../../base/log.ts';
 import { type Address, addressText, isWildcardHost } from '../../config/address.ts';
 import { asksForCertificate, type NodeConfig, type PortConfig, QUORATE } from '../../config/config.ts';
 import { certificatePurposes } from '../../config/node-config.ts';
+import type { Lag } from '../../controller/access/client.ts';
 import { sharedJvm } from '../../jvm/plugin-jvm.ts';
+import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { ConnectionBudget } from '../../net/budget/connection-budget.ts';
 import { budgetLimits } from '../../net/budget/process-limits.ts';
 import { type Arrival, type ConnectionHandler, type ConnectionHandlers, clientOf, Port } from '../../net/port/port.ts';
 import type { TokenSource } from '../../net/sasl/known-tokens.ts';
 import type { CredentialSource } from '../../net/sasl/known-users.ts';
 import { TlsSource } from '../../net/tls/tls-source.ts';
-import { AclAuthorizer, type AclSource } from '../access/acl-authorizer.ts';
 import { Authorizer } from '../access/authorizer.ts';
 import type { Caller } from '../access/caller.ts';
 import { AccessPlugins } from '../access/plugins/access-plugins.ts';
@@ -44,8 +45,12 @@ interface Listener {
   readonly isGuarded: boolean;
 }
 
-/** Returns the metadata with the ACLs, users and tokens. */
-type State = () => AclSource & AuthorizedState & CredentialSource & TokenSource;
+/** The newest metadata of the node, with the ACLs, users and tokens. */
+export interface NodeMetadata {
+  readonly state: () => Pick<ReadonlyState, 'acls' | 'configs' | 'topics'> & CredentialSource & TokenSource;
+  /** Why the node has not caught up since its start; null: it has. */
+  readonly lag: () => Lag | null;
+}
 
 /** The servers that take the connections. */
 export interface Servers {
@@ -70,7 +75,7 @@ export class ControllerPorts {
   readonly #plugins: AccessPlugins | null;
   readonly #open: Port[] = [];
   /** Who takes new connections; null: the ports have not been opened. */
-  #serving: { readonly servers: Servers; readonly state: State } | null = null;
+  #serving: { readonly servers: Servers; readonly metadata: NodeMetadata } | null = null;
   #address: string | null = null;
 
   /** Reads the certificates. If one cannot be used, throws INVALID_ARGUMENT that names the file. */
@@ -110,18 +115,24 @@ export class ControllerPorts {
    * Opens all ports and returns the address of the first. If a port cannot be opened, rejects with INVALID_ARGUMENT
    * that names the address. If they are open already, these servers take the new connections from now on.
    */
-  async open(servers: Servers, state: State): Promise<string> {
-    this.#serving = { servers, state };
-    this.#address ??= await this.#bindAll(() => this.#current.state());
+  async open(servers: Servers, metadata: NodeMetadata): Promise<string> {
+    this.#serving = { servers, metadata };
+    this.#address ??= await this.#bindAll({
+      state: () => this.#current.metadata.state(),
+      lag: () => this.#current.metadata.lag(),
+    });
     return this.#address;
   }
 
-  get #current(): { readonly servers: Servers; readonly state: State } {
+  get #current(): { readonly servers: Servers; readonly metadata: NodeMetadata } {
     return must(this.#serving, 'an open port must have servers');
   }
 
-  async #bindAll(state: State): Promise<string> {
-    await this.#plugins?.start({ service: () => this.#current.servers.grpc.service, state });
+  async #bindAll(metadata: NodeMetadata): Promise<string> {
+    await this.#plugins?.start({
+      service: () => this.#current.servers.grpc.service,
+      state: () => accessState(metadata),
+    });
     const addresses: string[] = [];
     for (const listener of this.#listeners) {
       const isFirst = listener === this.first;
@@ -130,7 +141,7 @@ export class ControllerPorts {
       const { host } = listener.port;
       const port = await this.#bind(listener.port, listener, {
         grpc: (arrival) => toGrpc(withoutPassword(arrival, listener)),
-        kafka: this.#kafkaHandler(listener, toGrpc, state),
+        kafka: this.#kafkaHandler(listener, toGrpc, metadata),
       });
       const where = { host, port, tls: listener.tls !== null };
       if (isFirst) this.#log('info', 'grpc-listening', where);
@@ -139,7 +150,7 @@ export class ControllerPorts {
     }
     const { http: address } = this.#config;
     if (address !== null) {
-      const port = await this.#bind(address, this.first, { http: this.#httpHandler(state) });
+      const port = await this.#bind(address, this.first, { http: this.#httpHandler(metadata) });
       const host = isWildcardHost(address.host) ? 'localhost' : address.host;
       const url = `${this.first.tls === null ? 'http' : 'https'}://${addressText({ host, port })}/`;
       this.#log('info', 'http-listening', { url });
@@ -148,14 +159,14 @@ export class ControllerPorts {
   }
 
   /** A new authorizer for the clients of a port; null: everybody may do everything. */
-  authorizerOf({ port, isGuarded, mutual, hasPasswords }: Listener, state: State): Authorizer | null {
+  authorizerOf({ port, isGuarded, mutual, hasPasswords }: Listener, metadata: NodeMetadata): Authorizer | null {
     const plugins = this.#plugins?.at(port, () => this.#current.servers.onLoginOutage?.()) ?? null;
     if (!isGuarded && plugins === null) return null;
     const { security } = this.#config;
     return new Authorizer(security, this.#log, {
       plugins,
-      aclAuthorizer:
-        security.authorizer === 'acls' ? new AclAuthorizer(state, security.allowEveryoneIfNoAclFound) : null,
+      acls: security.authorizer === 'acls' ? { allowsIfNoAcl: security.allowEveryoneIfNoAclFound } : null,
+      state: () => accessState(metadata),
       anonymous: mutual || hasPasswords ? null : security.anonymousPrincipal,
       ...(hasPasswords && { needsLogin: !mutual, wanted: mutual ? EITHER_WANTED : loginWanted(port) }),
     });
@@ -170,9 +181,9 @@ export class ControllerPorts {
   }
 
   /** `toGrpc` takes clients that have logged in by Kafka's protocol and continue with gRPC. */
-  #kafkaHandler(listener: Listener, toGrpc: ConnectionHandler, state: State): ConnectionHandler {
-    const authorizer = this.authorizerOf(listener, state);
-    const login = loginOptionsOf(listener.port, this.#config, authorizer, state, this.javaLogins);
+  #kafkaHandler(listener: Listener, toGrpc: ConnectionHandler, metadata: NodeMetadata): ConnectionHandler {
+    const authorizer = this.authorizerOf(listener, metadata);
+    const login = loginOptionsOf(listener.port, this.#config, authorizer, metadata.state, this.javaLogins);
     const via = listener.port.names.find((name) => name !== QUORATE) ?? QUORATE;
     const inGrpc = (socket: Socket, user: UserInGrpc): void => toGrpc({ socket, certificateProblem: null, ...user });
     return (arrival) => {
@@ -182,9 +193,9 @@ export class ControllerPorts {
   }
 
   /** Takes browsers, Prometheus and probes, with the protection of the first port. */
-  #httpHandler(state: State): ConnectionHandler {
-    const authorizer = this.authorizerOf(this.first, state);
-    const login = loginOptionsOf(this.first.port, this.#config, authorizer, state, this.javaLogins);
+  #httpHandler(metadata: NodeMetadata): ConnectionHandler {
+    const authorizer = this.authorizerOf(this.first, metadata);
+    const login = loginOptionsOf(this.first.port, this.#config, authorizer, metadata.state, this.javaLogins);
     const failures = new RefusalLog((peer, message) => this.#log('warn', 'authentication-failed', { peer, message }));
     const logins = new Logins();
     return (arrival) => {
@@ -203,6 +214,11 @@ export class ControllerPorts {
     this.javaLogins.close();
     for (const { tls } of this.#listeners) tls?.close();
   }
+}
+
+function accessState({ state, lag }: NodeMetadata): AuthorizedState {
+  const { acls, configs, topics } = state();
+  return { acls, configs, topics, lag: lag() };
 }
 
 function loginWanted({ security: { sasl } }: PortConfig): string {

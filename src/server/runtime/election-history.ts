@@ -29,6 +29,7 @@ export class ElectionHistory {
   #changes: readonly RoleChange[];
   #count = 0;
   #isWriting = false;
+  readonly #waitingForWrite: (() => void)[] = [];
   #isStale = false;
   #hasFailed = false;
 
@@ -70,6 +71,11 @@ export class ElectionHistory {
     for (const changed of this.#watchers) changed();
   }
 
+  /** Resolves when the file has all changes so far, or cannot be written. */
+  written(): Promise<void> {
+    return this.#isWriting ? new Promise((done) => this.#waitingForWrite.push(done)) : Promise.resolve();
+  }
+
   #write(): void {
     this.#isWriting = true;
     this.#isStale = false;
@@ -84,6 +90,7 @@ export class ElectionHistory {
       if (error !== null && !this.#hasFailed) this.#lost(`it could not be written: ${error.message}`);
       this.#hasFailed = error !== null;
       if (this.#isStale) this.#write();
+      else for (const done of this.#waitingForWrite.splice(0)) done();
     });
   }
 

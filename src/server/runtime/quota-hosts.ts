@@ -21,12 +21,19 @@ export function withQuotaHosts(service: ControllerService, resolve: Resolve = lo
         service.submit(command, done, origin, parts);
         return;
       }
+      const quotas = command as AlterClientQuotasCommand;
       const unknownHosts: string[] = [];
       const lookUpAll = async (): Promise<void> => {
         for (const host of hosts) await resolve(host).catch(() => unknownHosts.push(host));
       };
-      lookups = lookups.then(lookUpAll);
-      void lookups.then(() => service.submit({ ...(command as AlterClientQuotasCommand), unknownHosts }, done, origin));
+      const lookUpAndSubmit = (): void => {
+        lookups = lookups.then(lookUpAll);
+        void lookups.then(() => service.submit({ ...quotas, unknownHosts }, done, origin));
+      };
+      // A client without the right must not make the controller look up names of its choice.
+      const afterTrial: typeof done = (result) => (result.kind === 'failed' ? done(result) : lookUpAndSubmit());
+      if (origin?.client) service.submit({ ...quotas, validateOnly: true }, afterTrial, origin);
+      else lookUpAndSubmit();
     },
   };
 }

@@ -67,6 +67,7 @@ import { ownNode } from './own-node.ts';
 import { withQuotaHosts } from './quota-hosts.ts';
 import { Readiness } from './readiness.ts';
 import { serveRestartCheck } from './restart-checks.ts';
+import { VoterAddresses } from './voter-addresses.ts';
 import { onceThereIsSpace } from './wait-for-space.ts';
 
 /** How often to check for stalls of the event loop, and the shortest stall that is logged. */
@@ -219,7 +220,8 @@ export async function startHoldingController(
   const scheduler = new NodeScheduler();
   const random = new SeededRandom(randomBytes(6).readUIntBE(0, 6), config.nodeId);
   const disk = new NodeDisk(config.dir, (ms) => measures.flush.observe(ms));
-  const state = (): ReadonlyState => driver.inspect().state;
+  const state = (): ReadonlyState => driver.state;
+  const metadata = { state, lag: () => driver.lag };
   const { stopped } = ending;
   const brokers = new BrokerAccess({ config, restorePoint: readRestorePoint(disk), state, log, stopped });
   const fileMinimums = new FileMinimums();
@@ -271,12 +273,13 @@ export async function startHoldingController(
     brokerProblem,
     nearLimits,
     raft: transport.incoming,
+    identifyPeer: new VoterAddresses(() => driver.inspect().raft.voters, log).identify,
     limits: {
       maxRequestBytes: config.limits.maxRequestBytes,
       // Clients that follow the metadata also send commands.
       maxCommandStreams: 10 * config.limits.maxFollowStreams,
     },
-    authorizer: ports.authorizerOf(ports.first, state),
+    authorizer: ports.authorizerOf(ports.first, metadata),
   });
   const readiness = new Readiness(SILENT_AFTER_TIMEOUTS * config.timers.fetchTimeoutMs, whyNoLeader);
   const ready = brokerProblem === undefined ? readiness : withBroker(readiness, brokerProblem);
@@ -309,7 +312,7 @@ export async function startHoldingController(
     describe,
   });
   const http: HttpListener = new HttpListener({ routes, names: namesOf(config), log });
-  const address = await ports.open({ grpc, kafka, http, onLoginOutage: () => driver.noteLoginOutage() }, state);
+  const address = await ports.open({ grpc, kafka, http, onLoginOutage: () => driver.noteLoginOutage() }, metadata);
   const { clusterId, directoryId } = driver.status();
   log('info', 'controller-started', { clusterId, directoryId, address });
   history.started(Date.now());
@@ -325,7 +328,21 @@ export async function startHoldingController(
     client: config.http === null ? null : client,
     log,
   });
-  ending.watch({ listeners, minimums, backups, driver, logged, audit, grpc, kafka, http, readiness, ready, metrics });
+  ending.watch({
+    listeners,
+    minimums,
+    backups,
+    driver,
+    logged,
+    audit,
+    history,
+    grpc,
+    kafka,
+    http,
+    readiness,
+    ready,
+    metrics,
+  });
   const reportAccess: ReportAccess = {
     tls,
     addresses: () => client.addresses(),
@@ -368,6 +385,7 @@ interface Serving extends Servers {
   readonly backups: BackupSchedule | null;
   readonly logged: LoggedService;
   readonly audit: AuditLog;
+  readonly history: ElectionHistory;
   readonly readiness: Readiness;
   /** The controller together with the node's broker. */
   readonly ready: Ready;
@@ -463,6 +481,8 @@ class Ending {
     const closed = this.#serving?.grpc.close() ?? Promise.resolve();
     closed
       .finally(() => this.#serving?.audit.close())
+      // After a fatal error, the disk may hang.
+      .finally(() => (exitCode === 0 ? this.#serving?.history.written() : undefined))
       .catch((error: unknown) => log('error', 'process-failed', { during: 'stop', reason: messageOf(error) }))
       .finally(() => {
         lock.release();

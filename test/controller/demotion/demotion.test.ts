@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { must } from '../../../src/base/assert.ts';
+import { withoutHidden } from '../../../src/controller/access/allowed-part.ts';
 import { demotedBrokerIds, demotionOf } from '../../../src/metadata/demotions.ts';
 import { ELIGIBLE_LEADER_REPLICAS, ELR_FEATURE, METADATA_VERSION } from '../../../src/metadata/features.ts';
 import { defaultMinimums } from '../../../src/metadata/min-isr.ts';
 import { totalOffsetSpan } from '../../../src/metadata/records.ts';
 import { unfinishedMoveWarnings } from '../../../src/migration/kafka-files/unfinished-work.ts';
 import type { DescribeLeadershipsReply } from '../../../src/schema/commands/commands.ts';
-import { withoutHidden } from '../../../src/server/access/allowed-part.ts';
 import { countRows, noCounts } from '../../../src/server/metrics/row-counts.ts';
 import { BROKERS, catchUp, moveWorld, partitionsNamed, successorOf } from '../moves/move-world.ts';
 import { changeSettings, createTopics, demotion, heartbeat, named, startBroker, topic } from '../requests.ts';

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { restoredJobText } from '../../../src/cli/unfinished-moves.ts';
+import { withoutHidden } from '../../../src/controller/access/allowed-part.ts';
 import { describeMoveJobs } from '../../../src/controller/moves/describe-move-jobs.ts';
 import { QUORATE_VERSION } from '../../../src/metadata/features.ts';
 import { jobsNewestFirst, runningJob } from '../../../src/metadata/moves/move-tables.ts';
 import { MIN_EPOCH_INCREASE, restoredState } from '../../../src/metadata/partitions/restored-partitions.ts';
 import { unfinishedMoveWarnings } from '../../../src/migration/kafka-files/unfinished-work.ts';
-import { withoutHidden } from '../../../src/server/access/allowed-part.ts';
 import { changeSettings, createTopics, startBroker, topic } from '../requests.ts';
 import { activeWorld, type World } from '../world.ts';
 import { jobOf, moveWorld, partitionsNamed, runToEnd, successorOf } from './move-world.ts';

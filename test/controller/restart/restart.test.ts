@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { withoutHidden } from '../../../src/controller/access/allowed-part.ts';
 import { MAX_ERROR_MS } from '../../../src/controller/restart/node-proof.ts';
 import { MAX_SILENCE_MS } from '../../../src/controller/restart/restart-turn.ts';
 import { demotedBrokerIds, demotionOf } from '../../../src/metadata/demotions.ts';
 import type { DescribeRestartReply } from '../../../src/schema/commands/commands.ts';
-import { withoutHidden } from '../../../src/server/access/allowed-part.ts';
 import { partitionsNamed } from '../moves/move-world.ts';
 import { demotion } from '../requests.ts';
 import { IDS, RestartWorld } from './restart-world.ts';

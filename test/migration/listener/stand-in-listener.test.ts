@@ -1,8 +1,10 @@
 /** A stand-in behind the ports of a node, on local sockets. A small server plays Kafka's leader. */
+
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { afterEach, expect, test } from 'vitest';
 import { ERROR_NUMBERS } from '../../../src/base/error.ts';
+import { epoch, offset } from '../../../src/base/ids.ts';
 import type { Log } from '../../../src/base/log.ts';
 import { parseConfig } from '../../../src/config/load-config.ts';
 import { nodeConfig, ownLogin } from '../../../src/config/node-config.ts';
@@ -61,7 +63,7 @@ async function openNode(id: number, lines: readonly string[], log: Log, listener
   const config = { ...nodeConfig(parseConfig('server.properties', file.join('\n')).config, id), http: null };
   const ports = new ControllerPorts(config, log);
   const tls = new ChannelTls(ports.first.tls, ownLogin(config));
-  const quorum = new ScriptedFollower();
+  const quorum = new CaughtUpFollower();
   const servers = new ShadowServers({
     quorum,
     link: new KafkaConnections(tls),
@@ -76,8 +78,19 @@ async function openNode(id: number, lines: readonly string[], log: Log, listener
     () => kafka.close(),
     () => ports.close(),
   );
-  await ports.open({ grpc: servers.grpc, http: servers.http, kafka }, () => servers.state());
+  await ports.open({ grpc: servers.grpc, http: servers.http, kafka }, servers.metadata);
   return { port, otherPort, kafka };
+}
+
+/** It has applied all that its leader has committed, so its ACLs count. */
+class CaughtUpFollower extends ScriptedFollower {
+  override status(): ReturnType<ScriptedFollower['status']> {
+    return { ...super.status(), highWatermark: 1 };
+  }
+
+  override committed(): ReturnType<ScriptedFollower['committed']> {
+    return { ...super.committed(), end: { offset: offset(1), epoch: epoch(EPOCH) } };
+  }
 }
 
 type Listening = (
@@ -157,7 +170,7 @@ test("relays only for the node's own user, and only on the listener between the 
     'super.users=User:node;User:admin;User:ANONYMOUS',
   ]);
   expect(await heartbeatAt(port, user('admin'))).toBe(NOT_CONTROLLER);
-  expect(await heartbeatAt(port, user('nobody'))).toBe(CLUSTER_AUTHORIZATION_FAILED);
+  expect(await heartbeatAt(port, user('nobody'))).toBe(NOT_CONTROLLER);
   expect(await heartbeatAt(port)).toBe(CLUSTER_AUTHORIZATION_FAILED);
   expect(await heartbeatAt(otherPort)).toBe(NOT_CONTROLLER);
   expect(atLeader).toEqual([]);
@@ -167,7 +180,7 @@ test("relays only for the node's own user, and only on the listener between the 
 
 test("does not relay for the node's own principal if no ACL lets it act as a broker", async () => {
   const { port, atLeader } = await start([...OPEN, ACLS]);
-  expect(await heartbeatAt(port)).toBe(CLUSTER_AUTHORIZATION_FAILED);
+  expect(await heartbeatAt(port)).toBe(NOT_CONTROLLER);
   expect(atLeader).toEqual([]);
 });
 

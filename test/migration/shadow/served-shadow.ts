@@ -43,7 +43,7 @@ export async function servedStandIn(fake: FakeKafka): Promise<Served> {
   const { service, grpc, http } = servers;
   const node = ownNode(config, SILENT);
   const kafka = new KafkaListener({ service, node, listenerName: 'CONTROLLER', maxRequestBytes: 1024, log });
-  await ports.open({ grpc, http, kafka }, () => servers.state());
+  await ports.open({ grpc, http, kafka }, servers.metadata);
   onTestFinished(() => {
     ports.close();
     return servers.close();

@@ -4,10 +4,10 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import { type Failure, failure, isFailure } from '../../../src/base/error.ts';
 import type { Log } from '../../../src/base/log.ts';
 import type { Uuid } from '../../../src/base/uuid.ts';
+import type { AccessState } from '../../../src/controller/access/client.ts';
 import { AclTable } from '../../../src/metadata/security/acls.ts';
 import type { Acl } from '../../../src/metadata/security/security-records.ts';
 import type { Command, NewTopic, Reply } from '../../../src/schema/commands/commands.ts';
-import { AclAuthorizer, type AclSource } from '../../../src/server/access/acl-authorizer.ts';
 import { Authorizer } from '../../../src/server/access/authorizer.ts';
 import type { Caller } from '../../../src/server/access/caller.ts';
 import { withRequester } from '../../../src/server/access/requester.ts';
@@ -35,19 +35,19 @@ beforeEach(() => {
 /** `anonymous`: the principal of clients without a certificate; null: the listener requires one. */
 function callerOf(name: string | null, anonymous: string | null = 'User:ANONYMOUS', allowsIfNoAcl = false): Caller {
   const topics = {
+    all: () => [],
     byId: (id: Uuid) => (id === ORDERS ? { name: 'orders' } : undefined),
     byName: (name: string) => (name === 'missing' ? undefined : {}),
   };
-  const source = (): AclSource => {
+  const state = (): AccessState => {
     looks++;
-    return { acls, topics };
+    return { acls, topics, lag: null };
   };
-  const aclAuthorizer = new AclAuthorizer(source, allowsIfNoAcl);
   const log: Log = (_level, event, { message, request, operation, resourceName }) => {
     if (event === 'access-denied') denials.push(`${request} ${operation} ${resourceName}`);
     else lines.push(String(message));
   };
-  const authorizer = new Authorizer(RULES, log, { aclAuthorizer, anonymous });
+  const authorizer = new Authorizer(RULES, log, { acls: { allowsIfNoAcl }, state, anonymous });
   const connected = authorizer.callerOf({ peer: '10.0.0.9:1', certificate: null, certificateProblem: null });
   return name === null ? connected : connected.onBehalfOf(name, '10.0.0.1');
 }
@@ -81,7 +81,7 @@ const HEARTBEAT: Command = heartbeatCommand({ brokerId: 7, brokerEpoch: 1, metad
 
 describe('authorization by ACLs', () => {
   test('shows metadata secrets to cluster members, but not to clients that may only describe', () => {
-    const reports = (name: string): boolean => callerOf(name).canReadSecrets;
+    const reports = (name: string): boolean => callerOf(name).authorizeRequest('Follow', 'readOnly') === null;
     expect(['User:root', 'User:controller-1', 'User:broker-7', 'User:alice'].map(reports)).toEqual([
       true,
       true,
@@ -100,7 +100,7 @@ describe('authorization by ACLs', () => {
     expect(broker.canReadSecrets).toBe(true);
     allow({ operation: 'CLUSTER_ACTION', resourceType: 'CLUSTER', resourceName: 'kafka-cluster' });
     expect(refusal(broker, HEARTBEAT)).not.toBeNull();
-    expect(broker.canReadSecrets).toBe(false);
+    expect(broker.authorizeRequest('Follow', 'readOnly')).not.toBeNull();
   });
 
   test('creating a topic needs an ACL on the topic or the cluster, and a denial names the missing ACL', () => {
@@ -285,17 +285,17 @@ describe('authorization by ACLs', () => {
     expect(mayDo('User:root', creation('t'))).toBe(true);
   });
 
-  test('without certificates, every client is ANONYMOUS and the quorum is open to all', () => {
+  test('without certificates, every client is ANONYMOUS and needs an ACL', () => {
     expect(mayDo(null, { kind: 'ListTopics' })).toBe(false);
     allow({ principal: 'User:ANONYMOUS', resourceType: 'CLUSTER', resourceName: 'kafka-cluster', host: '10.0.0.9' });
     expect(mayDo(null, { kind: 'ListTopics' })).toBe(true);
-    expect(callerOf(null).authorizeRequest('Fetch', 'controller')).toBeNull();
+    expect(callerOf(null).authorizePeer({ name: 'Fetch', sender: 'no voter' })).toBeNull();
   });
 
   test('with mTLS, clients need a certificate, and only the controller role may join the quorum', () => {
     expect(refusal(callerOf(null, null), { kind: 'ListTopics' })?.message).toContain('presented no certificate');
-    expect(callerOf('User:alice', null).authorizeRequest('Fetch', 'controller')).not.toBeNull();
-    expect(callerOf('User:controller-1', null).authorizeRequest('Fetch', 'controller')).toBeNull();
+    expect(callerOf('User:alice', null).authorizePeer({ name: 'Fetch', sender: 'no voter' })).not.toBeNull();
+    expect(callerOf('User:controller-1', null).authorizePeer({ name: 'Fetch', sender: 'no voter' })).toBeNull();
   });
 
   test('only cluster members may read the metadata log, but any client may open a command stream', () => {

@@ -1,10 +1,11 @@
 import { X509Certificate } from 'node:crypto';
+import type { Principal } from '../../../src/controller/access/client.ts';
 // Loaded before the first `toLegacyObject`: else Node 20 leaves this process without `createSecureContext`.
 import 'node:tls';
 import type { PeerCertificate } from 'node:tls';
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { Authority } from '../../../src/net/tls/authority.ts';
-import { type AccessRules, type Principal, Principals } from '../../../src/server/access/principals.ts';
+import { type AccessRules, Principals } from '../../../src/server/access/principals.ts';
 import {
   issued,
   KEYS_TIMEOUT_MS,

@@ -3,12 +3,21 @@
  * requests.
  */
 
-import { failure } from '../../../src/base/error.ts';
+import { failure, isFailure } from '../../../src/base/error.ts';
 import { epoch, type NodeId, offset } from '../../../src/base/ids.ts';
 import type { Log } from '../../../src/base/log.ts';
 import { ONE_UUID, uuidToBytes, ZERO_UUID } from '../../../src/base/uuid.ts';
+import { wholeOf } from '../../../src/controller/access/allowed-part.ts';
+import { authorizeCommand } from '../../../src/controller/access/authorize-command.ts';
+import type { AccessState } from '../../../src/controller/access/client.ts';
 import type { BrokerEvidence, FetchEvidence } from '../../../src/controller/brokers/broker-evidence.ts';
-import type { ControllerService, FollowHandle, FollowSink, RaftInbox } from '../../../src/engine/driver/ports.ts';
+import type {
+  ControllerService,
+  FollowHandle,
+  FollowSink,
+  RaftInbox,
+  Sender,
+} from '../../../src/engine/driver/ports.ts';
 import { RaftStreams } from '../../../src/net/peer/raft-streams.ts';
 import { Port } from '../../../src/net/port/port.ts';
 import type { TlsSource } from '../../../src/net/tls/tls-source.ts';
@@ -64,7 +73,19 @@ export class FakeService implements ControllerService {
   onResume: (follow: FakeFollow) => void = () => {};
   onFollow: (follow: FakeFollow) => void = () => {};
 
-  submit(command: Command, done: (result: CommandResult) => void): void {
+  /** The state on which it checks the rights of clients, as the driver does; null: it checks none. */
+  accessState: (() => AccessState) | null = null;
+
+  submit(whole: Command, respond: (result: CommandResult) => void, sender?: Sender): void {
+    const [client, state] = [sender?.client, this.accessState?.()];
+    const part = client && state ? authorizeCommand(client, state, whole) : wholeOf(whole);
+    if (isFailure(part)) {
+      setImmediate(() => respond({ kind: 'failed', failure: part, leader: null }));
+      return;
+    }
+    const { command } = part;
+    const done: typeof respond = (result) =>
+      respond(result.kind === 'reply' ? { ...result, reply: part.completion()(result.reply) } : result);
     this.submitted.push({ command, done });
     const result = this.respond(command);
     if (result !== null) setImmediate(() => done(result));

@@ -1,11 +1,13 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { failure } from '../../../src/base/error.ts';
+import { allowedPart } from '../../../src/controller/access/allowed-part.ts';
+import { GuardedController } from '../../../src/controller/access/guarded-controller.ts';
 import { isContinued, joinReplies } from '../../../src/controller/query-steps.ts';
 import { decodeResultFrame, encodeResultFrame } from '../../../src/schema/command-frames.ts';
 import { COMMANDS, type DescribeTopicsReply, isRead, type Reply } from '../../../src/schema/commands/commands.ts';
-import { allowedPart, wholeOf } from '../../../src/server/access/allowed-part.ts';
 import { EncodedParts, joinedFrame, joinedReply } from '../../../src/server/grpc/reply-parts.ts';
+import { allow, client } from '../../controller/access/clients.ts';
 import { startBroker, topic } from '../../controller/requests.ts';
 import { World } from '../../controller/world.ts';
 import { aResult } from '../../schema/samples.ts';
@@ -28,7 +30,7 @@ test('any response encoded in parts decodes like the same response in one piece'
       // Topics begin with partition 0, or they are pieces of one: see below.
       fc.pre(!isContinued(last));
       const encode = (reply: Reply) => encodeResultFrame(number, { kind: 'reply', reply });
-      const parts = new EncodedParts(wholeOf({ kind: 'ListTopics' }), encode);
+      const parts = new EncodedParts(encode);
       if (isAgain) parts.add(first);
       parts.begin();
       parts.add(first);
@@ -69,17 +71,25 @@ test('splits a large topic between small and rejected ones into parts that decod
   const configs = [{ name: 'retention.ms', value: '5' }];
   const topics = names.map((name) => topic(name, { partitions: name === 'large' ? 1_001 : 2, configs }));
   world.run({ kind: 'CreateTopics', topics, validateOnly: false });
-  const query = { kind: 'DescribeTopics', topics: names.map((name) => ({ name })) } as const;
-  const no = failure('TOPIC_AUTHORIZATION_FAILED', 'no');
-  const items = ['x', 'a', 'large', 'y', 'z'].map((name) => ({ kind: 'DescribeTopics' as const, topics: [{ name }] }));
-  const allowed = allowedPart(query, items, [no, null, null, no, null]);
-  const whole = allowed.completion()(world.controller.read(query, world.now) as Reply);
-  const parts = [...world.controller.ask(query, world.now)].filter((part) => part !== null);
+  world.run({ kind: 'CreateAcls', acls: names.map((name) => allow('DESCRIBE', name)), validateOnly: false });
+  const asked = ['x', 'a', 'w', 'large', 'y', 'z'];
+  const query = { kind: 'DescribeTopics', topics: asked.map((name) => ({ name })) } as const;
+  const guarded = new GuardedController(world.controller, world.state, () => null);
+  const parts = [...guarded.ask(client('alice'), query, world.now)].filter((part) => part !== null);
+  const whole = joinReplies(parts) as DescribeTopicsReply;
+  expect(whole.topics.map((each) => ('code' in each ? 'refused' : each.partitions.length))).toEqual([
+    'refused',
+    2,
+    'refused',
+    1_001,
+    'refused',
+    2,
+  ]);
   expect(parts.length).toBeGreaterThan(5);
   const readFrom = { nodeId: 1, endOffset: 7 as never, msSinceLeader: null };
   const last = { ...(parts.at(-1) as Reply), readFrom } as Reply;
   const through = (encode: (reply: Reply) => Uint8Array) => {
-    const encoded = new EncodedParts(allowed, encode);
+    const encoded = new EncodedParts(encode);
     for (const part of parts.slice(0, -1)) encoded.add(part);
     return encoded.end(last);
   };

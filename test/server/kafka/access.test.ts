@@ -10,7 +10,6 @@ import type { ApiName, RequestFields, ResponseBody } from '../../../src/net/kafk
 import { decodeResponse, encodeRequest } from '../../../src/net/kafka/wire/frames.ts';
 import { encodePrincipal } from '../../../src/net/kafka/wire/principal.ts';
 import type { BrokerDescription } from '../../../src/schema/commands/commands.ts';
-import { AclAuthorizer } from '../../../src/server/access/acl-authorizer.ts';
 import { Authorizer } from '../../../src/server/access/authorizer.ts';
 import type { Caller } from '../../../src/server/access/caller.ts';
 import { withAudit } from '../../../src/server/audit/audited-service.ts';
@@ -164,7 +163,7 @@ describe('roles over the Kafka protocol', () => {
 
   test('the audit log names the client of a forwarded request, not the broker', async () => {
     await passedOn('broker-7', 'alice', 'mine');
-    expect(audited).toEqual([{ principal: 'User:alice', address: '10.0.0.2' }]);
+    expect(audited).toMatchObject([{ principal: 'User:alice', address: '10.0.0.2' }]);
   });
 
   test('answers a forwarded UnregisterController like a direct one', async () => {
@@ -204,7 +203,7 @@ describe('roles over the Kafka protocol', () => {
     expect(await errorOf('alice', 'eve')).toBe(65);
     expect(await errorOf(null, 'ANONYMOUS')).toBe(64);
     expect(await errorOf(null, 'alice', true)).toBe(64);
-    const open = new Authorizer(RULES, () => {}, { aclAuthorizer: null, anonymous: 'User:alice' });
+    const open = new Authorizer(RULES, () => {}, { acls: null, anonymous: 'User:alice' });
     const unasked = open.callerOf({ peer: '10.0.0.1:1', certificate: null, certificateProblem: null });
     const fields = { ownerPrincipalType: null, ownerPrincipalName: null, renewers: [], maxLifetimeMs: -1 };
     expect(await ask(unasked, 'CreateDelegationToken', 3, fields)).toMatchObject({ errorCode: 64 });
@@ -256,11 +255,10 @@ describe('ACLs over the Kafka protocol', () => {
 
   beforeEach(() => {
     acls = new AclTable();
-    const aclAuthorizer = new AclAuthorizer(() => ({
-      acls,
-      topics: { byId: () => undefined, byName: () => undefined },
-    }));
-    authorizer = new Authorizer(RULES, () => {}, { aclAuthorizer, anonymous: null });
+    const topics = { all: () => [], byId: () => undefined, byName: () => undefined };
+    const state = () => ({ acls, topics, lag: null });
+    service.accessState = state;
+    authorizer = new Authorizer(RULES, () => {}, { acls: { allowsIfNoAcl: false }, state, anonymous: null });
     service.respond = (command) => {
       if (command.kind === 'DescribeBrokers')
         return { kind: 'reply', reply: { kind: command.kind, brokers: [broker] } };

@@ -6,6 +6,7 @@ import { withCommandLog } from '../../../src/server/runtime/command-log.ts';
 import { FakeService } from '../grpc/fake-service.ts';
 
 const ORIGIN = { principal: 'User:alice', address: '10.0.0.7:4711' };
+const SENDER = { ...ORIGIN, client: null };
 const ADDED = { topicId: 'AAAAAAAAAAAAAAAAAAAAAQ', partitions: 1, replicationFactor: 1 } as const;
 
 /** The log lines for a command with this reply. */
@@ -14,7 +15,7 @@ async function linesOf(command: Partial<Command>, reply: unknown): Promise<unkno
   const service = new FakeService();
   service.respond = () => ({ kind: 'reply', reply: reply as Reply });
   const logged = withCommandLog(service, (_level, event, detail) => void lines.push([event, detail]));
-  await new Promise<void>((resolve) => logged.submit(command as Command, () => resolve(), ORIGIN));
+  await new Promise<void>((resolve) => logged.submit(command as Command, () => resolve(), SENDER));
   return lines;
 }
 
@@ -37,7 +38,7 @@ test('lets a stream send its reply before the change is logged', async () => {
   service.respond = () => ({ kind: 'reply', reply });
   const logged = withCommandLog(service, (_level, event) => void order.push(event));
   const send = (): void => queueMicrotask(() => order.push('reply'));
-  logged.submit({ kind: 'CreateTopics', topics: [], validateOnly: false }, send, ORIGIN);
+  logged.submit({ kind: 'CreateTopics', topics: [], validateOnly: false }, send, SENDER);
   await expect.poll(() => order).toHaveLength(2);
   logged.finishLog();
   expect(order).toEqual(['reply', 'topics-created']);
@@ -68,7 +69,7 @@ test('logs a leadership transfer with its target and requester, but not a dry ru
   const service = new FakeService();
   service.transferLeadership = (to, _dryRun, done) => done({ to: to ?? 3 });
   const logged = withCommandLog(service, (_level, event, detail) => void lines.push([event, detail]));
-  for (const dryRun of [true, false]) logged.transferLeadership(null, dryRun, () => {}, ORIGIN);
+  for (const dryRun of [true, false]) logged.transferLeadership(null, dryRun, () => {}, SENDER);
   expect(lines).toEqual([['leadership-transferred', { to: 3, ...ORIGIN }]]);
 });
 
@@ -98,7 +99,7 @@ test('logs ten lines for a client that keeps failing, and counts the rest', asyn
   service.respond = () => ({ kind: 'failed', failure: wrong, leader: null });
   const logged = withCommandLog(service, (_level, event) => void lines.push(event));
   const command = { kind: 'UnregisterBroker', brokerId: 7 } as const;
-  const asked = Array.from({ length: 500 }, () => new Promise((done) => logged.submit(command, done, ORIGIN)));
+  const asked = Array.from({ length: 500 }, () => new Promise((done) => logged.submit(command, done, SENDER)));
   await Promise.all(asked);
   expect(lines.length).toBeGreaterThanOrEqual(10);
   expect(lines.length).toBeLessThan(100);
@@ -115,7 +116,7 @@ test("logs a client's first small change at once and sums up the rest, separatel
         kind: 'reply',
         reply: { kind: 'CreateTopics', topics: [{ name, result: ADDED }] } as unknown as Reply,
       });
-      logged.submit({ kind: 'CreateTopics', topics: [], validateOnly: false }, () => {}, origin);
+      logged.submit({ kind: 'CreateTopics', topics: [], validateOnly: false }, () => {}, { ...origin, client: null });
     };
     for (let at = 0; at < 31; at++) create(`t${at}`);
     create('other', { ...ORIGIN, principal: 'User:bob' });
@@ -174,7 +175,7 @@ test('logs a rejected registration with its reason, but not one that was sent to
   for (const code of ['NOT_CONTROLLER', 'UNSUPPORTED_VERSION'] as const) {
     service.respond = () => ({ kind: 'failed', failure: failure(code, reason), leader: null });
     const command = { kind: 'RegisterBroker', brokerId: 7 } as Command;
-    await new Promise<void>((resolve) => logged.submit(command, () => resolve(), ORIGIN));
+    await new Promise<void>((resolve) => logged.submit(command, () => resolve(), SENDER));
   }
   expect(lines).toEqual([
     ['warn', 'broker-registration-rejected', { brokerId: 7, code: 'UNSUPPORTED_VERSION', reason, ...ORIGIN }],

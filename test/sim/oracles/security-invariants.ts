@@ -1,10 +1,12 @@
 import { type Failure, isFailure } from '../../../src/base/error.ts';
+import { allowsQuietly } from '../../../src/controller/access/authorize-request.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { MetadataRecord } from '../../../src/metadata/records.ts';
 import { isAllowed } from '../../../src/metadata/security/authorize.ts';
 import type { Acl, AclOperation } from '../../../src/metadata/security/security-records.ts';
 import type { AclFilter, Command, Replies } from '../../../src/schema/commands/commands.ts';
-import { AclAuthorizer } from '../../../src/server/access/acl-authorizer.ts';
+import { onTopic } from '../../../src/schema/commands/needs.ts';
+import { client } from '../../controller/access/clients.ts';
 import { TRIED } from '../admin-op-schema.ts';
 import { during } from './contents.ts';
 import { type CompletedCommand, type PlacedRecord, RecordOracle } from './oracle.ts';
@@ -116,16 +118,20 @@ export class Security extends RecordOracle<{ readonly now: () => number; readonl
 
   /** Super users may do everything, even if an ACL denies it. Others may do what ACLs allow. */
   #checkAuthorizer(state: MetadataState): void {
-    const aclAuthorizer = new AclAuthorizer(() => state);
     const [topic, host] = ['topic-1', '10.0.0.1'];
-    const command = { kind: 'DeleteTopics', topics: [{ name: topic }] } as const;
     const operation = state.topics.byName(topic) === undefined ? 'DESCRIBE' : 'DELETE';
     for (const isSuper of [true, false]) {
-      const principal = { name: 'User:alice', subject: 'CN=alice', roles: new Set<never>(), isSuper, brokerId: null };
-      const refusal = aclAuthorizer.whyCommandDenied(principal, host, command);
-      const mayDelete = isSuper || allows(this.#lists.acls, { principal: principal.name, host, operation, topic });
-      if ((refusal === null) !== mayDelete)
-        this.fail(`${isSuper ? 'a super user' : 'alice'} wants to delete ${topic}: ${refusal ?? 'it is allowed'}`);
+      const alice = client('alice', { isSuper, host });
+      const isAllowed = allowsQuietly(
+        alice,
+        { acls: state.acls, topics: state.topics, lag: null },
+        onTopic(operation, topic),
+      );
+      const mayDelete = isSuper || allows(this.#lists.acls, { principal: 'User:alice', host, operation, topic });
+      if (isAllowed !== mayDelete)
+        this.fail(
+          `${isSuper ? 'a super user' : 'alice'} wants to delete ${topic}: it is ${isAllowed ? 'allowed' : 'denied'}`,
+        );
     }
   }
 

@@ -3,24 +3,27 @@
  * state between other work, and sent part by part to the client's connection, so that it is never in memory as a whole.
  */
 import type { Failure } from '../../../base/error.ts';
-import type { ControllerCore } from '../../../controller/controller.ts';
+import type { GuardedController } from '../../../controller/access/guarded-controller.ts';
 import type { Now } from '../../../controller/outcome.ts';
 import { joinReplies, type QuerySteps, type ReadReply } from '../../../controller/query-steps.ts';
 import type { MetadataState } from '../../../metadata/metadata-state.ts';
 import type { FrozenState } from '../../../metadata/state-view.ts';
 import type { ReadCommand } from '../../../schema/commands/commands.ts';
+import type { Submitted } from '../command-queue.ts';
 import type { ReplyParts } from '../ports.ts';
 
 /** Number of steps for a response that is made at once: a few milliseconds. */
 const SHORT = 4;
 
+export type Query = Omit<Submitted<ReadCommand>, 'done'>;
+
 /** The response, if a few steps are enough for it; null: it is a long one. */
 export function runShortQuery(
-  controller: Pick<ControllerCore, 'ask'>,
-  command: ReadCommand,
+  controller: Pick<GuardedController, 'ask'>,
+  { client, command }: Query,
   now: Now,
 ): ReadReply | Failure | null {
-  const steps = controller.ask(command, now);
+  const steps = controller.ask(client, command, now);
   const parts: ReadReply[] = [];
   for (let taken = 0; taken <= SHORT; taken++) {
     const next = steps.next();
@@ -39,14 +42,13 @@ export class RunningQuery {
 
   /** Call this between batches and outside of transactions. */
   constructor(
-    controller: Pick<ControllerCore, 'ask'>,
+    controller: Pick<GuardedController, 'ask'>,
     state: Pick<MetadataState, 'freeze'>,
-    command: ReadCommand,
+    { client, command, parts: receiver }: Query,
     now: Now,
-    receiver: ReplyParts | null,
   ) {
     this.#frozen = state.freeze();
-    this.#steps = controller.ask(command, now, this.#frozen);
+    this.#steps = controller.ask(client, command, now, this.#frozen);
     this.#receiver = receiver;
     receiver?.begin();
   }

@@ -14,24 +14,23 @@ import { sometimes } from '../../../base/coverage.ts';
 import { type Failure, failure, isFailure } from '../../../base/error.ts';
 import { type Offset, offset, ZERO_OFFSET } from '../../../base/ids.ts';
 import { type BoundUse, Limiter } from '../../../base/limiter.ts';
-import type { ControllerCore } from '../../../controller/controller.ts';
+import type { GuardedController } from '../../../controller/access/guarded-controller.ts';
 import type { ReadReply } from '../../../controller/query-steps.ts';
 import type { MetadataState } from '../../../metadata/metadata-state.ts';
 import type { Raft } from '../../../raft/raft.ts';
 import type { ReadCommand } from '../../../schema/commands/commands.ts';
 import type { CommandResult } from '../../../schema/descriptions.ts';
 import type { ActiveController } from '../active-controller.ts';
-import { notController } from '../command-queue.ts';
+import { notController, type Submitted, type WaitingCommand } from '../command-queue.ts';
 import type { DriverContext } from '../context.ts';
-import { type Done, failed, lost } from '../pending-replies.ts';
-import type { ReplyParts } from '../ports.ts';
+import { failed, lost } from '../pending-replies.ts';
 import type { Standby } from '../standby.ts';
 import { RunningQuery, runShortQuery } from './running-query.ts';
 
 /** The parts of the node's machine that queries are served from. */
 export interface ReadSource {
   readonly state: Pick<MetadataState, 'appliedEndOffset' | 'freeze' | 'openTransactionOffset'>;
-  readonly controller: Pick<ControllerCore, 'ask'>;
+  readonly guarded: Pick<GuardedController, 'ask' | 'mightRun'>;
   readonly standby: Pick<Standby, 'appliedThrough'>;
   readonly active: Pick<ActiveController, 'active'>;
 }
@@ -57,11 +56,7 @@ export function isForFollowers({ kind }: ReadCommand): boolean {
   return !FOR_ACTIVE_CONTROLLER.has(kind);
 }
 
-interface WaitingRead {
-  readonly command: ReadCommand;
-  readonly deadlineMs: number;
-  readonly done: Done;
-  readonly parts: ReplyParts | null;
+interface WaitingRead extends WaitingCommand<ReadCommand> {
   /** The response takes more than one step. */
   isLong: boolean;
   /**
@@ -109,16 +104,18 @@ export class StateReads {
   }
 
   /** Takes a read. It is answered at once only if too many are waiting. */
-  submit(command: ReadCommand, done: Done, parts: ReplyParts | null = null): void {
-    const { options, now } = this.#context;
-    if (!this.#limiter.tryAdmit(this.size)) {
-      const message = `${this.#limiter.limit} reads are waiting at this controller already; try again in a moment`;
+  submit({ command, client, done, parts }: Submitted<ReadCommand>): void {
+    const { options, now, machine } = this.#context;
+    // Clients without rights get only half of the places.
+    const isCrowdedOut = this.size >= this.#limiter.limit / 2 && !machine().guarded.mightRun(client, command);
+    if (isCrowdedOut || !this.#limiter.tryAdmit(this.size)) {
+      const message = `${this.size} reads are waiting at this controller already; try again in a moment`;
       done(failed(failure('OVERLOADED', message)));
       return;
     }
     const from = command.consistency === 'local' ? ZERO_OFFSET : 'unknown';
     const deadlineMs = now().monotonicMs + options.timers.commandTimeoutMs;
-    this.#waiting.push({ command, deadlineMs, done, parts, isLong: false, from, response: null });
+    this.#waiting.push({ command, client, deadlineMs, done, parts, isLong: false, from, response: null });
   }
 
   /**
@@ -157,8 +154,8 @@ export class StateReads {
       (each) => each.isLong && each.response === null && hasReached(each, appliedThrough),
     );
     if (read === undefined) return null;
-    const { state, controller } = this.#context.machine();
-    const query = new RunningQuery(controller, state, read.command, this.#context.now(), read.parts);
+    const { state, guarded } = this.#context.machine();
+    const query = new RunningQuery(guarded, state, read, this.#context.now());
     return { read, query, readFrom: this.#readFrom(appliedThrough) };
   }
 
@@ -235,8 +232,8 @@ export class StateReads {
   }
 
   #respond(read: WaitingRead, appliedThrough: Offset): void {
-    const { state, controller } = this.#context.machine();
-    const reply = runShortQuery(controller, read.command, this.#context.now());
+    const { state, guarded } = this.#context.machine();
+    const reply = runShortQuery(guarded, read, this.#context.now());
     if (reply === null) read.isLong = true;
     else
       read.response = {

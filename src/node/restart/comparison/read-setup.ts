@@ -28,7 +28,7 @@ import { readConfigFile } from '../../../config/load-config.ts';
 import { listItems } from '../../../config/plain-data.ts';
 import { PEM_CERTIFICATE, readTlsFiles, type TlsMaterial } from '../../../net/tls/tls-files.ts';
 import { tlsMaterialInUse } from '../../../net/tls/tls-source.ts';
-import { type AccessRules, type Principal, Principals } from '../../../server/access/principals.ts';
+import { type AccessRules, Principals } from '../../../server/access/principals.ts';
 import type { ConfiguredNode } from '../../configured-node.ts';
 import { controllerSettings } from '../../description/node-settings.ts';
 import { kafkaHomeOf } from '../installation.ts';
@@ -173,7 +173,7 @@ function principalAt(
 ): ListenerSetup['principal'] {
   if (serves === 'clients') return null;
   const principals = new Principals(rules);
-  const shown = ({ name, subject, isSuper }: Principal): ListenerSetup['principal'] => ({
+  const shown = ({ name, subject, isSuper }: ReturnType<Principals['named']>): ListenerSetup['principal'] => ({
     name: name ?? subject,
     isSuper,
   });

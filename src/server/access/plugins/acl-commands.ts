@@ -3,11 +3,11 @@
  * its AclMutator, and that mutation is submitted here.
  */
 import { errorCodeOf, type Failure, failure } from '../../../base/error.ts';
-import type { ControllerService } from '../../../engine/driver/ports.ts';
+import type { ControllerService, Sender } from '../../../engine/driver/ports.ts';
 import type { JavaService } from '../../../jvm/java-service.ts';
 import type { Acl } from '../../../metadata/security/security-records.ts';
 import type { Command, Reply } from '../../../schema/commands/commands.ts';
-import type { CommandResult, Origin } from '../../../schema/descriptions.ts';
+import type { CommandResult } from '../../../schema/descriptions.ts';
 import { failureOf } from '../../../schema/refuse.ts';
 import { problemOf } from '../../kafka/errors.ts';
 import type { RequestContext } from './request-context.ts';
@@ -47,14 +47,14 @@ export class AclCommands {
   readonly #options: AclCommandsOptions;
   /** One change runs at a time. Each blocks a thread of the JVM, and its mutation needs another. */
   #lastChange: Promise<unknown> = Promise.resolve();
-  #running: { readonly origin: Origin | undefined; failed: CommandResult | null } | null = null;
+  #running: { readonly origin: Sender | undefined; failed: CommandResult | null } | null = null;
 
   constructor(options: AclCommandsOptions) {
     this.#options = options;
   }
 
   /** Never rejects. */
-  async run(command: AclCommand, context: RequestContext, origin?: Origin): Promise<CommandResult> {
+  async run(command: AclCommand, context: RequestContext, origin?: Sender): Promise<CommandResult> {
     const { title, usesMetadata } = this.#options;
     if (command.kind === 'DescribeAcls') {
       // The read waits until this node has all committed ACLs.
@@ -73,13 +73,13 @@ export class AclCommands {
   /** Rejects with PluginError if the authorizer cannot take the result. */
   async mutate({ id, command, principal }: Mutation): Promise<void> {
     const running = this.#running?.origin?.principal === principal ? this.#running : null;
-    const result = await this.#submit(command, running?.origin ?? { principal, address: 'authorizer' });
+    const result = await this.#submit(command, running?.origin ?? { principal, address: 'authorizer', client: null });
     if (result.kind === 'failed' && running !== null) running.failed = result;
     const outcome = result.kind === 'failed' ? problemOf(result.failure) : { results: resultsOf(result.reply) };
     await this.#options.call('endMutation', { id, ...outcome });
   }
 
-  async #change(command: AclChange, context: RequestContext, origin: Origin | undefined): Promise<CommandResult> {
+  async #change(command: AclChange, context: RequestContext, origin: Sender | undefined): Promise<CommandResult> {
     const running = { origin, failed: null };
     this.#running = running;
     const result = await this.#ask(command, context);
@@ -105,7 +105,7 @@ export class AclCommands {
     }
   }
 
-  #submit(command: Command, origin: Origin | undefined): Promise<CommandResult> {
+  #submit(command: Command, origin: Sender | undefined): Promise<CommandResult> {
     return new Promise((done) => this.#options.submit(command, done, origin));
   }
 }

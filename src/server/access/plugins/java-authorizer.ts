@@ -1,24 +1,25 @@
 /** Asks `authorizer.class.name` for verdicts. Nothing is cached here for clients: that is up to the plug-in. */
+
 import { setTimeout as after } from 'node:timers/promises';
 import { must } from '../../../base/assert.ts';
 import type { NodeConfig } from '../../../config/config.ts';
-import type { ControllerService } from '../../../engine/driver/ports.ts';
+import type { AccessState } from '../../../controller/access/client.ts';
+import { type ControllerService, THIS_NODE } from '../../../engine/driver/ports.ts';
 import type { JavaService } from '../../../jvm/java-service.ts';
 import { PluginError } from '../../../jvm/plugin-error.ts';
 import type { PluginJvm } from '../../../jvm/plugin-jvm.ts';
 import type { ConfigsView } from '../../../metadata/configs.ts';
-import type { KnownTopics } from '../../../schema/commands/needs.ts';
 import { AclCommands, type Mutation } from './acl-commands.ts';
 import { AclFeed, type AclList } from './acl-feed.ts';
+import { submitAskingAgain } from './ask-again.ts';
 import { ConfigFeed } from './config-feed.ts';
 import { LastResults } from './last-results.ts';
 import type { Action, RequestContext } from './request-context.ts';
 import { authorizerService, ownContext, UNLOGGED_CLUSTER_ACTION } from './services.ts';
 
-export interface AuthorizedState {
-  readonly acls: AclList;
+export interface AuthorizedState extends AccessState {
+  readonly acls: AclList & AccessState['acls'];
   readonly configs: Pick<ConfigsView, 'configsOf'>;
-  readonly topics: KnownTopics & { all(): Iterable<{ readonly name: string }> };
 }
 
 /** The controller or the stand-in that serves now. */
@@ -44,8 +45,6 @@ export class JavaAuthorizer {
   readonly #superUsers = new Set<string>();
   /** null: the authorizer does not use the ACLs in the metadata. */
   #feed: AclFeed | null = null;
-  #loadedAtOffset: number | null = null;
-  #isLoaded = false;
   #isClosed = false;
 
   constructor(config: NodeConfig, node: AuthorizedNode, jvm: Pick<PluginJvm, 'open'>) {
@@ -70,8 +69,13 @@ export class JavaAuthorizer {
         return this.#service.call(method, args);
       },
       usesMetadata: () => this.#feed !== null,
-      submit: (...args) => node.service().submit(...args),
+      submit: (command, done, sender = THIS_NODE) => submitAskingAgain(node.service(), command, done, sender),
     });
+  }
+
+  /** Whether it decides by the ACLs in the metadata. */
+  get usesMetadata(): boolean {
+    return this.#feed !== null;
   }
 
   /** Rejects with PluginError. */
@@ -128,12 +132,8 @@ export class JavaAuthorizer {
 
   /** As in Kafka, the first load waits until the node has applied what was committed when it found the leader. */
   #loadedAcls(): AclList | null {
-    if (!this.#isLoaded) {
-      const { highWatermark, appliedOffset, leader } = this.node.service().status();
-      if (leader !== null) this.#loadedAtOffset ??= highWatermark;
-      this.#isLoaded = this.#loadedAtOffset !== null && appliedOffset >= this.#loadedAtOffset;
-    }
-    return this.#isLoaded ? this.node.state().acls : null;
+    const { acls, lag } = this.node.state();
+    return lag === null ? acls : null;
   }
 
   #sendAcls(): void {

@@ -5,30 +5,36 @@
  * 2. If a plug-in fails, each check of the request returns that failure.
  */
 import { type Failure, failure, isFailure } from '../../../base/error.ts';
-import type { Log } from '../../../base/log.ts';
 import type { Role } from '../../../base/roles.ts';
+import type { AllowedPart } from '../../../controller/access/allowed-part.ts';
+import type { PeerRequest } from '../../../controller/access/authorize-peer.ts';
+import type { Client, PluginVerdicts } from '../../../controller/access/client.ts';
+import { LOGIN_ENDED } from '../../../controller/access/rights.ts';
+import type { ServiceForClients } from '../../../engine/driver/ports.ts';
 import { PluginError } from '../../../jvm/plugin-error.ts';
 import type { Command } from '../../../schema/commands/commands.ts';
 import type { Need } from '../../../schema/commands/needs.ts';
-import type { AllowedPart } from '../allowed-part.ts';
-import type { Caller, Connected, Forwarded, RequestHead, Rights } from '../caller.ts';
+import { type Caller, type Checks, type Connected, type Forwarded, type RequestHead, refusing } from '../caller.ts';
 import { readForwarded } from '../forwarded.ts';
-import { OUTDATED } from '../principal-caller.ts';
 import type { ListenerPlugins } from './access-plugins.ts';
-import { apiKeyFor, MEMBER_REQUESTS, type PluginPrincipal } from './request-context.ts';
+import { isAclCommand } from './acl-commands.ts';
+import { apiKeyFor, MEMBER_REQUESTS, type PluginPrincipal, type RequestContext } from './request-context.ts';
 import { Verdicts } from './verdicts.ts';
 
 export interface PluginCallerOptions {
   readonly plugins: ListenerPlugins;
   readonly connected: Connected;
-  readonly log: Log;
   /** The rights of a principal if there is no Java authorizer. */
   readonly builtIn: (name: string, host: string) => Caller;
+  /** The rights of a principal by the verdicts of the Java authorizer. */
+  readonly withVerdicts: (name: string, host: string, verdicts: PluginVerdicts) => Caller;
+  /** Runs a check whose refusals are not logged. */
+  readonly inTrial: (check: () => unknown) => void;
   /** Logs that the request `what` is rejected, and returns the failure. */
   readonly refuse: (name: string | null, what: string, message: string) => Failure;
 }
 
-interface Client {
+interface Identity {
   readonly host: string;
   readonly isAnonymous: boolean;
   readonly isForwarded: boolean;
@@ -43,14 +49,14 @@ export function pluginCaller(options: PluginCallerOptions, host: string, usual: 
   const { name, isAnonymous } = usual;
   const build = principal === undefined ? plugins.builder()?.forConnection(plugins.name, host, connected) : undefined;
   const named = name === null ? null : { name, bytes: principal?.bytes ?? null };
-  const identify: Client['identify'] = async (isOfMember) => {
+  const identify: Identity['identify'] = async (isOfMember) => {
     const found = build === undefined ? named : await build(isOfMember);
     return found && { ...found, isByToken };
   };
   return new PluginCaller(options, { host, isAnonymous, isForwarded: false, identify }, null);
 }
 
-const NOT_CONSULTED = refusing(failure('UNKNOWN_SERVER_ERROR', 'this is a bug: the plug-ins were not consulted'));
+const NOT_CONSULTED = refusing(() => failure('UNKNOWN_SERVER_ERROR', 'this is a bug: the plug-ins were not consulted'));
 
 class PluginCaller implements Caller {
   name: string | null = null;
@@ -60,11 +66,13 @@ class PluginCaller implements Caller {
   /** With plug-ins, only members of the cluster may follow the metadata at all. */
   readonly canReadSecrets = true;
   readonly #options: PluginCallerOptions;
-  readonly #client: Client;
+  readonly #client: Identity;
   readonly #request: RequestHead | null;
-  #rights: Rights = NOT_CONSULTED;
+  #rights: Checks = NOT_CONSULTED;
+  /** null: no Java authorizer decides about this request. */
+  #asked: { readonly verdicts: Verdicts; readonly context: RequestContext } | null = null;
 
-  constructor(options: PluginCallerOptions, client: Client, request: RequestHead | null) {
+  constructor(options: PluginCallerOptions, client: Identity, request: RequestHead | null) {
     this.isAnonymous = client.isAnonymous;
     this.#options = options;
     this.#client = client;
@@ -79,17 +87,43 @@ class PluginCaller implements Caller {
     const caller = request === this.#request ? this : new PluginCaller(this.#options, this.#client, request);
     try {
       if (caller !== this) await caller.#begin(request);
-      if (caller.#rights instanceof Verdicts) await caller.#rights.load(() => check(caller));
+      await caller.#asked?.verdicts.load(() => this.#options.inTrial(() => check(caller)));
     } catch (thrown) {
       if (!(thrown instanceof PluginError)) throw thrown;
       if (request.api === 'BrokerHeartbeat') this.#options.plugins.onUndecidedHeartbeat();
-      caller.#rights = refusing(failure(thrown.code, thrown.message));
+      caller.#refuseAll(failure(thrown.code, thrown.message));
     }
     return caller;
   }
 
-  authorizeParts(command: Command, orRole?: Role): AllowedPart | Failure {
-    return this.#rights.authorizeParts(command, orRole);
+  asClient(): Client | Failure {
+    return this.#rights.asClient();
+  }
+
+  authorizeParts(command: Command): AllowedPart | Failure {
+    return this.#rights.authorizeParts(command);
+  }
+
+  authorizePeer(request: PeerRequest): Failure | null {
+    return this.#rights.authorizePeer(request);
+  }
+
+  /** As in Kafka, the authorizer serves the commands for ACLs. It may keep them where no driver sees the change. */
+  serviceFor(command: Command): Pick<ServiceForClients, 'submit'> | null {
+    const [authorizer, asked] = [this.#options.plugins.authorizer(), this.#asked];
+    if (authorizer === null || asked === null || !isAclCommand(command)) return null;
+    return {
+      submit: (_command, done, sender) => {
+        const part = this.authorizeParts(command);
+        if (isFailure(part)) done({ kind: 'failed', failure: part, leader: null });
+        else void authorizer.aclCommands.run(command, asked.context, sender).then(done);
+      },
+    };
+  }
+
+  mayAskAgain({ kind }: Command): boolean {
+    // What a deletion needs depends on the topics that exist.
+    return this.#asked !== null && (this.#asked.verdicts.dependOnAcls || kind === 'DeleteTopics');
   }
 
   authorizeRequest(what: string, role: Role, need?: Need | null): Failure | null {
@@ -126,12 +160,12 @@ class PluginCaller implements Caller {
     return isFailure(principal) ? principal : { ...principal, bytes };
   }
 
-  #forwardedClient(host: string, identify: Client['identify']): Caller {
+  #forwardedClient(host: string, identify: Identity['identify']): Caller {
     return new PluginCaller(this.#options, { host, isAnonymous: false, isForwarded: true, identify }, null);
   }
 
   async #begin(request: RequestHead): Promise<void> {
-    const { plugins, connected, builtIn, log } = this.#options;
+    const { plugins, connected, builtIn, withVerdicts } = this.#options;
     const { host, isForwarded, identify } = this.#client;
     const isOfMember = !isForwarded && MEMBER_REQUESTS.has(request.api);
     const principal = await identify(isOfMember);
@@ -140,8 +174,8 @@ class PluginCaller implements Caller {
     const authorizer = plugins.authorizer();
     if (principal === null) {
       const source = plugins.builder()?.title ?? 'ssl.principal.mapping.rules';
-      this.#rights = refusing(refuse('principal', `this client gets no principal from ${source}; use another login`));
-    } else if (connected.isCurrent?.() === false) this.#rights = refusing(refuse(request.api, OUTDATED));
+      this.#refuseAll(refuse('principal', `this client gets no principal from ${source}; use another login`));
+    } else if (connected.isCurrent?.() === false) this.#refuseAll(refuse(request.api, LOGIN_ENDED));
     else if (authorizer === null) {
       const rights = builtIn(principal.name, host);
       this.isSuper = rights.isSuper;
@@ -149,11 +183,14 @@ class PluginCaller implements Caller {
     } else {
       const client = { principal, listener: plugins.name, host, peer: connected.peer };
       const context = { clientId: 'quorate', ...request, apiKey: apiKeyFor(request.api), ...client };
-      this.#rights = new Verdicts({ authorizer, context, isOfMember, log, refuse });
+      const verdicts = new Verdicts({ authorizer, context, isOfMember });
+      this.#asked = { verdicts, context };
+      this.#rights = withVerdicts(principal.name, host, verdicts);
     }
   }
-}
 
-function refusing(why: Failure): Rights {
-  return { authorizeParts: () => why, authorizeRequest: () => why, aclsAllow: () => false };
+  #refuseAll(why: Failure): void {
+    this.#asked = null;
+    this.#rights = refusing(() => why);
+  }
 }

@@ -1,17 +1,13 @@
 /**
- * The verdicts of a Java authorizer for one request. It is asked what Kafka's controllers ask it. Neither roles nor
- * super users count here.
+ * The verdicts of a Java authorizer for one request. The gate looks them up, and this notes those that are missing.
+ *
+ * 1. If the authorizer uses the ACLs in the metadata, its verdicts count only for the ACLs that it had when it was
+ *    asked. Requests that keep the quorum and the brokers alive are the exception, as in Kafka: a series of changes
+ *    must not keep a heartbeat waiting.
  */
-import { type Failure, failure } from '../../../base/error.ts';
-import type { Log } from '../../../base/log.ts';
-import type { Role } from '../../../base/roles.ts';
-import { type Command, declarationOf } from '../../../schema/commands/commands.ts';
-import { type Need, onCluster, onTopic } from '../../../schema/commands/needs.ts';
-import { defaultNeed, denialText } from '../acl-authorizer.ts';
-import { type AllowedPart, allowedPart, codeOf, divided, wholeOf, withoutHidden } from '../allowed-part.ts';
-import type { Rights } from '../caller.ts';
-import { logDenial } from '../denial.ts';
-import { isAclCommand } from './acl-commands.ts';
+import type { Failure } from '../../../base/error.ts';
+import type { AccessState, PluginAction, PluginVerdicts } from '../../../controller/access/client.ts';
+import { failureOf } from '../../../schema/refuse.ts';
 import type { JavaAuthorizer } from './java-authorizer.ts';
 import type { Action, RequestContext } from './request-context.ts';
 
@@ -20,62 +16,80 @@ export interface VerdictsOptions {
   readonly context: RequestContext;
   /** It is one of `MEMBER_REQUESTS`, and no broker has forwarded it. */
   readonly isOfMember: boolean;
-  readonly log: Log;
-  /** Logs that the request `what` is rejected, and returns the failure. */
-  readonly refuse: (what: string, message: string) => Failure;
 }
 
-export class Verdicts implements Rights {
+/** Topics can be created faster than the authorizer is asked. After so many rounds, a list leaves the newest out. */
+const MAX_ROUNDS_FOR_LISTS = 4;
+/** If the ACLs change that often during one check, its result tells the client to try again. */
+const MAX_ATTEMPTS_TO_LOAD = 20;
+
+export class Verdicts implements PluginVerdicts {
+  readonly title: string;
+  readonly className: string;
   readonly #options: VerdictsOptions;
-  readonly #known = new Map<string, boolean>();
-  /** During a trial, the actions without a verdict. They pass, so that the trial finds all of them. */
-  #missing: Map<string, Action> | null = null;
-  /** The topics when the request began. A list leaves out later ones. */
-  #topicNames: readonly string[] | null = null;
+  #known = new Map<string, boolean>();
+  #missing = new Map<string, Action>();
+  /** The ACLs for which the known verdicts count; null: they count for any. */
+  #askedOn: { readonly acls: AccessState['acls']; readonly changeCount: number } | null = null;
+  #rounds = 0;
 
   constructor(options: VerdictsOptions) {
+    this.title = options.authorizer.title;
+    this.className = options.authorizer.className;
     this.#options = options;
   }
 
-  /** Gets all verdicts that `check` needs. Rejects with PluginError. */
+  /** Whether a change of the ACLs outdates the verdicts (invariant 1). */
+  get dependOnAcls(): boolean {
+    return this.#options.authorizer.usesMetadata && !this.#options.isOfMember;
+  }
+
+  verdictOn(action: PluginAction, acls: AccessState['acls']): boolean | null {
+    const key = keyOf(action);
+    const areCurrent = this.#countFor(acls);
+    const verdict = areCurrent ? this.#known.get(key) : undefined;
+    if (verdict !== undefined) return verdict;
+    const isInList = !action.logIfDenied && action.resourceType === 'TOPIC';
+    if (areCurrent && isInList && this.#rounds >= MAX_ROUNDS_FOR_LISTS) return false;
+    if (action.logIfDenied || !this.#missing.has(key)) this.#missing.set(key, { ...action, logIfAllowed: true });
+    return null;
+  }
+
+  /** Gets the verdicts that `check` looks up. It runs several times, as one verdict can require others. */
   async load(check: () => unknown): Promise<void> {
-    for (let actions = this.#trial(check); actions.length > 0; actions = this.#trial(check)) {
-      const verdicts = await this.#ask(actions);
-      for (const [at, action] of actions.entries()) this.#known.set(keyOf(action), verdicts[at] === true);
-    }
-  }
-
-  authorizeParts(command: Command): AllowedPart | Failure {
-    const parts = divided(command);
-    const denied = this.#refusal(command.kind, this.#needsOf(parts?.rest ?? command));
-    if (denied !== null) return denied;
-    if (parts === null) return this.#whole(command);
-    const items = parts.items();
-    const verdicts = items.map((item) => {
-      const refusal = this.#refusal(command.kind, this.#needsOf(item));
-      return refusal && failure(codeOf(item), refusal.message);
-    });
-    return verdicts.every((each) => each === null) ? wholeOf(command) : allowedPart(command, items, verdicts);
-  }
-
-  authorizeRequest(what: string, role: Role, need: Need | null = defaultNeed(what, role)): Failure | null {
-    const wanted = role === 'controller' ? onCluster('CLUSTER_ACTION') : need;
-    return wanted === null ? null : this.#refusal(what, [wanted]);
-  }
-
-  aclsAllow(need: Need): boolean {
-    return this.#lookUp(need, false);
-  }
-
-  #trial(check: () => unknown): readonly Action[] {
-    const missing = new Map<string, Action>();
-    this.#missing = missing;
-    try {
+    for (let attempt = 0; attempt < MAX_ATTEMPTS_TO_LOAD; attempt++) {
       check();
-    } finally {
-      this.#missing = null;
+      if (this.#missing.size === 0) return;
+      await this.#askForMissing();
     }
-    return [...missing.values()];
+  }
+
+  askAgain(done: (problem: Failure | null) => void): void {
+    void this.#askForMissing()
+      .then(() => null, failureOf)
+      .then(done);
+  }
+
+  #countFor(acls: AccessState['acls']): boolean {
+    const askedOn = this.#askedOn;
+    // A snapshot replaces the table, and the new one counts its changes from the beginning.
+    return askedOn === null || (askedOn.acls.index === acls.index && askedOn.changeCount === acls.changeCount);
+  }
+
+  /** Rejects with PluginError. */
+  async #askForMissing(): Promise<void> {
+    const actions = [...this.#missing.values()];
+    this.#missing = new Map();
+    const { acls } = this.#options.authorizer.node.state();
+    if (this.dependOnAcls && (this.#askedOn === null || !this.#countFor(acls))) {
+      this.#askedOn = { acls, changeCount: acls.changeCount };
+      this.#known = new Map();
+      this.#rounds = 0;
+    }
+    const known = this.#known;
+    const verdicts = await this.#ask(actions);
+    for (const [at, action] of actions.entries()) known.set(keyOf(action), verdicts[at] === true);
+    this.#rounds++;
   }
 
   async #ask(actions: readonly Action[]): Promise<readonly boolean[]> {
@@ -85,61 +99,8 @@ export class Verdicts implements Rights {
       return [await authorizer.authorizeMember(context, first)];
     return authorizer.authorize(context, actions);
   }
-
-  /** Unlike with the built-in ACLs, a right to change the cluster leaves nothing to ask about its topics. */
-  #needsOf(command: Command): readonly Need[] {
-    const needs = declarationOf(command.kind).needs(command, this.#options.authorizer.node.state().topics);
-    if (command.kind !== 'DeleteTopics')
-      return needs.filter(
-        ({ operation, orOnCluster }) =>
-          orOnCluster !== true || operation === 'DESCRIBE' || !this.aclsAllow(onCluster(operation)),
-      );
-    if (this.aclsAllow(onCluster('DELETE'))) return [];
-    // A topic must also be visible, unless it is given by its id.
-    const named = command.topics.flatMap((topic) => ('name' in topic ? onTopic('DESCRIBE', topic.name) : []));
-    return [...named, ...needs.filter(({ operation }) => operation === 'DELETE')];
-  }
-
-  #whole(command: Command): AllowedPart {
-    const { authorizer, context } = this.#options;
-    if (isAclCommand(command)) {
-      const service: AllowedPart['service'] = {
-        submit: (_command, done, origin) => void authorizer.aclCommands.run(command, context, origin).then(done),
-      };
-      return { ...wholeOf(command), service };
-    }
-    if (command.kind !== 'ListTopics' && command.kind !== 'DescribeTopics') return wholeOf(command);
-    this.#topicNames ??= Array.from(authorizer.node.state().topics.all(), ({ name }) => name);
-    const visible = new Set(this.#topicNames.filter((name) => this.aclsAllow(onTopic('DESCRIBE', name))));
-    return { command, completion: () => (reply) => withoutHidden(reply, (name) => visible.has(name)) };
-  }
-
-  #refusal(what: string, needs: readonly Need[]): Failure | null {
-    const denied = needs.filter((need) => !this.#lookUp(need, true));
-    if (denied[0] === undefined) return null;
-    const { authorizer, context, log, refuse } = this.#options;
-    const { principal, host, api: request } = context;
-    const message = `${denialText(principal.name, host, denied[0])}: ${authorizer.title} denies it (see its rules)`;
-    if (this.#missing !== null) return failure('CLUSTER_AUTHORIZATION_FAILED', message);
-    for (const { operation, resourceType, resourceName } of denied) {
-      const action = { operation, resourceType, resourceName: resourceName ?? '' };
-      logDenial(log, { ...action, principal: principal.name, host, request, rule: authorizer.className });
-    }
-    return refuse(what, message);
-  }
-
-  #lookUp({ operation, resourceType, resourceName }: Need, logIfDenied: boolean): boolean {
-    // The need of a list, whose topics are authorized one by one.
-    if (resourceName === null) return true;
-    const action = { operation, resourceType, resourceName, logIfAllowed: true, logIfDenied };
-    const key = keyOf(action);
-    const verdict = this.#known.get(key);
-    if (verdict !== undefined || this.#missing === null) return verdict === true;
-    if (logIfDenied || !this.#missing.has(key)) this.#missing.set(key, action);
-    return true;
-  }
 }
 
-function keyOf({ operation, resourceType, resourceName }: Action): string {
+function keyOf({ operation, resourceType, resourceName }: PluginAction): string {
   return `${operation} ${resourceType} ${resourceName}`;
 }

@@ -2,10 +2,13 @@
  * With the built-in ACLs, the role of a route is all that the console checks: a user who may alter the cluster could
  * grant itself any other right. That does not hold for a Java authorizer, so it is asked about each change and topic.
  */
+
 import { succeeded, throwFailure } from '../../../base/error.ts';
+import type { ControllerService } from '../../../engine/driver/ports.ts';
 import { type Command, isRead, type Replies } from '../../../schema/commands/commands.ts';
 import { type Need, onCluster, onTopic } from '../../../schema/commands/needs.ts';
 import { decide } from '../../access/caller.ts';
+import { consultedOn, submitFor } from '../../access/submit-for.ts';
 import type { HttpRequest } from '../../http/http-route.ts';
 import { type ConsoleClient, replyOf } from '../console-client.ts';
 
@@ -17,9 +20,14 @@ export async function executeFor<C extends Command>(
 ): Promise<Replies[C['kind']]> {
   const origin = { principal, address };
   if (pluginCaller === undefined) return client.execute(command, origin);
-  const part = succeeded(await decide(pluginCaller, command.kind, (caller) => caller.authorizeParts(command)));
-  if (part.service !== undefined && (client.leads === true || isRead(command)))
-    return replyOf({ service: part.service }, command, origin);
+  const caller = await consultedOn(pluginCaller, command);
+  const part = succeeded(caller.authorizeParts(command));
+  const service = caller.serviceFor?.(command) ?? null;
+  if (service !== null && (client.leads === true || isRead(command))) {
+    const submit: ControllerService['submit'] = (_command, done) =>
+      submitFor(caller, service, { command, origin, done });
+    return replyOf({ service: { submit } }, command);
+  }
   return part.completion()(await client.execute(part.command as C, origin));
 }
 

@@ -2,7 +2,7 @@
 import { ERROR_NUMBERS } from '../../../base/error.ts';
 import { epoch, offset } from '../../../base/ids.ts';
 import type { ResponseFields } from '../../../net/kafka/wire/apis.ts';
-import type { Handler } from '../serving.ts';
+import { type Handler, senderIn } from '../serving.ts';
 import { rejectIfTooOld } from './feature.ts';
 import { leaderFor, responseBytesFor } from './fetch.ts';
 
@@ -35,6 +35,7 @@ export const fetchSnapshot: Handler<'FetchSnapshot'> = ({ body }, context, sendR
   }
   const wanted = { offset: offset(id.endOffset), epoch: epoch(id.epoch) };
   context.follower.brokerId = body.replicaId;
+  context.follower.client = senderIn(context).client;
   context.follower.snapshot(wanted, Math.max(0, partition.position), responseBytesFor(body.maxBytes), (piece) => {
     if (piece === null) respond(ERROR_NUMBERS.SNAPSHOT_NOT_FOUND);
     else if (rejectIfTooOld(context, piece.metadataVersion)) sendResponse(null);

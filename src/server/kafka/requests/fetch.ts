@@ -21,7 +21,7 @@ import type { KafkaBatch } from '../../../net/kafka/log/stored-batch.ts';
 import type { RequestBody, ResponseFields } from '../../../net/kafka/wire/apis.ts';
 import type { NodeStatus } from '../../../schema/descriptions.ts';
 import type { Followed } from '../broker-follower.ts';
-import { type Context, endpointOf, type Handler } from '../serving.ts';
+import { type Context, endpointOf, type Handler, senderIn } from '../serving.ts';
 import { finalizedVersion, rejectIfTooOld, tooOldFor } from './feature.ts';
 
 const LOG_TOPIC_ID = 'AAAAAAAAAAAAAAAAAAAAAQ';
@@ -148,6 +148,7 @@ function serve(context: Context, fetch: PendingFetch): void {
     else fetch.disconnect();
   };
   follower.brokerId = replicaId;
+  follower.client = senderIn(context).client;
   if (admission?.kind === 'snapshot') follower.replaceNow(offset(admission.minOffset), maxBytes, take);
   else follower.next(position, maxBytes, take);
 }

@@ -2,6 +2,7 @@
 
 import { ERROR_NUMBERS, type Failure, failure, isFailure } from '../../../base/error.ts';
 import { ZERO_UUID } from '../../../base/uuid.ts';
+import { type DescribeQuorumDone, THIS_NODE } from '../../../engine/driver/ports.ts';
 import { LOG_TOPIC } from '../../../net/kafka/log/metadata-partition.ts';
 import type { ResponseFields } from '../../../net/kafka/wire/apis.ts';
 import type { VoterChange } from '../../../raft/membership/voter-changes.ts';
@@ -9,12 +10,13 @@ import { type Endpoint, SUPPORTED_KRAFT_VERSIONS } from '../../../raft/membershi
 import type { QuorumDescription, ReplicaDescription } from '../../../schema/descriptions.ts';
 import { problemOf } from '../errors.ts';
 import { CONTROLLERS } from '../refusals.ts';
-import { type Context, describeBrokers, endpointOf, type Handler, isNotLeading, run } from '../serving.ts';
+import { type Context, describeBrokers, endpointOf, type Handler, isNotLeading, run, senderIn } from '../serving.ts';
 import { finalizedVersion } from './feature.ts';
 import { brokerNodes } from './metadata.ts';
 
-export const describeQuorum: Handler<'DescribeQuorum'> = (_request, { service, positions, notLeading }, respond) => {
-  service.describeQuorum((result) => {
+export const describeQuorum: Handler<'DescribeQuorum'> = (_request, context, respond) => {
+  const { service, positions, notLeading } = context;
+  const described: DescribeQuorumDone = (result) => {
     if (isFailure(result)) {
       if (isNotLeading(result)) notLeading?.();
       respond({ ...problemOf(result), topics: [] });
@@ -35,7 +37,8 @@ export const describeQuorum: Handler<'DescribeQuorum'> = (_request, { service, p
       topics: [{ topicName: LOG_TOPIC, partitions: [partition] }],
       nodes: voters.map(({ id, endpoints }) => ({ nodeId: id, listeners: listenersOfKafka(endpoints) })),
     });
-  });
+  };
+  service.describeQuorum(described, 'linearizable', senderIn(context));
 };
 
 /** The endpoints without the one for Quorate's own clients, if there are others. */
@@ -60,10 +63,14 @@ export const describeCluster: Handler<'DescribeCluster'> = ({ body }, context, s
   const respond = (problem: Failure | null, controllerId = -1, brokers: readonly Member[] = []): void =>
     sendResponse({ ...problemOf(problem), endpointType, clusterId, controllerId, brokers });
   if (endpointType === CONTROLLERS) {
-    context.service.describeQuorum((result) => {
-      if (isFailure(result)) respond(result);
-      else respond(null, result.leaderId, controllers(result, context));
-    }, 'local');
+    context.service.describeQuorum(
+      (result) => {
+        if (isFailure(result)) respond(result);
+        else respond(null, result.leaderId, controllers(result, context));
+      },
+      'local',
+      THIS_NODE,
+    );
     return;
   }
   describeBrokers(context, (reply, failure) => {
@@ -93,7 +100,7 @@ export const unregisterBroker: Handler<'UnregisterBroker'> = ({ body }, context,
 export const addRaftVoter: Handler<'AddRaftVoter'> = ({ body }, context, respond) => {
   const { clusterId, voterId: id, voterDirectoryId: directoryId, listeners } = body;
   const done = (problem: Failure | null): void => respond(problemOf(problem));
-  context.service.describeQuorum((quorum) => {
+  const described: DescribeQuorumDone = (quorum) => {
     if (isFailure(quorum)) {
       if (isNotLeading(quorum)) context.notLeading?.();
       done(quorum);
@@ -104,7 +111,8 @@ export const addRaftVoter: Handler<'AddRaftVoter'> = ({ body }, context, respond
     const endpoints = known === undefined || known.endpoints.length === 0 ? listeners : known.endpoints;
     const voter = { id, directoryId, endpoints, kraftVersion: SUPPORTED_KRAFT_VERSIONS };
     change(context, clusterId, { kind: 'add', voter }, done);
-  });
+  };
+  context.service.describeQuorum(described, 'linearizable', THIS_NODE);
 };
 
 export const removeRaftVoter: Handler<'RemoveRaftVoter'> = ({ body }, context, respond) => {
@@ -130,7 +138,7 @@ function change(
   wanted: VoterChange,
   done: (problem: Failure | null) => void,
 ): void {
-  const { service, origin } = context;
+  const { service } = context;
   const ours = service.status().clusterId;
   if (clusterId !== null && clusterId !== ours) {
     done(failure('INCONSISTENT_CLUSTER_ID', `this is cluster ${ours}, not ${clusterId}`));
@@ -140,5 +148,5 @@ function change(
     if (isNotLeading(problem)) context.notLeading?.();
     done(problem);
   };
-  service.changeVoters(wanted, false, changed, origin);
+  service.changeVoters(wanted, false, changed, senderIn(context));
 }

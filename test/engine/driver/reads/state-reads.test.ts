@@ -103,7 +103,7 @@ class HandMade {
 
   ask(command = LOCAL): CommandResult[] {
     const results: CommandResult[] = [];
-    this.reads.submit(command, (result) => results.push(result));
+    this.reads.submit({ command, client: null, done: (result) => results.push(result), parts: null });
     return results;
   }
 
@@ -126,7 +126,8 @@ class HandMade {
       },
       standby: { appliedThrough: offset(this.appliedThrough) },
       active: { active: this.active },
-      controller: {
+      guarded: {
+        mightRun: () => true,
         ask: function* (this: void): QuerySteps {
           for (let n = 0; n < pauses; n++) yield null;
           if (topics === undefined) return { code: 'MESSAGE_TOO_LARGE', message: 'too many' };
@@ -205,7 +206,7 @@ describe('large responses', () => {
     const parts: unknown[][] = [];
     const results: CommandResult[] = [];
     const receiver = { begin: () => void parts.push([]), add: (part: unknown) => void parts.at(-1)?.push(part) };
-    node.reads.submit(LOCAL, (result) => results.push(result), receiver);
+    node.reads.submit({ command: LOCAL, client: null, done: (result) => results.push(result), parts: receiver });
     node.turn();
     expect(node.frozen).toBe(0);
     expect(results).toEqual([]);

@@ -54,13 +54,13 @@ beforeEach(async () => {
     () => {},
   );
   const topics = { all: () => TOPICS, byId: () => undefined, byName: () => ({}) };
-  await all.start({
-    service: () => service,
-    state: () => ({ acls: new AclTable(), configs: new ConfigTable(), topics }),
-  });
+  const acls = new AclTable();
+  const state = () => ({ acls, configs: new ConfigTable(), topics, lag: null });
+  service.accessState = state;
+  await all.start({ service: () => service, state });
   await nextTurn();
   const plugins = all.at({ names: ['CONTROLLER'] }, () => undecidedHeartbeats++);
-  const options = { aclAuthorizer: null, anonymous: 'User:ANONYMOUS', plugins };
+  const options = { acls: null, state, anonymous: 'User:ANONYMOUS', plugins };
   authorizer = new Authorizer(
     config.security,
     (_level, event, { resourceName }) => void (event === 'access-denied' && denials.push(resourceName)),

@@ -7,7 +7,6 @@ import { parseConfig } from '../../../../src/config/load-config.ts';
 import { nodeConfig } from '../../../../src/config/node-config.ts';
 import { AclTable } from '../../../../src/metadata/security/acls.ts';
 import type { Acl } from '../../../../src/metadata/security/security-records.ts';
-import { AclAuthorizer } from '../../../../src/server/access/acl-authorizer.ts';
 import { Authorizer } from '../../../../src/server/access/authorizer.ts';
 import type { ConsoleNode } from '../../../../src/server/console/console-node.ts';
 import { KafkaViews } from '../../../../src/server/console/kafka/kafka-views.ts';
@@ -51,7 +50,8 @@ function consoleOf(user: string, authorizer: 'acls' | 'roles' = 'acls') {
     stopped: new Promise(() => {}),
   };
   const certificateOf = new Authorizer({ roles: ROLES, principalRules: [], superUsers: ['User:root'] }, () => {}, {
-    aclAuthorizer: authorizer === 'acls' ? new AclAuthorizer(() => state) : null,
+    acls: authorizer === 'acls' ? { allowsIfNoAcl: false } : null,
+    state: () => ({ ...state, lag: null }),
     anonymous: null,
   }).callerOf({ peer: '10.0.0.9:1', certificate: null, certificateProblem: null, user });
   return [new KafkaViews(node as unknown as ConsoleNode), { login: { certificateOf } }] as const;

@@ -5,23 +5,30 @@
 import { assertNever } from '../../base/assert.ts';
 import type { Failure } from '../../base/error.ts';
 import type { Uuid } from '../../base/uuid.ts';
-import { isContinued } from '../../controller/query-steps.ts';
-import type { ControllerService } from '../../engine/driver/ports.ts';
-import type { Command, ConfigResource, Reply, TopicSelector } from '../../schema/commands/commands.ts';
+import type { Command, ConfigResource, Replies, Reply, TopicSelector } from '../../schema/commands/commands.ts';
+import { isContinued } from '../query-steps.ts';
 
 export interface AllowedPart {
   /** The rest of the command, which may be all of it or empty. */
   readonly command: Command;
-  /** Starts a response. The returned function adds the refused items: to the reply, or to each part of it in order. */
+  /**
+   * Starts a response. The returned function adds the refused items, or removes hidden topics: in the reply, or in each
+   * part of it in order.
+   */
   readonly completion: () => Completion;
-  /** Runs the command in place of the controller. */
-  readonly service?: Pick<ControllerService, 'submit'>;
 }
 
 export type Completion = <R extends Reply>(reply: R, isLast?: boolean) => R;
 
+const unchanged: AllowedPart['completion'] = () => (reply) => reply;
+
 export function wholeOf(command: Command): AllowedPart {
-  return { command, completion: () => (reply) => reply };
+  return { command, completion: unchanged };
+}
+
+/** Whether the reply goes to the client as the controller makes it. */
+export function isWhole({ completion }: AllowedPart): boolean {
+  return completion === unchanged;
 }
 
 /** Commands whose topics or resources are refused one by one, with the field that lists them. */
@@ -40,18 +47,48 @@ const LISTS = {
 
 type Divisible = Extract<Command, { readonly kind: keyof typeof LISTS }>;
 
-/** Replies with lists of topics for commands that name none. */
-type Listing = Extract<
-  Reply,
-  {
-    readonly kind:
-      | 'ListTopics'
-      | 'DescribeTopics'
-      | 'ListPartitionReassignments'
-      | 'DescribeStopImpact'
-      | 'DescribeLeaderships';
-  }
->;
+type Filter<K extends Reply['kind']> = (reply: Replies[K], maySee: (topic: string) => boolean) => Replies[K];
+
+function namedTopics<R extends { readonly topics: readonly object[] }>(
+  reply: R,
+  maySee: (topic: string) => boolean,
+): R {
+  return { ...reply, topics: reply.topics.filter((topic) => !('name' in topic) || maySee(String(topic.name))) };
+}
+
+/** The replies that list topics which the client has not named, each with the way to leave hidden ones out. */
+const LISTINGS: { readonly [K in Reply['kind']]?: Filter<K> } = {
+  ListTopics: namedTopics,
+  DescribeTopics: namedTopics,
+  DescribeStopImpact: namedTopics,
+  DescribeLeaderships: namedTopics,
+  ListPartitionReassignments: namedTopics,
+  ListConfigResources: (reply, maySee) => ({
+    ...reply,
+    resources: reply.resources.filter(
+      ({ resourceType, resourceName }) => resourceType !== 'TOPIC' || maySee(resourceName),
+    ),
+  }),
+  DescribeMoveJobs: (reply, maySee) => ({
+    ...reply,
+    jobs: reply.jobs.map((job) => ({
+      ...job,
+      problems: job.problems.filter(({ topic }) => maySee(topic)),
+      movesInProgress: job.movesInProgress.filter(({ topic }) => maySee(topic)),
+    })),
+  }),
+  DescribeRestart: (reply, maySee) => {
+    const { job } = reply;
+    if (job === null) return reply;
+    const terms = { ...job.terms, acceptedTopics: job.terms.acceptedTopics.filter(maySee) };
+    return { ...reply, job: { ...job, terms } };
+  },
+  ElectLeaders: (reply, maySee) => ({ ...reply, partitions: reply.partitions.filter(({ topic }) => maySee(topic)) }),
+};
+
+export function listsTopics(kind: Command['kind']): boolean {
+  return kind in LISTINGS;
+}
 
 /**
  * The command without its topics and resources, and a separate command for each of them; null: it cannot be divided.
@@ -67,6 +104,11 @@ export function divided(command: Command): { readonly rest: Divisible; items(): 
   };
 }
 
+/** Whether a command is about a list of topics or resources, and that list is empty. */
+export function isEmpty(command: Command): boolean {
+  return command.kind in LISTS && entriesOf(command)?.length === 0;
+}
+
 /** The error for an item that no ACL allows. */
 export function codeOf(item: Divisible): Failure['code'] {
   if (!('resources' in item)) return 'TOPIC_AUTHORIZATION_FAILED';
@@ -76,34 +118,8 @@ export function codeOf(item: Divisible): Failure['code'] {
 
 /** Removes the topics that the client may not see from a response. */
 export function withoutHidden<R extends Reply>(reply: R, maySee: (topic: string) => boolean): R {
-  switch (reply.kind) {
-    case 'ListTopics':
-    case 'DescribeTopics':
-    case 'DescribeStopImpact':
-    case 'DescribeLeaderships':
-    case 'ListPartitionReassignments': {
-      const topics: readonly Listing['topics'][number][] = reply.topics;
-      return { ...reply, topics: topics.filter((topic) => !('name' in topic) || maySee(topic.name)) };
-    }
-    case 'DescribeMoveJobs': {
-      const jobs = reply.jobs.map((job) => ({
-        ...job,
-        problems: job.problems.filter(({ topic }) => maySee(topic)),
-        movesInProgress: job.movesInProgress.filter(({ topic }) => maySee(topic)),
-      }));
-      return { ...reply, jobs };
-    }
-    case 'DescribeRestart': {
-      const { job } = reply;
-      if (job === null) return reply;
-      const terms = { ...job.terms, acceptedTopics: job.terms.acceptedTopics.filter(maySee) };
-      return { ...reply, job: { ...job, terms } };
-    }
-    case 'ElectLeaders':
-      return { ...reply, partitions: reply.partitions.filter(({ topic }) => maySee(topic)) };
-    default:
-      return reply;
-  }
+  const filter = LISTINGS[reply.kind] as Filter<Reply['kind']> | undefined;
+  return (filter?.(reply, maySee) ?? reply) as R;
 }
 
 /** `items`: the parts of the command. `verdicts`: why each is refused; null: it is allowed. */

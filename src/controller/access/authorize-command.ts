@@ -1,0 +1,77 @@
+/**
+ * The verdict on a command: which part of it a client may run on a state.
+ *
+ * Invariants:
+ * 1. An item of a command is run only if the client has every need that the command declares for it on this state.
+ * 2. A refusal names nothing that the client has not named. Without the right to describe a topic, the refusal is the
+ *    same whether or not that topic exists.
+ * 3. A reply lists only topics that the client may describe.
+ */
+import { type Failure, failure } from '../../base/error.ts';
+import { type Command, declarationOf } from '../../schema/commands/commands.ts';
+import { type Need, onCluster, onTopics } from '../../schema/commands/needs.ts';
+import { type AllowedPart, allowedPart, codeOf, divided, wholeOf, withoutHidden } from './allowed-part.ts';
+import type { AccessState, Client } from './client.ts';
+import { denialsOf, denialText, LOGIN_ENDED, type Rights, refuse } from './rights.ts';
+import { rightsOf } from './rights-of.ts';
+import { missingRoleFor, wrongBroker } from './role-rights.ts';
+
+const DELETE_ON_CLUSTER = onCluster('DELETE');
+
+/** The part of a command that a client may run, or why it may run nothing. It reports each refusal. */
+export function authorizeCommand(client: Client, state: AccessState, command: Command): AllowedPart | Failure {
+  const refusal = refusalOnAnyState(client, command);
+  if (refusal !== null) return refusal;
+  const rights = rightsOf(client, state);
+  if (rights === null) return wholeOf(command);
+  if (rights.retry !== null) return rights.retry;
+  const deniedOf = (part: Command): readonly Need[] =>
+    needsOf(part, rights, state).filter((need) => !rights.allows(need));
+  const refuseFor = (denied: readonly Need[], first: Need): Failure =>
+    rights.retry ??
+    refuse(client, command.kind, denialText(client, rights, first), denialsOf(client, rights, command.kind, denied));
+
+  const parts = divided(command);
+  const deniedAsWhole = deniedOf(parts?.rest ?? command);
+  if (deniedAsWhole[0] !== undefined) return refuseFor(deniedAsWhole, deniedAsWhole[0]);
+  if (parts === null) {
+    const maySee = rights.visibleTopics(command.kind);
+    if (rights.retry !== null) return rights.retry;
+    return maySee === null ? wholeOf(command) : { command, completion: () => (reply) => withoutHidden(reply, maySee) };
+  }
+
+  const denied = deniedOf(command);
+  if (denied[0] === undefined) return rights.retry ?? wholeOf(command);
+  refuseFor(command.kind === 'DeleteTopics' ? deniedInDeletion(command, rights, state) : denied, denied[0]);
+  const items = parts.items();
+  const verdicts = items.map((item) => {
+    const [need] = deniedOf(item);
+    return need === undefined ? null : failure(codeOf(item), denialText(client, rights, need));
+  });
+  return rights.retry ?? allowedPart(command, items, verdicts);
+}
+
+/** Why no metadata would let the client run the command, so that it need not wait for its turn; null: some might. */
+export function refusalOnAnyState(client: Client, command: Command): Failure | null {
+  if (!client.isCurrent()) return refuse(client, command.kind, LOGIN_ENDED);
+  const missingRole = client.rules.kind === 'roles' ? missingRoleFor(client, command) : null;
+  const reason = missingRole ?? wrongBroker(client.principal, command);
+  return reason === null ? null : refuse(client, command.kind, reason);
+}
+
+function needsOf(command: Command, rights: Rights, { topics }: AccessState): readonly Need[] {
+  // As in Kafka, a client that may delete on the cluster need not be able to describe the topic.
+  if (command.kind === 'DeleteTopics' && command.topics.length > 0 && rights.allowsQuietly(DELETE_ON_CLUSTER))
+    return rights.relevant(onTopics('DELETE', command.topics, topics));
+  return rights.relevant(declarationOf(command.kind).needs(command, topics));
+}
+
+/** Kafka checks both operations for each topic of a deletion, and logs each that is denied. */
+function deniedInDeletion(
+  command: Extract<Command, { readonly kind: 'DeleteTopics' }>,
+  rights: Rights,
+  { topics }: AccessState,
+): readonly Need[] {
+  const asked = [...onTopics('DESCRIBE', command.topics, topics), ...onTopics('DELETE', command.topics, topics)];
+  return asked.filter((need) => !rights.allows(need));
+}

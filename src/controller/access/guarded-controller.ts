@@ -1,0 +1,114 @@
+/**
+ * The only way from the shell to the handlers of commands. It gets the client's verdict and runs the handler in one
+ * step, so nothing can change between the two.
+ *
+ * Invariants:
+ * 1. A change gets its verdict on the state on which it is decided.
+ * 2. A read gets its verdict on the state that it shows, also if the ACLs change while its parts are made.
+ */
+import { isFailure } from '../../base/error.ts';
+import type { MetadataState } from '../../metadata/metadata-state.ts';
+import { AclIndex, type ReadonlyAclIndex } from '../../metadata/security/acl-index.ts';
+import type { StateView } from '../../metadata/state-view.ts';
+import type { Command, ReadCommand } from '../../schema/commands/commands.ts';
+import type { ControllerCore } from '../controller.ts';
+import { failed, type Now, type Outcome } from '../outcome.ts';
+import { inOnePart, isContinued, type QuerySteps, type ReadReply } from '../query-steps.ts';
+import { type Completion, isEmpty, isWhole } from './allowed-part.ts';
+import { authorizeCommand } from './authorize-command.ts';
+import { type AccessState, type Client, type Lag, unlogged } from './client.ts';
+
+/** What the shell may use of the controller itself. */
+export type ControllerWithoutHandlers = Omit<ControllerCore, 'execute' | 'ask' | 'read'>;
+
+/** The client null is the node itself, or a client of a listener on which everybody may do everything. */
+export class GuardedController {
+  readonly #controller: Pick<ControllerCore, 'execute' | 'ask'>;
+  readonly #state: Pick<MetadataState, 'acls' | 'topics'>;
+  readonly #lag: () => Lag | null;
+
+  /** `state` is that of the controller. */
+  constructor(
+    controller: Pick<ControllerCore, 'execute' | 'ask'>,
+    state: Pick<MetadataState, 'acls' | 'topics'>,
+    lag: () => Lag | null,
+  ) {
+    this.#controller = controller;
+    this.#state = state;
+    this.#lag = lag;
+  }
+
+  /** The newest state, for verdicts that are used at once. */
+  accessState(): AccessState {
+    return { acls: this.#state.acls, topics: this.#state.topics, lag: this.#lag() };
+  }
+
+  /** Decides what the client may run of a command. The reply has the refusals of the rest. */
+  execute(client: Client | null, command: Command, now: Now, nextOffset: number): Outcome {
+    if (client === null) return this.#controller.execute(command, now, nextOffset);
+    const part = authorizeCommand(client, this.accessState(), command);
+    if (isFailure(part)) return failed(part);
+    const outcome = this.#controller.execute(part.command, now, nextOffset);
+    if (isWhole(part) || outcome.kind === 'failed') return outcome;
+    const complete = part.completion();
+    if (outcome.kind === 'records') return { ...outcome, reply: complete(outcome.reply) };
+    return { ...outcome, reply: () => complete(outcome.reply()) };
+  }
+
+  /** Answers a query in steps. `frozen`: the newest state, frozen just now, if the steps are not taken at once. */
+  ask(client: Client | null, command: ReadCommand, now: Now, frozen?: StateView): QuerySteps {
+    if (client === null) return this.#controller.ask(command, now, frozen);
+    const newest = this.accessState();
+    const state = frozen === undefined ? newest : { ...newest, acls: aclsOfFrozen(newest.acls, frozen) };
+    const part = authorizeCommand(client, state, command);
+    if (isFailure(part)) return inOnePart(part);
+    const steps = this.#controller.ask(part.command as ReadCommand, now, frozen);
+    return isWhole(part) ? steps : completed(steps, part.completion());
+  }
+
+  /** Whether the client could run anything of a command now. This is no verdict: it only saves work for the others. */
+  mightRun(client: Client | null, command: Command): boolean {
+    if (client === null) return true;
+    const part = authorizeCommand(unlogged(client), this.accessState(), command);
+    return isFailure(part) ? part.code !== 'CLUSTER_AUTHORIZATION_FAILED' : isWhole(part) || !isEmpty(part.command);
+  }
+}
+
+/** A frozen state has no index of its ACLs. The live one serves until they change, which is rare during a read. */
+function aclsOfFrozen(live: AccessState['acls'], frozen: StateView): AccessState['acls'] {
+  const { changeCount } = live;
+  let own: AclIndex | null = null;
+  return {
+    changeCount,
+    get index(): ReadonlyAclIndex {
+      if (live.changeCount === changeCount) return live.index;
+      if (own === null) {
+        own = new AclIndex();
+        for (const acl of frozen.acls.values()) own.add(acl);
+      }
+      return own;
+    },
+  };
+}
+
+/** Completes each part once the next one is known, because the last part gets the remaining refusals. */
+function* completed(steps: QuerySteps, complete: Completion): QuerySteps {
+  let held: ReadReply | null = null;
+  for (let next = steps.next(); ; next = steps.next()) {
+    if (next.done === true) {
+      if (next.value === null && held !== null) yield* apart(complete(held, true), isContinued(held));
+      return next.value;
+    }
+    if (next.value === null) yield null;
+    else {
+      if (held !== null) yield* apart(complete(held, false), isContinued(held) || isContinued(next.value));
+      held = next.value;
+    }
+  }
+}
+
+/** The piece of a topic must be alone in its part (see `isContinued`), so refusals beside it get parts of their own. */
+function apart(part: ReadReply, hasPiece: boolean): readonly ReadReply[] {
+  if (!hasPiece || part.kind !== 'DescribeTopics' || part.topics.length < 2) return [part];
+  return part.topics.map((topic) => ({ ...part, topics: [topic] }));
+}

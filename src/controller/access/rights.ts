@@ -1,0 +1,62 @@
+/** The rights of one client on one state, if ACLs or a Java authorizer decide, and the words for a refusal. */
+import { type Failure, failure } from '../../base/error.ts';
+import type { Command } from '../../schema/commands/commands.ts';
+import type { Need } from '../../schema/commands/needs.ts';
+import type { Client, Denial, Lag } from './client.ts';
+
+export interface Rights {
+  /** Why these rights cannot be known yet, so that the client must try again; null: they are known. */
+  readonly retry: Failure | null;
+  /** Why a need is denied, as a clause for the client. */
+  readonly reason: string;
+  /** Whether the client may do what it has requested. */
+  allows(need: Need): boolean;
+  /** The same for something that it has not requested, and that is only left out if it is denied. */
+  allowsQuietly(need: Need): boolean;
+  /** Those of a command's needs that must be checked. */
+  relevant(needs: readonly Need[]): readonly Need[];
+  /** Which topics the reply to a command may list; null: all. */
+  visibleTopics(kind: Command['kind']): ((topic: string) => boolean) | null;
+  /** The rule that denies a need, for the log. */
+  ruleAgainst(denial: Omit<Denial, 'rule'>): string;
+}
+
+export const LOGIN_ENDED = 'the user of this connection was removed, or its password has changed; log in again';
+
+/** Reports a refusal to the node's log, and returns it. */
+export function refuse(client: Client, request: string, message: string, denials: readonly Denial[] = []): Failure {
+  client.onRefusal({ request, message, denials });
+  return failure('CLUSTER_AUTHORIZATION_FAILED', message);
+}
+
+/** The sentence for the client. It names only what the client has named itself. */
+export function denialText({ principal, host }: Client, rights: Rights, need: Need): string {
+  const who = principal.name ?? `the certificate of ${principal.subject}, which matches no principal rule,`;
+  return `${who} at ${host} is not allowed the operation ${need.operation} on ${resourceText(need)}: ${rights.reason}`;
+}
+
+function resourceText({ resourceType, resourceName, topicId }: Need): string {
+  if (topicId !== undefined) return `the topic with the id ${topicId}`;
+  return resourceName === null ? `any ${resourceType}` : `${resourceType} ${resourceName}`;
+}
+
+/** What Kafka would log about these denied needs. */
+export function denialsOf(client: Client, rights: Rights, request: string, denied: readonly Need[]): readonly Denial[] {
+  const { principal, host } = client;
+  return denied.flatMap(({ operation, resourceType, resourceName }) => {
+    if (resourceName === null) return [];
+    const action = { operation, resourceType, resourceName };
+    const denial = { principal: principal.name ?? principal.subject, host, ...action, request };
+    return { ...denial, rule: rights.ruleAgainst(denial) };
+  });
+}
+
+/** Every client takes NOT_CONTROLLER as the advice to try again, here or at another controller. */
+export function notCaughtUp(lag: Lag): Failure {
+  const why =
+    lag === 'no leader'
+      ? 'it knows no leader; `quorate cluster health` says why'
+      : 'it is still applying the log of the leader';
+  const what = 'this controller has not caught up since its start, and serves only super users until it has';
+  return failure('NOT_CONTROLLER', `${what}: ${why}. Try again, or ask another controller`);
+}

@@ -1,0 +1,64 @@
+/** Runs the commands of clients. Each travels to the driver with its client, and gets its verdict there. */
+
+import { type Failure, isFailure } from '../../base/error.ts';
+import type { Role } from '../../base/roles.ts';
+import { refusalOnAnyState } from '../../controller/access/authorize-command.ts';
+import type { Client } from '../../controller/access/client.ts';
+import type { BrokerConnection } from '../../engine/driver/broker-connection.ts';
+import type { ReplyParts, Sender, ServiceForClients } from '../../engine/driver/ports.ts';
+import type { Command } from '../../schema/commands/commands.ts';
+import type { CommandResult, Origin } from '../../schema/descriptions.ts';
+import { type Caller, consulted, type RequestHead } from './caller.ts';
+import { submitAskingAgain } from './plugins/ask-again.ts';
+
+export interface ClientCommand {
+  readonly command: Command;
+  readonly origin: Origin;
+  /** Called once. A client that no metadata could allow it is refused from within the call. */
+  readonly done: (result: CommandResult) => void;
+  readonly parts?: ReplyParts | undefined;
+  /** A role that is sufficient too. */
+  readonly orRole?: Role | undefined;
+}
+
+/** `caller` null: everybody may do everything. With Java plug-ins, it must come from {@link consultedOn}. */
+export function submitFor(
+  caller: Caller | null,
+  service: Pick<ServiceForClients, 'submit'>,
+  { command, origin, done, parts, orRole }: ClientCommand,
+): void {
+  const usual = caller?.asClient() ?? null;
+  if (usual !== null && isFailure(usual)) {
+    done({ kind: 'failed', failure: usual, leader: null });
+    return;
+  }
+  const client = usual === null || orRole === undefined ? usual : { ...usual, orRole };
+  const refusal = client && refusalOnAnyState(client, command);
+  if (refusal !== null) done({ kind: 'failed', failure: refusal, leader: null });
+  else submitAskingAgain(caller?.serviceFor?.(command) ?? service, command, done, senderWith(origin, client), parts);
+}
+
+/** The caller for one command, after its Java plug-ins were asked about it. */
+export function consultedOn(
+  caller: Caller,
+  command: Command,
+  head: RequestHead = { api: command.kind },
+): Promise<Caller> {
+  return consulted(caller, head, (client) => client.authorizeParts(command));
+}
+
+/** The end of a broker's connection can fence it, on any controller. So only a client with the right may claim one. */
+export function noteBroker(connection: BrokerConnection, caller: Caller | null, command: Command): void {
+  if (command.kind !== 'BrokerHeartbeat' || connection.isIdentified) return;
+  if (caller === null || !isFailure(caller.authorizeParts(command))) connection.noteCommand(command);
+}
+
+/** The sender for a request to the driver, or why the client may send none. */
+export function senderOf(caller: Caller | null, origin: Origin): Sender | Failure {
+  const client = caller?.asClient() ?? null;
+  return client !== null && isFailure(client) ? client : senderWith(origin, client);
+}
+
+function senderWith({ principal, address, systemUser }: Origin, client: Client | null): Sender {
+  return systemUser === undefined ? { principal, address, client } : { principal, address, client, systemUser };
+}

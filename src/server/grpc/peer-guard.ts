@@ -1,0 +1,38 @@
+/** Checks the rights of another controller for as long as its stream is open. */
+import type { Failure } from '../../base/error.ts';
+import type { NodeId } from '../../base/ids.ts';
+import type { PeerRequest } from '../../controller/access/authorize-peer.ts';
+import type { RaftStreamName } from '../../net/peer/raft-messages.ts';
+import type { PeerGuard, RaftCall } from '../../net/peer/raft-streams.ts';
+import type { Caller } from '../access/caller.ts';
+import { watchVerdict } from '../access/plugins/watch-verdict.ts';
+
+/** What this node knows about the controller with this id, if a request of it comes from this address. */
+export type IdentifyPeer = (id: NodeId, host: string) => NonNullable<PeerRequest['sender']>;
+
+const METHODS = { fetch: 'Fetch', epoch: 'Epoch' } as const satisfies Record<RaftStreamName, string>;
+
+/** null: everybody may do everything. */
+export function peerGuard(
+  stream: RaftStreamName,
+  call: Pick<RaftCall, 'getPeer'>,
+  caller: Caller | null,
+  identify: IdentifyPeer,
+): PeerGuard | null {
+  if (caller === null) return null;
+  const name = METHODS[stream];
+  const peer = call.getPeer();
+  const host = peer.slice(0, peer.lastIndexOf(':'));
+  const atOpening = (client: Caller): Failure | null => client.authorizePeer({ name, sender: null });
+  return {
+    refusal: (id) =>
+      caller.authorizePeer({
+        name,
+        // Most verdicts do not depend on it, and it may look up names.
+        get sender() {
+          return identify(id, host);
+        },
+      }),
+    watch: (ended) => watchVerdict(caller, name, atOpening, ended),
+  };
+}
