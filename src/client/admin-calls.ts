@@ -165,6 +165,7 @@ export class AdminCalls {
         if (this.#context !== null) this.#connections.get(link)?.sendContext(this.#context);
         this.#loop.post({ kind: 'linkOpen', link });
       },
+      expiring: () => this.#loop.post({ kind: 'linkExpiring', link }),
       lost: (why: Failure, isForeign: boolean) => this.#loop.post(lostLink(link, why, isForeign)),
       onResult: (number: number, result: CommandResult) => this.#loop.post({ kind: 'answer', link, number, result }),
     };

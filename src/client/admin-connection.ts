@@ -59,6 +59,7 @@ export class AdminConnection {
         else if (why.code === 'CLUSTER_AUTHORIZATION_FAILED') this.#lost(why, true);
         else void this.#sendByGrpc();
       },
+      expiring: () => events.expiring?.(),
       unknown: () => void this.#sendByGrpc(),
     });
   }

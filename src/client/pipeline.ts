@@ -26,6 +26,8 @@ export interface ConnectionEvents {
    */
   lost(why: Failure, isForeign: boolean): void;
   onResult(number: number, result: CommandResult): void;
+  /** The login ends soon, and the controller closes the connection then. Only connections with frames report it. */
+  expiring?(): void;
 }
 
 interface PipelineEvents extends Pick<ConnectionEvents, 'onResult'> {

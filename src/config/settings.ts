@@ -158,7 +158,7 @@ const timers = {
     kafka: { key: 'connection.failed.authentication.delay.ms', min: 0 },
   }),
   maxReauthMs: milliseconds(0, 0, YEAR_MS, {
-    what: "How often clients of Kafka's protocol must authenticate again. 0: never.",
+    what: 'How often clients, brokers and other controllers must authenticate again. 0: never.',
     kafka: { key: 'connections.max.reauth.ms' },
   }),
   tokenMaxLifetimeMs: milliseconds(7 * 24 * HOUR_MS, 1, 100 * YEAR_MS, {

@@ -53,7 +53,7 @@ export class AdminCore {
   #unreachableSinceMs: number | null = null;
   /** A node that may not be the active controller has answered a read on the link. */
   #servesQueries = false;
-  /** The link leads to a node that is not, or no longer, the active controller. Commands in flight may still end. */
+  /** The link's node is not the active controller, or its login ends soon. Commands in flight may still end. */
   #leaving: { readonly leader: LeaderAddress | null; readonly untilMs: number } | null = null;
   #notBeforeMs = 0;
   #nextDeadlineMs = Number.POSITIVE_INFINITY;
@@ -139,6 +139,9 @@ export class AdminCore {
         this.#contactMs = nowMs;
         this.#unreachableSinceMs = null;
         this.#foreign.delete(this.#link.address ?? '');
+        break;
+      case 'linkExpiring':
+        if (event.link === this.#link.open) this.#leaving ??= { leader: null, untilMs: Number.POSITIVE_INFINITY };
         break;
       case 'linkLost':
         if (event.link === this.#link.open) this.#linkLost(event.link, event.reason, nowMs, out);

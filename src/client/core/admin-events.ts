@@ -44,6 +44,8 @@ export type AdminEvent =
   | { readonly kind: 'tick' }
   /** The connection is established: commands may be sent. */
   | { readonly kind: 'linkOpen'; readonly link: LinkNumber }
+  /** The login on the link ends soon. Commands in flight may finish, and all others take a new link. */
+  | { readonly kind: 'linkExpiring'; readonly link: LinkNumber }
   | LostLink
   | { readonly kind: 'answer'; readonly link: LinkNumber; readonly number: number; readonly result: AdminResult }
   /** Ends all commands; nothing may be submitted afterwards. */

@@ -20,6 +20,12 @@ import { isLookedUp, type Names, nameLookups } from './name-lookups.ts';
 
 export type Certificates = Pick<TlsSource, 'context' | 'checkHostName'>;
 
+export interface OpenedSocket {
+  readonly socket: Socket;
+  /** After this time the login ends, and the other side closes the connection; null: never. */
+  readonly lifetimeMs: number | null;
+}
+
 /**
  * Secures each new connection. If `source` is null, connections are in plain text. `channel-credentials.ts` does it for
  * gRPC.
@@ -72,12 +78,12 @@ export class ChannelTls {
    * Opens a connection to `address` without gRPC: with TLS, and logged in. Rejects with the problem if name,
    * certificate or login fail. `signal` aborts it. `waits` gets what it is waiting for; null: the other side.
    */
-  async open(address: string, signal: AbortSignal, waits: (why: string | null) => void): Promise<Socket> {
+  async open(address: string, signal: AbortSignal, waits: (why: string | null) => void): Promise<OpenedSocket> {
     // Loaded before the connection is opened, because nothing else listens to its events.
     const login = this.user === null ? null : await import('../sasl/authenticate-socket.ts');
     const socket = await this.connect(address, signal, waits);
-    if (this.user !== null) await login?.authenticateOn(socket, this.user, hostOf(address));
-    return socket;
+    const lifetimeMs = this.user && (await login?.authenticateOn(socket, this.user, hostOf(address)));
+    return { socket, lifetimeMs: lifetimeMs ?? null };
   }
 
   /** Like {@link open}, but without the login. */

@@ -5,12 +5,18 @@
  */
 import type { Socket } from 'node:net';
 import { ERROR_NUMBERS, type ErrorCode, type Failure, failure, messageOf } from '../../base/error.ts';
-import { type ChannelTls, connectFailureOf } from '../channel/channel-tls.ts';
+import { type ChannelTls, connectFailureOf, type OpenedSocket } from '../channel/channel-tls.ts';
 import { type PeerOptions, PROGRESS_INTERVAL_MS } from '../channel/options.ts';
 import type { Greeting } from '../port/detect-protocol.ts';
 import { type FramedStreamName, type FrameKind, PeerFrames, STILL_RECEIVING } from './peer-frames.ts';
 
 const NOTHING = new Uint8Array(0);
+/** The part of a login's lifetime after which its connection should be replaced. */
+const USED_LIFETIME = 0.75;
+/** A new login may get the same token again, with less and less time left. */
+const MIN_USE_MS = 200;
+/** The longest time that a timer can wait. */
+const MAX_USE_MS = 2 ** 31 - 1;
 
 /** What a connection reports to its owner. */
 export interface PeerConnectionEvents {
@@ -33,6 +39,8 @@ export interface FramedConnectionEvents extends Omit<PeerConnectionEvents, 'ende
   unknown(): void;
   /** More bytes of a slowly arriving frame have been received. The other side is notified too. */
   arriving?(): void;
+  /** The login ends soon, and the connection with it. Until then it works as before. Called only after `ready`. */
+  expiring?(): void;
 }
 
 /** When a silent connection counts as broken. */
@@ -51,6 +59,7 @@ export class FramedConnection {
   readonly #opening = new AbortController();
   #frames: PeerFrames | null = null;
   #timer: NodeJS.Timeout;
+  #expiryTimer: NodeJS.Timeout | undefined;
   #heardMs = 0;
   /** When the incomplete frame began, or was last reported; null: there is none. */
   #progressMs: number | null = null;
@@ -74,7 +83,7 @@ export class FramedConnection {
       lastError = why;
     };
     tls.open(address, this.#opening.signal, waits).then(
-      (socket) => this.#greet(socket),
+      (opened) => this.#greet(opened),
       (error: unknown) => {
         const why = connectFailureOf(error);
         this.#end(why.message, why);
@@ -92,11 +101,12 @@ export class FramedConnection {
     if (this.#closed) return;
     this.#closed = true;
     clearTimeout(this.#timer);
+    clearTimeout(this.#expiryTimer);
     this.#opening.abort();
     this.#frames?.close();
   }
 
-  #greet(socket: Socket): void {
+  #greet({ socket, lifetimeMs }: OpenedSocket): void {
     if (this.#closed) {
       socket.destroy();
       return;
@@ -111,7 +121,7 @@ export class FramedConnection {
       const greeting: Buffer | null = socket.read(this.#greeting.length);
       if (greeting === null) return;
       socket.off('readable', read).off('close', gone);
-      if (greeting.toString('latin1') === this.#greeting) this.#begin(socket);
+      if (greeting.toString('latin1') === this.#greeting) this.#begin(socket, lifetimeMs);
       else {
         socket.destroy();
         gone();
@@ -129,7 +139,7 @@ export class FramedConnection {
     socket.write(this.#greeting);
   }
 
-  #begin(socket: Socket): void {
+  #begin(socket: Socket, lifetimeMs: number | null): void {
     clearTimeout(this.#timer);
     this.#accepted = true;
     this.#heardMs = performance.now();
@@ -140,6 +150,10 @@ export class FramedConnection {
     });
     this.#timer = setInterval(() => this.#probe(), this.#times.keepaliveIntervalMs);
     this.#timer.unref();
+    if (lifetimeMs !== null) {
+      const useMs = Math.min(Math.max(lifetimeMs * USED_LIFETIME, MIN_USE_MS), MAX_USE_MS);
+      this.#expiryTimer = setTimeout(() => this.#events.expiring?.(), useMs).unref();
+    }
     this.#events.ready();
   }
 

@@ -1,5 +1,5 @@
 /**
- * The link to one other controller: at most one connection, the requests in flight on it, and requests that wait for
+ * The link to one other controller: one connection, the requests in flight on it, and requests that wait for
  * it.
  *
  * 1. Every request ends with exactly one of `response` and `failed`, unless the link is closed.
@@ -8,6 +8,8 @@
  * 3. After other failures there is a short, growing pause. Requests wait for its end.
  * 4. A controller of an earlier release may answer that it does not know a request. That request fails, and the
  *    connection stays.
+ * 5. Before the login of a connection ends, a second one is opened and takes all new requests. The first one stays
+ *    until its requests have ended. So the end of a login is no break, and causes no election.
  */
 import type { Limiter } from '../../base/limiter.ts';
 import type { CorrelationId } from '../../raft/events.ts';
@@ -41,6 +43,10 @@ interface Outgoing {
 
 type Connection = PeerConnection | FramedConnection;
 
+/** The old connection works meanwhile, so a slow login does no harm. */
+const RENEWAL_TIMEOUT_MS = 30_000;
+const RENEWAL_BACKOFF_MS = 250;
+
 type State =
   | { readonly kind: 'idle' }
   | { readonly kind: 'connecting'; readonly connection: Connection; readonly afterBreak: boolean }
@@ -55,10 +61,14 @@ export class PeerLink {
   readonly #events: PeerLinkEvents;
   #address: string;
   #state: State = { kind: 'idle' };
+  /** The next connection while it is being opened, or the pause before another attempt (invariant 5). */
+  #renewal: { close(): void } | null = null;
+  /** Replaced connections that still have requests in flight. */
+  readonly #replaced = new Set<Connection>();
   #failures = 0;
   #nextNumber = 1;
   /** Requests in flight, by their number on the wire. */
-  readonly #outstanding = new Map<number, Outgoing & { readonly sentMs: number }>();
+  readonly #outstanding = new Map<number, Outgoing & { readonly sentMs: number; readonly connection: Connection }>();
   /** Requests that wait for a connection. */
   readonly #waiting: Outgoing[] = [];
 
@@ -111,7 +121,7 @@ export class PeerLink {
   #send(connection: Connection, { correlationId, request }: Outgoing): void {
     const number = this.#nextNumber;
     this.#nextNumber = (number + 1) >>> 0;
-    this.#outstanding.set(number, { correlationId, request, sentMs: performance.now() });
+    this.#outstanding.set(number, { correlationId, request, sentMs: performance.now(), connection });
     const frame = encodeRequestFrame(number, request);
     this.#events.sent(frame.length);
     connection.send(raftStreamOf(request.kind), frame);
@@ -136,6 +146,10 @@ export class PeerLink {
     const state = this.#state;
     if (state.kind === 'connecting' || state.kind === 'ready') state.connection.close();
     if (state.kind === 'pausing') clearTimeout(state.timer);
+    this.#renewal?.close();
+    this.#renewal = null;
+    for (const connection of this.#replaced) connection.close();
+    this.#replaced.clear();
   }
 
   /**
@@ -147,13 +161,14 @@ export class PeerLink {
     const events: PeerConnectionEvents = {
       ready: () => this.#ready(connection),
       frame: (_stream, bytes) => this.#receive(bytes),
-      ended: (wasAccepted, reason) => this.#ended(wasAccepted, reason),
+      ended: (wasAccepted, reason) => this.#ended(connection, wasAccepted, reason),
     };
     const connection: Connection = byGrpc
       ? new PeerConnection(this.#address, this.#tls, timeoutMs, this.#options, events)
       : new FramedConnection(GREETINGS.peer, this.#address, this.#tls, timeoutMs, this.#options, {
           ...events,
           arriving: () => this.#events.arriving(),
+          expiring: () => this.#renew(),
           unknown: () => this.#connect(afterBreak, true),
         });
     this.#state = { kind: 'connecting', connection, afterBreak };
@@ -164,19 +179,65 @@ export class PeerLink {
     for (const outgoing of this.#waiting.splice(0)) this.#send(connection, outgoing);
   }
 
+  /** Tries until it succeeds, or until the present connection ends. */
+  #renew(): void {
+    const retry = (): void => {
+      const timer = setTimeout(() => this.#renew(), RENEWAL_BACKOFF_MS).unref();
+      this.#renewal = { close: () => clearTimeout(timer) };
+    };
+    const next = new FramedConnection(GREETINGS.peer, this.#address, this.#tls, RENEWAL_TIMEOUT_MS, this.#options, {
+      ready: () => this.#replaceBy(next),
+      frame: (_stream, bytes) => this.#receive(bytes),
+      ended: (wasAccepted, reason) => (this.#renewal === next ? retry() : this.#ended(next, wasAccepted, reason)),
+      arriving: () => this.#events.arriving(),
+      expiring: () => this.#renew(),
+      unknown: retry,
+    });
+    this.#renewal = next;
+  }
+
+  #replaceBy(connection: Connection): void {
+    if (this.#state.kind === 'ready') this.#replaced.add(this.#state.connection);
+    this.#renewal = null;
+    this.#ready(connection);
+    this.#closeUnused();
+  }
+
+  #closeUnused(): void {
+    for (const replaced of this.#replaced) {
+      if ([...this.#outstanding.values()].some(({ connection }) => connection === replaced)) continue;
+      replaced.close();
+      this.#replaced.delete(replaced);
+    }
+  }
+
+  #failRequestsOn(replaced: Connection): void {
+    for (const [number, { connection, correlationId }] of this.#outstanding) {
+      if (connection !== replaced) continue;
+      this.#outstanding.delete(number);
+      this.#failOne(correlationId);
+    }
+  }
+
   #receive(bytes: Uint8Array): void {
     const { correlationId: number, message } = decodeResponseFrame(bytes);
     const outgoing = this.#outstanding.get(number);
     if (outgoing === undefined || (message !== null && outgoing.request.kind !== message.kind)) return;
     this.#outstanding.delete(number);
+    if (this.#replaced.size > 0) this.#closeUnused();
     this.#events.received(bytes.length, outgoing.request.kind, performance.now() - outgoing.sentMs);
     this.#failures = 0;
     if (message === null) this.#events.failed(outgoing.correlationId);
     else this.#events.response(outgoing.correlationId, message);
   }
 
-  #ended(wasAccepted: boolean, reason: string): void {
+  #ended(connection: Connection, wasAccepted: boolean, reason: string): void {
+    if (this.#replaced.delete(connection)) {
+      this.#failRequestsOn(connection);
+      return;
+    }
     const state = this.#state;
+    this.#leaveState();
     this.#events.broke(this.#address, reason);
     // Clears both lists and sets the state before any callback, since callbacks may send new requests.
     const lost = this.#takeAll();

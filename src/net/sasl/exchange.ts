@@ -26,6 +26,8 @@ export interface Identity {
     readonly principal: BuiltPrincipal;
     /** The client has logged in as this node does. */
     readonly isOwn: boolean;
+    /** Whether nobody can log in by this mechanism now. */
+    readonly isPluginDown: () => boolean;
   };
 }
 

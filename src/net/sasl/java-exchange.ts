@@ -56,7 +56,7 @@ export function javaExchange(
     const args = { ...client, id, isFirst: user === null, message: Buffer.from(message).toString('base64') };
     user ??= `${client.address} ${claimedUser(mechanism, message)}`;
     try {
-      return outcomeOf((await service.call('next', args, user)) as ServerStep);
+      return outcomeOf((await service.call('next', args, user)) as ServerStep, () => service.isDown);
     } catch (thrown) {
       reportIfDown();
       return { kind: 'failed', why: thrown instanceof PluginError ? thrown.detail : messageOf(thrown) };
@@ -67,17 +67,18 @@ export function javaExchange(
   return { next, maxMessageBytes: MAX_MESSAGE_BYTES };
 }
 
-function outcomeOf(step: ServerStep): SaslOutcome {
+function outcomeOf(step: ServerStep, isPluginDown: () => boolean): SaslOutcome {
   if ('why' in step) return { kind: step.kind, user: null, why: step.why.slice(0, MAX_REASON_LENGTH) };
   const bytes = Buffer.from(step.bytes, 'base64');
-  return step.kind === 'accepted' ? { kind: step.kind, bytes, identity: identityOf(step) } : { kind: step.kind, bytes };
+  if (step.kind === 'challenge') return { kind: step.kind, bytes };
+  return { kind: step.kind, bytes, identity: identityOf(step, isPluginDown) };
 }
 
-function identityOf({ principal, isOwn, byToken, expiryMs }: Accepted): Identity {
+function identityOf({ principal, isOwn, byToken, expiryMs }: Accepted, isPluginDown: () => boolean): Identity {
   return {
     user: principal.name.slice(principal.name.indexOf(':') + 1),
     validForMs: expiryMs === null ? null : Math.max(0, expiryMs - Date.now()),
     ...(byToken && { byToken }),
-    java: { principal, isOwn },
+    java: { principal, isOwn, isPluginDown },
   };
 }

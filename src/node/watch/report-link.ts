@@ -31,6 +31,8 @@ export class RemoteLink implements ReportLink {
   readonly #tls: ChannelTls;
   #connection: Connection | null = null;
   #done: ((result: CommandResult) => void) | null = null;
+  /** The login of the connection ends soon, so the next report takes a new one. */
+  #isExpiring = false;
   #count = 0;
 
   constructor(address: string, tls: ChannelTls) {
@@ -39,6 +41,7 @@ export class RemoteLink implements ReportLink {
   }
 
   send(compose: () => ReportNodeCommand, done: (result: CommandResult) => void): void {
+    if (this.#isExpiring) this.close();
     this.#done = done;
     const write = (): void => this.#connection?.commands.send(++this.#count, compose());
     if (this.#connection === null) this.#connection = this.#connect(write);
@@ -49,6 +52,7 @@ export class RemoteLink implements ReportLink {
     this.#connection?.commands.close();
     this.#connection?.frames.close();
     this.#connection = null;
+    this.#isExpiring = false;
     this.#done = null;
   }
 
@@ -65,6 +69,9 @@ export class RemoteLink implements ReportLink {
       },
       ended: (_wasAccepted, reason, { code }) =>
         this.#lose(failure(code === 'CLUSTER_AUTHORIZATION_FAILED' ? code : 'UNREACHABLE', reason)),
+      expiring: () => {
+        this.#isExpiring = true;
+      },
       unknown: () => this.#lose(failure('UNSUPPORTED_VERSION', 'the other side does not accept frames')),
     });
     return { frames, commands };

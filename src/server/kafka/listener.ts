@@ -95,7 +95,7 @@ export class KafkaListener {
     const log = this.#clientLog(socket);
     this.#enforceConnectionLimit(log);
     const session = sasl && caller ? new SaslSession(sasl.login, caller, PROCESS_TURNS, log.loginFailed) : null;
-    if (session !== null) this.#sessions.add(socket, () => session.isCurrent);
+    if (session !== null) this.#sessions.add(socket, () => session.checkLogin());
     const listenerName = via ?? this.#options.listenerName;
     const context = this.#contextOf(log.peer, caller, {
       sasl: session,

@@ -9,8 +9,10 @@
  *    ends.
  * 4. When a user is removed or gets another password, the user's connections end.
  * 5. A login that cannot be checked ends the connection with an error after which Kafka's clients try again.
- * 6. gRPC and frames have no second login. There, a connection that Java has let in ends with its session, except
- *    between controllers: the quorum must not depend on a JVM.
+ * 6. gRPC and frames have no second login, so there a connection ends with its session. Our clients and controllers
+ *    open a new one before that.
+ * 7. While the Java plug-in that checks its logins is down, a controller cannot do so. Its connection then stays for
+ *    at most {@link PEER_GRACE_MS} after its session, so that the restart of a JVM costs no election.
  */
 
 import { ERROR_NUMBERS } from '../../base/error.ts';
@@ -37,6 +39,10 @@ export interface LoginOptions {
   /** The same for single mechanisms. */
   readonly maxSessionMsOf?: Readonly<Record<string, number>> | undefined;
 }
+
+export const PEER_GRACE_MS: number = 5 * 60_000;
+/** How long a controller has for its next login when the plug-in is back. Its own JVM may need a moment longer. */
+export const PEER_RECOVERY_MS = 15_000;
 
 const UNSUPPORTED_SASL_MECHANISM = 33;
 const ILLEGAL_SASL_STATE = 34;
@@ -83,7 +89,10 @@ export class SaslSession {
   #session: Session | null = null;
   #isOver = false;
   #isClosed = false;
-  #endsWithSession = false;
+  /** Who has continued with gRPC or frames; null: the connection still uses Kafka's protocol. */
+  #switched: 'client' | 'peer' | null = null;
+  /** When the plug-in for this login was last seen to be down. */
+  #outageMs = Number.NEGATIVE_INFINITY;
   #stopWaiting: () => void = () => {};
 
   /** `failed`: reports a refused client with its name and the reason, for the log. */
@@ -102,13 +111,19 @@ export class SaslSession {
   switchToGrpc(isPeer: boolean): UserInGrpc | null {
     if (this.#session === null || this.isByToken || this.#hasEnded()) return null;
     const { identity, login, isCurrent } = this.#session;
-    this.#endsWithSession = identity.java !== undefined && !isPeer; // invariant 6
+    this.#switched = isPeer ? 'peer' : 'client';
     return { user: identity.user, login, isCurrent };
   }
 
-  /** False: the connection must end (invariants 4 and 6). */
-  get isCurrent(): boolean {
-    return this.#endsWithSession ? !this.#hasEnded() : this.#session?.isCurrent() !== false;
+  /** Call this regularly. False: the connection must end (invariants 4, 6 and 7). */
+  checkLogin(): boolean {
+    if (this.#session === null) return true;
+    const { isCurrent, endsAtMs, identity } = this.#session;
+    if (!isCurrent()) return false;
+    if (this.#switched === null || endsAtMs === null) return true;
+    const nowMs = this.#turns.nowMs();
+    if (this.#switched === 'peer' && identity.java?.isPluginDown() === true) this.#outageMs = nowMs;
+    return nowMs < endsAtMs || nowMs < Math.min(endsAtMs + PEER_GRACE_MS, this.#outageMs + PEER_RECOVERY_MS);
   }
 
   /** Whether the client has logged in with a delegation token. */

@@ -1,6 +1,6 @@
 /**
- * Ends connections whose user was removed or has a new password, whatever protocol they use. Each request is checked
- * too; this is for connections without requests that only receive metadata.
+ * Ends connections whose login is over, whatever protocol they use: its time has passed, or its user was removed or
+ * has a new password.
  */
 
 /** A socket. */

@@ -1,7 +1,7 @@
 /** SASL logins at the listener, on local sockets. */
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { SaslMechanism, SaslUser } from '../../../src/base/sasl.ts';
 import { PluginError } from '../../../src/jvm/plugin-error.ts';
 import type { ApiName, RequestFields, ResponseBody } from '../../../src/net/kafka/wire/apis.ts';
@@ -13,7 +13,8 @@ import { KnownUsers } from '../../../src/net/sasl/known-users.ts';
 import { plainMessage } from '../../../src/net/sasl/plain-exchange.ts';
 import { Authorizer } from '../../../src/server/access/authorizer.ts';
 import { KafkaListener } from '../../../src/server/kafka/listener.ts';
-import type { LoginOptions } from '../../../src/server/kafka/sasl-session.ts';
+import { type LoginOptions, PEER_GRACE_MS, PEER_RECOVERY_MS } from '../../../src/server/kafka/sasl-session.ts';
+import { PROCESS_TURNS } from '../../../src/server/kafka/turns.ts';
 import { FakeService } from '../grpc/fake-service.ts';
 import { ownNode } from './own-node.ts';
 
@@ -36,13 +37,13 @@ let byToken: boolean;
 let isCurrent: boolean;
 /** Takes the place of the JVM; null: the login does not need it. */
 let checkInJava: (() => Promise<ServerStep>) | null;
-let isJavaDown: boolean;
+let java: { isDown: boolean };
 let outages: number;
 let maxSessionMsOf: Record<string, number>;
 
 beforeEach(async () => {
   [lines, sockets, maxSessionMs, failureDelayMs, byToken, isCurrent] = [[], [], 0, 0, false, true];
-  [checkInJava, isJavaDown, outages, maxSessionMsOf] = [null, false, 0, {}];
+  [checkInJava, java, outages, maxSessionMsOf] = [null, { isDown: false }, 0, {}];
   listener = new KafkaListener({
     service: new FakeService(),
     node: ownNode(),
@@ -64,7 +65,7 @@ beforeEach(async () => {
       exchange: (mechanism: SaslMechanism) => {
         if (checkInJava !== null)
           return javaExchange(
-            { call: checkInJava, isDown: isJavaDown },
+            Object.assign(java, { call: checkInJava }),
             mechanism,
             { address: '', tls: null },
             () => outages++,
@@ -307,7 +308,7 @@ describe('a login that Java checks', () => {
 
   test('fails without the JVM, with an error after which clients try again', async () => {
     checkInJava = () => Promise.reject(new PluginError('its JVM has ended'));
-    isJavaDown = true;
+    java.isDown = true;
     const socket = await client();
     await expect(authenticateOn(socket, ALICE)).rejects.toMatchObject({ code: 'UNKNOWN_SERVER_ERROR' });
     expect(await quorum(socket)).toBeNull();
@@ -320,15 +321,50 @@ describe('a login that Java checks', () => {
     expect([outages, ...lines]).toEqual([0, expect.stringContaining('admin:secret')]);
   });
 
-  test("ends a client's frames with its session, but not those of a controller", async () => {
-    accept({ maxSessionMs: 900 });
-    const [peer, tool] = [await client(), await client()];
-    for (const socket of [peer, tool]) {
-      await authenticateOn(socket, ALICE);
-      socket.write(socket === peer ? GREETINGS.peer : GREETINGS.client);
-      await once(socket.resume(), 'data');
-    }
+  test("ends with its session, except a controller's while the plug-in is down, and for a limited time", async () => {
+    accept({ maxSessionMs: 60_000 });
+    const [first, tool] = [await withFrames(GREETINGS.peer), await withFrames(GREETINGS.client)];
+    accept({ maxSessionMs: 120_000 });
+    const second = await withFrames(GREETINGS.peer);
+    const skip = skipTime();
+    java.isDown = true;
+    skip(60_000);
     await once(tool, 'close');
-    expect(sockets.find(({ remotePort }) => remotePort === peer.localPort)?.destroyed).toBe(false);
+    expect([first, second].map(isServed)).toEqual([true, true]);
+    skip(PEER_GRACE_MS);
+    await once(first, 'close');
+    expect(isServed(second)).toBe(true);
+    java.isDown = false;
+    skip(PEER_RECOVERY_MS);
+    await once(second, 'close');
   });
 });
+
+test.each(['peer', 'client'] as const)('ends the frames of a %s with the session of its password', async (kind) => {
+  maxSessionMs = 60_000;
+  const socket = await withFrames(GREETINGS[kind]);
+  skipTime()(maxSessionMs);
+  await once(socket, 'close');
+});
+
+async function withFrames(greeting: string): Promise<Socket> {
+  const socket = await client();
+  await authenticateOn(socket, ALICE);
+  socket.write(greeting);
+  await once(socket.resume(), 'data');
+  return socket;
+}
+
+function isServed({ localPort }: Socket): boolean {
+  return sockets.find(({ remotePort }) => remotePort === localPort)?.destroyed === false;
+}
+
+/** Returns the function that moves the clock of the sessions forward. */
+function skipTime(): (ms: number) => void {
+  let skippedMs = 0;
+  const clock = vi.spyOn(PROCESS_TURNS, 'nowMs').mockImplementation(() => performance.now() + skippedMs);
+  onTestFinished(() => clock.mockRestore());
+  return (ms) => {
+    skippedMs += ms;
+  };
+}

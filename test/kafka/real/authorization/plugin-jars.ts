@@ -19,6 +19,14 @@ const ARTIFACTS = {
     'io.strimzi:kafka-oauth-server:0.18.1',
     'io.strimzi:kafka-oauth-common:0.18.1',
   ],
+  'strimzi-logins-0.18.1': [
+    'io.strimzi:kafka-oauth-client:0.18.1',
+    'io.strimzi:kafka-oauth-server-plain:0.18.1',
+    'com.nimbusds:nimbus-jose-jwt:10.0.2',
+    'com.jayway.jsonpath:json-path:2.9.0',
+    'net.minidev:json-smart:2.5.2',
+    'net.minidev:accessors-smart:2.5.2',
+  ],
 } as const;
 
 export function fetchPlugin(name: keyof typeof ARTIFACTS): Promise<string> {
