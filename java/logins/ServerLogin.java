@@ -13,12 +13,20 @@ import org.apache.kafka.common.security.authenticator.SaslServerCallbackHandler;
 import org.apache.kafka.common.security.kerberos.KerberosName;
 import org.apache.kafka.common.security.oauthbearer.internals.unsecured.OAuthBearerUnsecuredValidatorCallbackHandler;
 import org.apache.kafka.common.security.plain.internals.PlainServerCallbackHandler;
+import org.ietf.jgss.GSSCredential;
+import org.ietf.jgss.GSSException;
+import org.ietf.jgss.GSSManager;
+import org.ietf.jgss.GSSName;
+import org.ietf.jgss.Oid;
 
 /**
  * Checks the logins of clients. A call is {id, isFirst, message, address, tls}. Further options are the listener's
  * `protocol` and `host`, and `isOwn` if the nodes log in by this mechanism.
  */
 public final class ServerLogin extends LoginService<SaslServer> {
+  /** RFC 1964. */
+  private static final String KERBEROS_OID = "1.2.840.113554.1.2.2";
+
   private final String service;
   private final String host;
   private final Principals principals;
@@ -31,6 +39,7 @@ public final class ServerLogin extends LoginService<SaslServer> {
       KerberosName name = mechanism.equals(KERBEROS) ? KerberosName.parse(kerberosPrincipal()) : null;
       service = name == null ? "kafka" : name.serviceName();
       host = name == null ? options.get("host").asText() : name.hostName();
+      if (name != null && Boolean.getBoolean("sun.security.jgss.native")) addNativeCredential();
       Map<String, String> properties = Service.texts(options.get("properties"));
       principals = new Principals(properties, options.get("listener").asText(), options.get("protocol").asText());
       SaslServer trial = begin();
@@ -63,6 +72,14 @@ public final class ServerLogin extends LoginService<SaslServer> {
     } catch (Exception thrown) {
       return failure(thrown);
     }
+  }
+
+  /** The system's GSS library does not read the keys of the subject. It needs a credential from its own keytab. */
+  private void addNativeCredential() throws GSSException {
+    GSSManager manager = GSSManager.getInstance();
+    GSSName own = manager.createName(service + "@" + host, GSSName.NT_HOSTBASED_SERVICE);
+    credentials.subject().getPrivateCredentials().add(
+        manager.createCredential(own, GSSCredential.INDEFINITE_LIFETIME, new Oid(KERBEROS_OID), GSSCredential.ACCEPT_ONLY));
   }
 
   private SaslServer begin() throws Exception {

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { hostCommand } from './host-command.ts';
 import type { HostResponse } from './host-process.ts';
-import { withoutImplicitOptions } from './java-options.ts';
+import { withoutEchoedOptions, withoutImplicitOptions } from './java-options.ts';
 import type { ServiceSpec } from './java-service.ts';
 import { releaseLibraries } from './kafka-release.ts';
 import { START_TIMEOUT_MS } from './liveness.ts';
@@ -27,8 +27,9 @@ export function callOnceSync(
     { method: 'close' },
   ];
   const input = calls.map((call, id) => `${JSON.stringify({ id, service: 0, ...call })}\n`).join('');
-  const [program, ...words] = hostCommand(environment);
-  const env = withoutImplicitOptions({ ...process.env, ...environment });
+  const command = hostCommand(environment);
+  const [program, ...words] = command.words;
+  const env = { ...withoutImplicitOptions(process.env), ...command.env };
   const options = {
     input,
     env,
@@ -42,7 +43,7 @@ export function callOnceSync(
   const resultOf = (id: number, name: string): unknown => {
     const line = lines.find((each) => each.startsWith(`{"id":${id},`));
     if (line === undefined) {
-      const why = error?.message ?? `exit code ${status}: ${stderr.trim().split('\n', 1)[0]}`;
+      const why = error?.message ?? `exit code ${status}: ${withoutEchoedOptions(stderr).trim().split('\n', 1)[0]}`;
       throw new PluginError(`${title} is unavailable, because Java has failed (${why})`);
     }
     const response: HostResponse = JSON.parse(line);

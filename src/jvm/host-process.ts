@@ -2,7 +2,8 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { Socket } from 'node:net';
 import { createInterface } from 'node:readline';
-import { withoutImplicitOptions } from './java-options.ts';
+import type { HostCommand } from './host-command.ts';
+import { withoutEchoedOptions } from './java-options.ts';
 import { Liveness, SILENT_MS } from './liveness.ts';
 import type { JavaException } from './plugin-error.ts';
 
@@ -45,7 +46,7 @@ export class HostProcess {
   #endedBecause: string | null = null;
 
   /** The JVM does not keep this process alive. It ends when its socket closes. */
-  constructor(command: readonly string[], environment: Readonly<NodeJS.ProcessEnv>, events: HostEvents) {
+  constructor({ words, env }: HostCommand, events: HostEvents) {
     this.#events = events;
     this.#liveness = new Liveness({
       ping: () => this.#write(PING),
@@ -53,9 +54,8 @@ export class HostProcess {
       onSilent: events.onSilent,
       onHung: () => this.#end('was killed, because it did not respond'),
     });
-    const env = withoutImplicitOptions(environment);
     // `detached`: after Ctrl-C, the broker's controlled shutdown still needs the plug-ins.
-    const child = spawn('sh', [...WITH_SOCKET, ...command], {
+    const child = spawn('sh', [...WITH_SOCKET, ...words], {
       env,
       detached: true,
       stdio: ['ignore', 'pipe', 'ignore', 'pipe'],
@@ -69,7 +69,8 @@ export class HostProcess {
     );
     this.#socket = readLines(child.stdio?.[3], (line) => this.#receive(line));
     readLines(child.stdout, (line) => {
-      if (TELLING_LINE.test(line)) this.#lastOutput = ` (${line.slice(0, MAX_LINE)})`;
+      if (withoutEchoedOptions(line) === '') return;
+      if (TELLING_LINE.test(line) && !isInfo(line)) this.#lastOutput = ` (${line.slice(0, MAX_LINE)})`;
       events.onOutput(line.slice(0, MAX_LINE));
     });
   }
@@ -133,6 +134,11 @@ export class HostProcess {
     this.#events.onEnd(missing);
     for (const settle of this.#waiting.values()) settle({ missing });
   }
+}
+
+/** Whether a logger has written the line at the level INFO. */
+export function isInfo(line: string): boolean {
+  return /^[\d:. ]*\[[^\]]*\] INFO /.test(line);
 }
 
 function readLines(stream: unknown, onLine: (line: string) => void): Socket | null {

@@ -23,6 +23,24 @@ export function withoutImplicitOptions(env: Environment): Environment {
   return Object.fromEntries(Object.entries(env).filter(([name]) => !IMPLICIT_OPTIONS.includes(name)));
 }
 
+/**
+ * The same, but the options that `isKept` accepts stay in their variables. They may contain passwords, and every user
+ * of the machine can read a command line.
+ */
+export function withImplicitOptions(env: Environment, isKept: (option: string) => boolean): Environment {
+  const quoted = (option: string): string => (/[\s"']/.test(option) ? `"${option.replaceAll('"', `"'"'"`)}"` : option);
+  const kept = IMPLICIT_OPTIONS.flatMap((name) => {
+    const options = optionsIn(env, [name]).filter(isKept);
+    return options.length === 0 ? [] : [[name, options.map(quoted).join(' ')] as const];
+  });
+  return { ...withoutImplicitOptions(env), ...Object.fromEntries(kept) };
+}
+
+/** Java prints the variables of {@link IMPLICIT_OPTIONS} when it starts, with their passwords. This removes them. */
+export function withoutEchoedOptions(output: string): string {
+  return output.replace(/^(NOTE: )?Picked up \w+_OPTIONS: .*\n?/gm, '');
+}
+
 /** Splits at blanks, as a shell does with a variable. */
 export function words(text: string | undefined): readonly string[] {
   return (text ?? '').split(/\s+/).filter((word) => word !== '');
@@ -99,11 +117,19 @@ export function log4jLevelOptions(env: Environment, options: readonly string[], 
   return options.map((option) => (option.startsWith(LOG4J2_FILE) ? `${option},${file}` : option));
 }
 
-/** Java reads quotes in its own variables. Kafka's scripts split theirs at every blank. */
+/**
+ * Java reads quotes in its own variables. Kafka's scripts split theirs at every blank. An option such as `--add-opens`
+ * and the word after it become one option.
+ */
 export function optionsIn(env: Environment, variables: readonly string[]): readonly string[] {
   const unquoted = (text = ''): readonly string[] =>
     (text.match(/(?:"[^"]*"|'[^']*'|\S)+/g) ?? []).map((word) => word.replace(/(["'])(.*?)\1/g, '$2'));
-  return variables.flatMap((name) => (IMPLICIT_OPTIONS.includes(name) ? unquoted : words)(env[name]));
+  const all = variables.flatMap((name) => (IMPLICIT_OPTIONS.includes(name) ? unquoted : words)(env[name]));
+  const hasValue = (at: number): boolean => /^--add-\w+$/.test(all[at] ?? '') && at + 1 < all.length;
+  return all.flatMap((word, at) => {
+    if (hasValue(at - 1)) return [];
+    return hasValue(at) ? `${word}=${all[at + 1]}` : word;
+  });
 }
 
 /** Plug-ins in CLASSPATH come first, as with Kafka's scripts. */

@@ -9,10 +9,11 @@ import {
   readdirSync,
   renameSync,
   rmSync,
+  statSync,
   writeFileSync,
 } from 'node:fs';
 import { homedir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import { usageError } from '../base/common-errors.ts';
 import { messageOf, QuorateError, systemCodeOf } from '../base/error.ts';
 import { withoutImplicitOptions } from './java-options.ts';
@@ -102,6 +103,13 @@ export function isFetched(version: string = KAFKA_VERSION): boolean {
 /** The folder with the jars of this machine's release. Without KAFKA_HOME it exists once the release is fetched. */
 export function releaseLibraries({ KAFKA_HOME }: Readonly<NodeJS.ProcessEnv>): string {
   return KAFKA_HOME ? join(KAFKA_HOME, 'libs') : join(cacheFolder(), KAFKA_VERSION);
+}
+
+/** The class path of a folder `libs`. As with Kafka's scripts, it has the folders in it too, and not only the jars. */
+export function librariesIn(libs: string): string {
+  const paths = existsSync(libs) ? readdirSync(libs).map((name) => join(libs, name)) : [];
+  const folders = paths.filter((path) => statSync(path, { throwIfNoEntry: false })?.isDirectory());
+  return [join(libs, '*'), ...folders.sort()].join(delimiter);
 }
 
 /** Why a release is not here and cannot be fetched, as a sentence; null: it is, or it can. */

@@ -3,7 +3,7 @@ import { messageOf } from '../base/error.ts';
 import type { Log } from '../base/log.ts';
 import { LogRate } from '../base/log-rate.ts';
 import { hostCommand } from './host-command.ts';
-import { HostProcess } from './host-process.ts';
+import { HostProcess, isInfo } from './host-process.ts';
 import { HostedService, type JavaService, type ServiceSpec } from './java-service.ts';
 import { isFetched, KAFKA_VERSION, kafkaClassPath } from './kafka-release.ts';
 
@@ -13,6 +13,8 @@ const MAX_DELAY_MS = 5_000;
 const STEADY_MS = 30_000;
 /** Kafka's classes print a stack trace for each bad token, which anyone can send. */
 const OUTPUT = { maxLines: 300, periodMs: 30_000 };
+/** An audit trail has a line for each request. It has its own limit, so that stack traces do not displace it. */
+const MAX_INFO_LINES = 30_000;
 
 export class PluginJvm {
   log: Log = () => {};
@@ -20,6 +22,7 @@ export class PluginJvm {
   readonly #env: Readonly<NodeJS.ProcessEnv>;
   readonly #services = new Map<number, HostedService>();
   readonly #outputRate = new LogRate(OUTPUT.maxLines, OUTPUT.periodMs);
+  readonly #infoRate = new LogRate(MAX_INFO_LINES, OUTPUT.periodMs);
   #lastId = 0;
   #host: HostProcess | null = null;
   #isFetching = false;
@@ -97,7 +100,7 @@ export class PluginJvm {
   #spawn(): void {
     const startMs = performance.now();
     try {
-      const host: HostProcess = new HostProcess(hostCommand(this.#env, this.#javaOptions), this.#env, {
+      const host: HostProcess = new HostProcess(hostCommand(this.#env, this.#javaOptions), {
         onOutput: (line) => this.#logOutput(line),
         onSilent: () => {
           if (this.#host === host) for (const service of this.#services.values()) service.noteJvmSilent();
@@ -116,7 +119,7 @@ export class PluginJvm {
   }
 
   #logOutput(line: string): void {
-    const dropped = this.#outputRate.admit(performance.now());
+    const dropped = (isInfo(line) ? this.#infoRate : this.#outputRate).admit(performance.now());
     if (dropped !== null) this.log('info', 'plugin-output', { line, ...(dropped > 0 && { dropped }) });
   }
 

@@ -16,7 +16,9 @@ import { until } from './until.ts';
 const NODE: SaslUser = { mechanism: 'SCRAM-SHA-256', name: 'node', password: 'of nodes' };
 const SESSION_MS = 4_000;
 
-async function start(timers: string): Promise<{ cluster: Cluster; admin: AdminClient; leader: string }> {
+async function start(
+  timers: string,
+): Promise<{ cluster: Cluster; admin: AdminClient; broker: BrokerClient; leader: string }> {
   const listener = { protocol: 'plaintext', sasl: { mechanisms: ['PLAIN', 'SCRAM-SHA-256'], controller: NODE } };
   const security = JSON.stringify({ listeners: { QUORATE: listener }, superUsers: ['User:node'] });
   const yaml = `timers:\n${STEADY_LEADER}  ${timers}\nsecurity: ${security}\n`;
@@ -38,7 +40,7 @@ async function start(timers: string): Promise<{ cluster: Cluster; admin: AdminCl
   await broker.start();
   await broker.ready();
   const leader = must(cluster.bootstrap[(await cluster.activeController(admin)) - 1], 'there is no leader');
-  return { cluster, admin, leader };
+  return { cluster, admin, broker, leader };
 }
 
 /** Returns the function that finds the lines of an event that the controllers have logged from now on. */
@@ -56,7 +58,7 @@ async function logIn(address: string, user: SaslUser, signal: AbortSignal) {
 }
 
 test('the end of logins closes connections, but causes no election, no fencing and no failed command', async () => {
-  const { cluster, admin, leader } = await start('maxReauthMs: 8000');
+  const { cluster, admin, broker, leader } = await start('maxReauthMs: 8000');
   const logged = watchLogs(cluster);
   let isOver = false;
   // All other connections are older, so their logins end first.
@@ -77,6 +79,8 @@ test('the end of logins closes connections, but causes no election, no fencing a
       isOver = true;
     }),
   ]);
+  await createTopicOnce(admin, 'last', 1);
+  await until(() => Boolean(broker.metadata?.topic('last')), 'the broker to come back');
   expect(['peer-unreachable', 'role-changed', 'broker-fenced'].flatMap(logged)).toEqual([]);
 });
 

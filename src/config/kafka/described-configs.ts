@@ -13,10 +13,13 @@ const KAFKA_PREFIXES: readonly string[] = `
   .trim()
   .split(/\s+/);
 
+export function hasPrefixOfKafka(key: string): boolean {
+  return KAFKA_PREFIXES.some((prefix) => key === prefix || key.startsWith(`${prefix}.`));
+}
+
 /** Placeholders are not replaced, because a provider may hold secrets. */
 export function describedConfigs(file: KafkaFile): Readonly<Record<string, string>> {
-  const isShown = (key: string, value: string): boolean =>
-    isHarmless(key, value) && KAFKA_PREFIXES.some((prefix) => key === prefix || key.startsWith(`${prefix}.`));
+  const isShown = (key: string, value: string): boolean => isHarmless(key, value) && hasPrefixOfKafka(key);
   return Object.fromEntries(
     file.written().flatMap(({ key, value }) => (isShown(key, value) ? [[key, trimLikeJava(value)]] : [])),
   );

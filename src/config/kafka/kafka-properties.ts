@@ -9,6 +9,7 @@ import type { Address } from '../address.ts';
 import { type ConfigProblem, shown, type WrittenConfig } from '../config-problem.ts';
 import type { HostEnvironment } from '../host-environment.ts';
 import { REPORTER_KEYS } from '../metrics-reporters.ts';
+import { hasPrefixOfKafka } from './described-configs.ts';
 import { CLUSTER_ID_KEY } from './image-variables.ts';
 import { isInterBrokerKey } from './inter-broker-keys.ts';
 import { readKafkaControllers } from './kafka-controllers.ts';
@@ -124,7 +125,10 @@ export function readNodeId(file: KafkaFile): number | null {
  */
 function sortKeys(file: KafkaFile, security: object | null, used: readonly string[]): void {
   const isSecured = security !== null;
-  const hasAccessPlugins = isSecured && 'plugins' in security;
+  const hasPlugins =
+    (isSecured && 'plugins' in security) ||
+    [...Object.values(POLICY_KEYS), ...REPORTER_KEYS].some((key) => file.isSet(key)) ||
+    file.keys().some((key) => /sasl\.[a-z.]+\.class$/.test(key) && file.isSet(key));
   const ignored: string[] = [];
   for (const key of file.keys()) {
     if (isOwnKey(key) || isInterBrokerKey(file, key) || REPORTER_KEYS.includes(key)) continue;
@@ -137,10 +141,10 @@ function sortKeys(file: KafkaFile, security: object | null, used: readonly strin
   const fromVariables = file.written().flatMap(({ key, variable }) => (variable === null ? [] : [key]));
   const [first, ...others] = ignored
     .filter((key) => isLikeKey(key) || fromVariables.includes(key))
+    // Plug-ins get the whole file, and nobody knows which keys they read.
+    .filter((key) => !hasPlugins || hasPrefixOfKafka(key) || /^listener\.name\.[^.]+\.(ssl|max)\./.test(key))
     .filter((key) => !file.isForBroker || isOnlyForController(key, file.controllerListeners));
   if (first !== undefined) {
-    const hasPlugins =
-      hasAccessPlugins || [...Object.values(POLICY_KEYS), ...REPORTER_KEYS].some((key) => file.isSet(key));
     const more = others.length === 0 ? '' : `, nor are ${others.map(shownKey).join(', ')}`;
     const message = `is not used here${more}${hasPlugins ? ', unless by a plug-in' : ''}`;
     file.warnings.push({ path: [first], atKey: true, message });

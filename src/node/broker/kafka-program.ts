@@ -13,7 +13,14 @@ import {
   withOwnClasses,
   words,
 } from '../../jvm/java-options.ts';
-import { javaProgram, KAFKA_VERSION, kafkaClassPath, log4jClassPath, releaseIn } from '../../jvm/kafka-release.ts';
+import {
+  javaProgram,
+  KAFKA_VERSION,
+  kafkaClassPath,
+  librariesIn,
+  log4jClassPath,
+  releaseIn,
+} from '../../jvm/kafka-release.ts';
 
 /** The command that runs a broker with this .properties file, program first. It may write files beside that one. */
 export type BrokerCommand = (propertiesFile: string) => readonly string[];
@@ -49,7 +56,7 @@ export async function kafkaProgram(
 
 /** The classes of the release. Rejects with UNREACHABLE if it cannot be fetched. */
 export async function releaseClassPath(io: Pick<Host, 'err'>, { KAFKA_HOME }: Environment): Promise<string> {
-  if (KAFKA_HOME) return join(KAFKA_HOME, 'libs', '*');
+  if (KAFKA_HOME) return librariesIn(join(KAFKA_HOME, 'libs'));
   return kafkaClassPath(KAFKA_VERSION, () => io.err(`fetching Kafka ${KAFKA_VERSION}, once (55 MB)\n`));
 }
 

@@ -21,7 +21,7 @@ import type { NodeBroker } from '../configured-node.ts';
 import { hideSecrets } from '../description/hide-secrets.ts';
 import { brokerSettings } from '../description/node-settings.ts';
 import { type Finding, ok, problem, warning } from './doctor-finding.ts';
-import { harmlessOptions, optionsProblem, runJava } from './java-trial.ts';
+import { isProperty, optionsProblem, runJava } from './java-trial.ts';
 import type { CheckRules } from './purposes.ts';
 
 /** Releases before 4.0 still run on this Java. */
@@ -99,10 +99,9 @@ async function checkSettings(
   env: Environment,
   rules: CheckRules,
 ): Promise<Finding> {
+  const tool = [...SMALL_JAVA, '-cp', classPath, 'kafka.tools.StorageTool', 'info', '-c', '/dev/stdin'];
   // Providers of values may need system properties.
-  const properties = harmlessOptions(env).filter((option) => option.startsWith('-D'));
-  const tool = [...SMALL_JAVA, ...properties, '-cp', classPath, 'kafka.tools.StorageTool', 'info', '-c', '/dev/stdin'];
-  const { exitCode, stdout, stderr: output } = await runJava(tool, env, broker.properties);
+  const { exitCode, stdout, stderr: output } = await runJava(tool, env, broker.properties, isProperty);
   // The result of a restart's check leaves this machine.
   const shown = (text = ''): string =>
     rules.isRestart ? hideSecrets(text, brokerSettings(broker.properties, env).secrets) : text;

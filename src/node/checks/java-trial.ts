@@ -2,17 +2,18 @@
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import type { Environment } from '../../config/environment/placeholders.ts';
-import { IMPLICIT_OPTIONS, optionsIn, withoutImplicitOptions } from '../../jvm/java-options.ts';
+import {
+  IMPLICIT_OPTIONS,
+  optionsIn,
+  withImplicitOptions,
+  withoutEchoedOptions,
+  withoutImplicitOptions,
+} from '../../jvm/java-options.ts';
 import { javaProgram } from '../../jvm/kafka-release.ts';
 
 const TIMEOUT_MS = 120_000;
-const VARIABLES = [
-  ...IMPLICIT_OPTIONS,
-  'KAFKA_HEAP_OPTS',
-  'KAFKA_JVM_PERFORMANCE_OPTS',
-  'KAFKA_JMX_OPTS',
-  'KAFKA_OPTS',
-];
+const OF_SCRIPTS = ['KAFKA_HEAP_OPTS', 'KAFKA_JVM_PERFORMANCE_OPTS', 'KAFKA_JMX_OPTS', 'KAFKA_OPTS'];
+const VARIABLES = [...IMPLICIT_OPTIONS, ...OF_SCRIPTS];
 /** These would take the broker's ports, write to its files, or fill a second heap. */
 const INTRUSIVE =
   /^-(javaagent|agentlib|agentpath|Xrun|Xlog|Dcom\.sun\.management|XX:(\+AlwaysPreTouch|\+UseLargePages|StartFlightRecording|ArchiveClassesAtExit|On))/;
@@ -24,22 +25,17 @@ export interface JavaResult {
   readonly stderr: string;
 }
 
-/** The operator's options that a second JVM can have too. */
-export function harmlessOptions(env: Environment): readonly string[] {
-  return optionsIn(env, VARIABLES).filter((option) => !INTRUSIVE.test(option));
-}
-
 /** Why Java would not start with the operator's options; null: no reason is known. */
 export async function optionsProblem(env: Environment): Promise<string | null> {
   const todo = `correct ${VARIABLES.filter((name) => env[name]).join(' or ')}`;
   const missing = missingAgent(optionsIn(env, VARIABLES));
   if (missing !== undefined) return `the Java agent ${missing} does not exist: install it, or ${todo}`;
-  const options = harmlessOptions(env);
-  if (options.every((option) => option.startsWith('-D'))) return null;
-  const { exitCode, stdout, stderr } = await runJava([...options, '-version'], env, new Uint8Array());
+  if (optionsIn(env, VARIABLES).every((option) => isProperty(option) || INTRUSIVE.test(option))) return null;
+  const { exitCode, stdout, stderr } = await runJava(['-version'], env, new Uint8Array(), () => true);
   if (exitCode === 0) return null;
   // A word that is no option may be the second half of a password.
-  if (stderr.includes('main class')) return `a word among Java's options does not begin with a dash: ${todo}`;
+  if (/main class|Unrecognized option: [^-]/.test(stderr))
+    return `a word among Java's options does not begin with a dash: ${todo}`;
   const lines = `${stdout}\n${stderr}`.split('\n').filter((line) => line !== '' && !line.startsWith('Error: '));
   return `Java does not start with its options (${lines
     .slice(0, 2)
@@ -47,20 +43,40 @@ export async function optionsProblem(env: Environment): Promise<string | null> {
     .replace(/=[^\s']+/g, '=…')}): ${todo}`;
 }
 
+export function isProperty(option: string): boolean {
+  return option.startsWith('-D');
+}
+
 export function missingAgent(options: readonly string[]): string | undefined {
   const agents = options.flatMap((option) => /^-(?:javaagent|agentpath):([^=]+)/.exec(option)?.[1] ?? []);
   return agents.find((path) => !existsSync(path));
 }
 
-/** The input has passwords, so it is not put into a file. */
-export function runJava(args: readonly string[], env: Environment, input: Uint8Array): Promise<JavaResult> {
+/**
+ * The input has passwords, so it is not put into a file. Java also gets those of the operator's options that `isWanted`
+ * accepts, if a second JVM can have them.
+ */
+export function runJava(
+  args: readonly string[],
+  env: Environment,
+  input: Uint8Array,
+  isWanted: (option: string) => boolean = () => false,
+): Promise<JavaResult> {
+  const isKept = (option: string): boolean => isWanted(option) && !INTRUSIVE.test(option);
   return new Promise((resolve) => {
     // Node gives its children sockets, which cannot be opened as /dev/stdin. `cat` puts a pipe in between.
-    const command = ['-c', 'cat | "$@"', 'sh', javaProgram(), ...args];
-    const options = { timeout: TIMEOUT_MS, env: withoutImplicitOptions({ ...process.env, ...env }) };
+    const command = ['-c', 'cat | "$@"', 'sh', javaProgram(), ...optionsIn(env, OF_SCRIPTS).filter(isKept), ...args];
+    const options = {
+      timeout: TIMEOUT_MS,
+      env: { ...withoutImplicitOptions(process.env), ...withImplicitOptions(env, isKept) },
+    };
     const child = execFile('sh', command, options, (error, stdout, stderr) => {
       const code = error === null ? 0 : error.code;
-      resolve({ exitCode: typeof code === 'number' && code < 126 ? code : null, stdout, stderr });
+      resolve({
+        exitCode: typeof code === 'number' && code < 126 ? code : null,
+        stdout,
+        stderr: withoutEchoedOptions(stderr),
+      });
     });
     // If Java ends before it has read the input, its output says why.
     child.stdin?.on('error', () => undefined).end(input);

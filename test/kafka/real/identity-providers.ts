@@ -22,6 +22,8 @@ export function kerberosProblem(): string | null {
 export class KerberosRealm {
   /** With this option, Java finds the realm. */
   readonly javaOption: string;
+  /** With these, the system's GSS library finds the realm and the keys. */
+  readonly nativeVariables: NodeJS.ProcessEnv;
   readonly #keytab: string;
   readonly #server: ChildProcess;
 
@@ -58,6 +60,7 @@ export class KerberosRealm {
 
   private constructor(config: string, keytab: string, server: ChildProcess) {
     this.javaOption = `-Djava.security.krb5.conf=${config}`;
+    this.nativeVariables = { KRB5_CONFIG: config, KRB5_KTNAME: keytab, KRB5RCACHETYPE: 'none' };
     this.#keytab = keytab;
     this.#server = server;
   }

@@ -116,6 +116,28 @@ describe.skipIf(kafkaProblem() !== null)('controllers', { timeout: 900_000 }, ()
     },
   );
 
+  test.skipIf(kerberosProblem() !== null)("accept tickets with the system's GSS library", async () => {
+    const realm = await KerberosRealm.start(dir, ['kafka/localhost']);
+    onTestFinished(() => realm.stop());
+    const [module, service] = [
+      `sasl.jaas.config=${realm.loginModule('kafka/localhost')}`,
+      'sasl.kerberos.service.name=kafka',
+    ];
+    const native = '-Dsun.security.jgss.native=true -Dsun.security.jgss.lib=libgssapi_krb5.so.2';
+    const cluster = await start({
+      voters: 1,
+      lines: [
+        'listener.security.protocol.map=CONTROLLER:SASL_PLAINTEXT',
+        `listener.name.controller.gssapi.${module}`,
+        service,
+        ...ACLS,
+      ],
+      variables: { KAFKA_OPTS: realm.javaOption },
+      variablesOf: () => ({ ...realm.nativeVariables, PLUGIN_JVM_OPTS: native }),
+    });
+    await listAcls(cluster, ['security.protocol=SASL_PLAINTEXT', service, module]);
+  });
+
   test("run the user's handlers for PLAIN behind a required certificate", async () => {
     const source = 'test/kafka/real/logins/Handlers.java';
     await promisify(execFile)('javac', ['-proc:none', '-cp', await kafkaClassPath(KAFKA_VERSION), '-d', dir, source]);
@@ -148,6 +170,6 @@ describe.skipIf(kafkaProblem() !== null)('controllers', { timeout: 900_000 }, ()
 
     await cluster.stop(1);
     appendFileSync(cluster.file(1), `${handlerKey}=com.example.Missing\n`);
-    await expect(cluster.quorate('doctor', '-c', cluster.file(1))).rejects.toThrow('com.example.Missing');
+    await expect(cluster.quorate('doctor', '-c', cluster.file(1))).rejects.toThrow(/com\.example\.Missing.*CLASSPATH/);
   });
 });

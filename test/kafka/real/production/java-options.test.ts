@@ -31,6 +31,7 @@ test.each([
   ['KAFKA_HEAP_OPTS', '-Xmx4GB', 'Invalid maximum heap size: -Xmx4GB'],
   ['KAFKA_HEAP_OPTS', '-Xms2G -Xmx1G', 'Initial heap size'],
   ['KAFKA_HEAP_OPTS', 'Xmx1G', 'does not begin with a dash'],
+  ['JAVA_TOOL_OPTIONS', '-Dpassword=two words', 'does not begin with a dash'],
   ['KAFKA_OPTS', '-javaagent:/opt/missing/agent.jar=7071:rules.yml', '/opt/missing/agent.jar does not exist'],
 ])('refuses %s=%s', async (variable, value, text) => {
   expect(await problemsWith(variable, value)).toContain(text);
