@@ -89,7 +89,7 @@ timers:
   tokenExpiryCheckIntervalMs: 3600000 # default
   # How long a controller waits before it rejects a wrong password. [connection.failed.authentication.delay.ms]
   failedAuthenticationDelayMs: 100 # default
-  # How often clients of Kafka's protocol must authenticate again. 0: never. [connections.max.reauth.ms]
+  # How often clients, brokers and other controllers must authenticate again. 0: never. [connections.max.reauth.ms]
   maxReauthMs: 0 # default
 
 # Limits for everything that could grow.

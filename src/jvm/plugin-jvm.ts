@@ -16,13 +16,17 @@ const OUTPUT = { maxLines: 300, periodMs: 30_000 };
 /** An audit trail has a line for each request. It has its own limit, so that stack traces do not displace it. */
 const MAX_INFO_LINES = 30_000;
 
+const NO_LOG: Log = () => {};
+
 export class PluginJvm {
-  log: Log = () => {};
+  /** A node sets it. A command has no log. */
+  log: Log = NO_LOG;
   #javaOptions: readonly string[] = [];
   readonly #env: Readonly<NodeJS.ProcessEnv>;
   readonly #services = new Map<number, HostedService>();
   readonly #outputRate = new LogRate(OUTPUT.maxLines, OUTPUT.periodMs);
   readonly #infoRate = new LogRate(MAX_INFO_LINES, OUTPUT.periodMs);
+  #lastHidden: string | null = null;
   #lastId = 0;
   #host: HostProcess | null = null;
   #isFetching = false;
@@ -59,6 +63,17 @@ export class PluginJvm {
     this.#host = null;
     void host.stop();
     this.#start();
+  }
+
+  /**
+   * Returns the text for an error about `what`, whose `detail` may quote an exception. A node shows its errors to
+   * clients, so it only logs the detail. A command shows it to its user.
+   */
+  errorText(what: string, detail: string): string {
+    if (this.log === NO_LOG) return detail;
+    if (detail !== this.#lastHidden) this.log('warn', 'plugin-failed', { problem: detail });
+    this.#lastHidden = detail;
+    return `${what}; see plugin-failed in the node's log`;
   }
 
   /** One sentence for each plug-in that fails. Clients may read them. */

@@ -1,9 +1,10 @@
-/** Every user of a machine can read a command line. So the options in Java's own variables must stay there. */
+/** Passwords for Java must reach neither a command line, which every user of the machine can read, nor a client. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { hostCommand } from '../../src/jvm/host-command.ts';
 import { IMPLICIT_OPTIONS } from '../../src/jvm/java-options.ts';
+import { PluginJvm } from '../../src/jvm/plugin-jvm.ts';
 import { optionsProblem } from '../../src/node/checks/java-trial.ts';
 import { scratchForEachTest } from '../fixtures/scratch.ts';
 
@@ -27,4 +28,13 @@ test('a trial of Java shows a password neither in its command line nor in its re
   expect(problem).toContain('(bad heap)');
   expect(readFileSync(join(dir, 'args'), 'utf8')).toBe('-Xss1m -version\n');
   expect(readFileSync(join(dir, 'echo'), 'utf8')).toContain('-Dpassword=secret -Xmx1Q');
+});
+
+test('a command shows why its own login fails, but a node, whose errors clients see, only logs it', () => {
+  const jvm = new PluginJvm({});
+  expect(jvm.errorText('it fails', 'it fails: secret')).toBe('it fails: secret');
+  const log = vi.fn();
+  jvm.log = log;
+  for (const _attempt of [1, 2]) expect(jvm.errorText('it fails', 'it fails: secret')).not.toContain('secret');
+  expect(log.mock.calls).toEqual([['warn', 'plugin-failed', { problem: 'it fails: secret' }]]);
 });

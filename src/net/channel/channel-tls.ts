@@ -77,12 +77,18 @@ export class ChannelTls {
   /**
    * Opens a connection to `address` without gRPC: with TLS, and logged in. Rejects with the problem if name,
    * certificate or login fail. `signal` aborts it. `waits` gets what it is waiting for; null: the other side.
+   * `onLogin` is called when the other side has responded, and only the login is left.
    */
-  async open(address: string, signal: AbortSignal, waits: (why: string | null) => void): Promise<OpenedSocket> {
+  async open(
+    address: string,
+    signal: AbortSignal,
+    waits: (why: string | null) => void,
+    onLogin?: () => void,
+  ): Promise<OpenedSocket> {
     // Loaded before the connection is opened, because nothing else listens to its events.
     const login = this.user === null ? null : await import('../sasl/authenticate-socket.ts');
     const socket = await this.connect(address, signal, waits);
-    const lifetimeMs = this.user && (await login?.authenticateOn(socket, this.user, hostOf(address)));
+    const lifetimeMs = this.user && (await login?.authenticateOn(socket, this.user, hostOf(address), onLogin));
     return { socket, lifetimeMs: lifetimeMs ?? null };
   }
 

@@ -11,6 +11,8 @@ import type { Greeting } from '../port/detect-protocol.ts';
 import { type FramedStreamName, type FrameKind, PeerFrames, STILL_RECEIVING } from './peer-frames.ts';
 
 const NOTHING = new Uint8Array(0);
+/** A server that has begun a login is alive, and its check may be slow. Kafka's controllers wait as long. */
+const LOGIN_TIMEOUT_MS = 10_000;
 /** The part of a login's lifetime after which its connection should be replaced. */
 const USED_LIFETIME = 0.75;
 /** A new login may get the same token again, with less and less time left. */
@@ -82,7 +84,12 @@ export class FramedConnection {
     const waits = (why: string | null): void => {
       lastError = why;
     };
-    tls.open(address, this.#opening.signal, waits).then(
+    const onLogin = (): void => {
+      if (this.#closed || timeoutMs >= LOGIN_TIMEOUT_MS) return;
+      clearTimeout(this.#timer);
+      this.#timer = setTimeout(() => this.#end('the login takes too long'), LOGIN_TIMEOUT_MS);
+    };
+    tls.open(address, this.#opening.signal, waits, onLogin).then(
       (opened) => this.#greet(opened),
       (error: unknown) => {
         const why = connectFailureOf(error);

@@ -16,12 +16,13 @@ const CLIENT_ID = 'quorate';
 /**
  * Resolves when the socket is ready for another protocol, with the lifetime of the login in milliseconds; null: it does
  * not end. Rejects with a QuorateError if the server refuses the user or disconnects. `host`: the server's, as it was
- * dialled. Kerberos needs it.
+ * dialled. Kerberos needs it. `onBegun` is called when the server has accepted the mechanism, and so is alive.
  */
 export async function authenticateOn(
   socket: Socket,
   user: ClientLogin,
   host: string = socket.remoteAddress ?? '',
+  onBegun: () => void = () => {},
 ): Promise<number | null> {
   // An error between two messages destroys the socket, which the next message reports.
   socket.on('error', () => {});
@@ -33,6 +34,7 @@ export async function authenticateOn(
     const known = body.mechanisms.length === 0 ? 'none' : body.mechanisms.join(', ');
     throw refused(`the controller does not accept the mechanism ${user.mechanism}; it accepts: ${known}`);
   }
+  onBegun();
   const ask: Ask = async (message) => {
     const request = encodeRequest('SaslAuthenticate', 1, ++count, CLIENT_ID, { authBytes: message });
     const response = decodeResponse('SaslAuthenticate', 1, await send(socket, request)).body;

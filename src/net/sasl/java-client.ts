@@ -2,6 +2,7 @@
 import { messageOf, QuorateError } from '../../base/error.ts';
 import type { JavaLogin } from '../../base/sasl.ts';
 import { type JavaService, START_AGAIN_MS } from '../../jvm/java-service.ts';
+import { PluginError } from '../../jvm/plugin-error.ts';
 import { sharedJvm } from '../../jvm/plugin-jvm.ts';
 import type { Ask } from './client-exchange.ts';
 
@@ -25,7 +26,7 @@ export function openJavaLogin({ mechanism, file, listener, properties }: JavaLog
     } catch (cause) {
       service.close();
       setTimeout(() => services.delete(title), START_AGAIN_MS).unref();
-      throw new QuorateError('INVALID_ARGUMENT', messageOf(cause), { cause });
+      throw new QuorateError('INVALID_ARGUMENT', sharedJvm().errorText(`${title} does not start`, messageOf(cause)));
     }
   };
   const opened = services.get(title) ?? open();
@@ -38,13 +39,19 @@ export async function authenticateInJava(login: JavaLogin, host: string, ask: As
   const service = await openJavaLogin(login);
   const id = ++lastId;
   for (let challenge: string | null = null; ; ) {
-    const step = (await service.call('next', { id, host, challenge })) as ClientStep;
+    const step = (await service.call('next', { id, host, challenge }).catch(throwWithDetail)) as ClientStep;
     if ('why' in step) {
       const code = step.kind === 'refused' ? 'CLUSTER_AUTHORIZATION_FAILED' : 'UNKNOWN_SERVER_ERROR';
-      throw new QuorateError(code, `cannot log in at ${host} by ${login.mechanism}: ${step.why}`);
+      const what = `cannot log in at ${host} by ${login.mechanism}`;
+      throw new QuorateError(code, sharedJvm().errorText(what, `${what}: ${step.why}`));
     }
     if (step.bytes === null) return;
     challenge = Buffer.from(await ask(Buffer.from(step.bytes, 'base64'))).toString('base64');
     if (step.kind === 'last') return;
   }
+}
+
+function throwWithDetail(thrown: unknown): never {
+  if (!(thrown instanceof PluginError)) throw thrown;
+  throw new QuorateError(thrown.code, sharedJvm().errorText('the login has failed in Java', thrown.detail));
 }

@@ -6,7 +6,7 @@ import { isSaslMechanism } from '../../base/sasl.ts';
 import type { NodeConfig, PortConfig } from '../../config/config.ts';
 import { type Arrival, clientOf } from '../../net/port/port.ts';
 import { authenticate } from '../../net/sasl/client-exchange.ts';
-import type { Identity } from '../../net/sasl/exchange.ts';
+import type { Identity, SaslOutcome } from '../../net/sasl/exchange.ts';
 import type { LoginClient } from '../../net/sasl/java-exchange.ts';
 import { KnownTokens, type TokenSource } from '../../net/sasl/known-tokens.ts';
 import { type CredentialSource, KnownUsers } from '../../net/sasl/known-users.ts';
@@ -61,7 +61,7 @@ export function loginOptionsOf(
 
 /**
  * Checks one login at a time. A check takes milliseconds on the threads that also write the log to disk. Clients that
- * try many passwords must not delay these writes.
+ * try many passwords must not delay these writes. A login that waits for Java lets the others go on meanwhile.
  */
 export class Logins {
   #last: Promise<unknown> = Promise.resolve();
@@ -76,18 +76,37 @@ export class Logins {
     password: string,
     failed: (message: string) => void,
   ): Promise<Caller | null> {
-    const checked = this.#last.then(() => tryLogin(login, name, password));
-    this.#last = checked.catch(() => null);
-    const result = await checked;
+    let endTurn = await this.#takeTurn();
+    const withoutTurn: WithoutTurn = async (waiting) => {
+      endTurn();
+      const outcome = await waiting;
+      endTurn = await this.#takeTurn();
+      return outcome;
+    };
+    const result = await tryLogin(login, name, password, withoutTurn).finally(() => endTurn());
     if (!Array.isArray(result)) return result;
     failed(`User:${name} was rejected over HTTP: ${result.join('; ')}`);
     await after(login.failureDelayMs);
     return null;
   }
+
+  /** Resolves with the function that ends the turn. */
+  #takeTurn(): Promise<() => void> {
+    return new Promise((begin) => {
+      this.#last = this.#last.then(() => new Promise<void>((end) => begin(end)));
+    });
+  }
 }
 
+type WithoutTurn = (waiting: Promise<SaslOutcome>) => Promise<SaslOutcome>;
+
 /** Returns the user's rights, or the reasons for the rejection. */
-async function tryLogin(login: LoginOptions, name: string, password: string): Promise<Caller | string[]> {
+async function tryLogin(
+  login: LoginOptions,
+  name: string,
+  password: string,
+  withoutTurn: WithoutTurn,
+): Promise<Caller | string[]> {
   if (login.obstacle !== undefined) return [login.obstacle];
   const mechanisms = login.mechanisms.filter(isSaslMechanism);
   if (mechanisms.length === 0) return ['HTTP needs a password: add SCRAM-SHA-512 to the mechanisms of the listener'];
@@ -97,7 +116,8 @@ async function tryLogin(login: LoginOptions, name: string, password: string): Pr
     const accepted: Identity[] = [];
     try {
       await authenticate({ mechanism, name, password }, async (message) => {
-        const step = await exchange.next(message);
+        const next = exchange.next(message);
+        const step = next instanceof Promise ? await withoutTurn(next) : next;
         if ('why' in step) throw new QuorateError('CLUSTER_AUTHORIZATION_FAILED', step.why);
         if (step.kind === 'accepted') accepted.push(step.identity);
         return step.bytes;

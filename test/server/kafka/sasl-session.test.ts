@@ -2,10 +2,14 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { must } from '../../../src/base/assert.ts';
 import type { SaslMechanism, SaslUser } from '../../../src/base/sasl.ts';
+import { KEEPALIVE } from '../../../src/client/pipeline.ts';
 import { PluginError } from '../../../src/jvm/plugin-error.ts';
+import { ChannelTls } from '../../../src/net/channel/channel-tls.ts';
 import type { ApiName, RequestFields, ResponseBody } from '../../../src/net/kafka/wire/apis.ts';
 import { decodeResponse, encodeRequest } from '../../../src/net/kafka/wire/frames.ts';
+import { FramedConnection } from '../../../src/net/peer/framed-connection.ts';
 import { GREETINGS } from '../../../src/net/port/detect-protocol.ts';
 import { authenticateOn } from '../../../src/net/sasl/authenticate-socket.ts';
 import { javaExchange, type ServerStep } from '../../../src/net/sasl/java-exchange.ts';
@@ -38,12 +42,15 @@ let isCurrent: boolean;
 /** Takes the place of the JVM; null: the login does not need it. */
 let checkInJava: (() => Promise<ServerStep>) | null;
 let java: { isDown: boolean };
+/** Whether the server keeps a connection that has left Kafka's protocol. */
+let staysOpen: boolean;
 let outages: number;
 let maxSessionMsOf: Record<string, number>;
 
 beforeEach(async () => {
   [lines, sockets, maxSessionMs, failureDelayMs, byToken, isCurrent] = [[], [], 0, 0, false, true];
   [checkInJava, java, outages, maxSessionMsOf] = [null, { isDown: false }, 0, {}];
+  staysOpen = false;
   listener = new KafkaListener({
     service: new FakeService(),
     node: ownNode(),
@@ -81,7 +88,7 @@ beforeEach(async () => {
     };
     listener.take(socket, callerOf(null), {
       login,
-      inGrpc: (left, { user }) => left[checkInJava === null ? 'end' : 'write'](`hello ${user}`),
+      inGrpc: (left, { user }) => left[staysOpen ? 'write' : 'end'](`hello ${user}`),
     });
   }).listen(0, '127.0.0.1');
   await once(server, 'listening');
@@ -297,6 +304,29 @@ describe('a login that Java checks', () => {
     expect(await quorum(socket)).toBeNull();
   });
 
+  test('may take longer than a controller waits for a connection', async () => {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    onTestFinished(() => void vi.useRealTimers());
+    accept({});
+    const check = must(checkInJava, 'there is no check');
+    checkInJava = () => {
+      vi.advanceTimersByTime(5_000);
+      return check();
+    };
+    const address = `127.0.0.1:${(server.address() as AddressInfo).port}`;
+    const outcome = await new Promise((resolve) => {
+      const connection = new FramedConnection(GREETINGS.peer, address, new ChannelTls(null, ALICE), 50, KEEPALIVE, {
+        ready: () => resolve('logged in'),
+        frame: () => {},
+        ended: (_wasAccepted, reason) => resolve(reason),
+        // The server of these tests does not repeat the greeting.
+        unknown: () => resolve('logged in'),
+      });
+      onTestFinished(() => connection.close());
+    });
+    expect(outcome).toBe('logged in');
+  });
+
   test('cannot be repeated as a principal of another type', async () => {
     accept({ maxSessionMs: 60_000 });
     const socket = await client();
@@ -348,6 +378,7 @@ test.each(['peer', 'client'] as const)('ends the frames of a %s with the session
 });
 
 async function withFrames(greeting: string): Promise<Socket> {
+  staysOpen = true;
   const socket = await client();
   await authenticateOn(socket, ALICE);
   socket.write(greeting);

@@ -5,6 +5,7 @@ import { type AddressInfo, createServer, type Server } from 'node:net';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { SaslMechanism } from '../../../src/base/sasl.ts';
 import type { ScramCredential, ScramMechanism } from '../../../src/metadata/security/security-records.ts';
+import type { SaslOutcome } from '../../../src/net/sasl/exchange.ts';
 import { KnownUsers } from '../../../src/net/sasl/known-users.ts';
 import { newCredential } from '../../../src/net/sasl/scram-keys.ts';
 import { Authorizer } from '../../../src/server/access/authorizer.ts';
@@ -17,6 +18,7 @@ const ROLES = { controller: [], broker: [], admin: [], readOnly: ['User:alice', 
 
 let server: Server;
 let http: HttpListener;
+let login: LoginOptions;
 let lines: string[];
 /** The SCRAM users in the metadata. */
 let users: Map<string, ScramCredential>;
@@ -36,7 +38,7 @@ beforeEach(async () => {
   const authorizer = new Authorizer({ roles: ROLES, principalRules: [], superUsers: [] }, () => {});
   const callerOf = (user: string | null): ReturnType<Authorizer['callerOf']> =>
     authorizer.callerOf({ peer: '10.0.0.1:1', certificate: null, certificateProblem: 'it is not authenticated', user });
-  const login: LoginOptions = {
+  login = {
     mechanisms: ['PLAIN', 'SCRAM-SHA-512'],
     exchange: (mechanism: SaslMechanism) => {
       const exchange = known.exchange(mechanism);
@@ -130,4 +132,17 @@ test('checks concurrent passwords one at a time, and rejects them if too many wa
   expect(new Set((await Promise.all(guesses)).map(([status]) => status))).toEqual(new Set([401]));
   expect(checked.max).toBe(1);
   expect(await who('alice:of alice')).toEqual([200, 'User:alice', '']);
+});
+
+test('checks other passwords while a login waits for a slow handler in Java', async () => {
+  let respond = (_outcome: SaslOutcome): void => {};
+  const waiting = new Promise<SaslOutcome>((resolve) => {
+    respond = resolve;
+  });
+  const inJava = { ...login, mechanisms: ['PLAIN'], exchange: () => ({ next: () => waiting }) };
+  const logins = new Logins();
+  const slow = logins.login(inJava, 'dave', 'of dave', () => {});
+  expect(await logins.login(login, 'alice', 'of alice', () => {})).toMatchObject({ name: 'User:alice' });
+  respond({ kind: 'refused', user: null, why: 'the directory does not know him' });
+  expect(await slow).toBeNull();
 });

@@ -6,14 +6,14 @@ import { promisify } from 'node:util';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { PLAIN_MODULE } from '../../../../src/config/kafka/login-classes.ts';
 import { KAFKA_VERSION, kafkaClassPath, kafkaProblem } from '../../../../src/jvm/kafka-release.ts';
-import { until } from '../../../e2e/until.ts';
+import { pause, until } from '../../../e2e/until.ts';
 import { scratchForEachTest } from '../../../fixtures/scratch.ts';
 import { asKafkaClient } from '../authorization/staff.ts';
 import { KerberosRealm, kerberosProblem } from '../identity-providers.ts';
 import { type ClusterShape, MigratingCluster, STEP_MS } from '../migrating-cluster.ts';
 import { destroyAfterTest } from '../migration-fixture.ts';
 import { SecuredListener } from '../secured-listener.ts';
-import { ACLS, asClient, eventCount, OAUTH, signalJvm, startLogins } from './login-setups.ts';
+import { ACLS, asClient, eventCount, LIFETIME_MS, OAUTH, signalJvm, startLogins } from './login-setups.ts';
 
 const SASL_AUTHENTICATION_FAILED = 58;
 const dir = scratchForEachTest();
@@ -51,6 +51,20 @@ describe.skipIf(kafkaProblem() !== null)('controllers', { timeout: 900_000 }, ()
     const lines = ['security.protocol=SASL_PLAINTEXT', 'sasl.mechanism=OAUTHBEARER', unsigned];
     await expect(listAcls(cluster, lines)).rejects.toThrow('the credentials for OAUTHBEARER are not valid');
     expect(eventCount(cluster, 'plugin-failed')).toBe(0);
+  });
+
+  test('keep their leader while their logins end, also when all JVMs hang for longer than a login lasts', async () => {
+    const setup = await startLogins('OAUTHBEARER', dir);
+    const cluster = await start({ ...setup, voters: 3, lines: [...setup.lines, 'connections.max.reauth.ms=6000'] });
+    const untilHealthy = (): Promise<string> => cluster.quorate('cluster', 'health', '--wait', '-c', cluster.file(1));
+    await untilHealthy();
+    const [starts, changes] = [eventCount(cluster, 'plugin-started'), eventCount(cluster, 'role-changed')];
+    for (const id of cluster.ids) signalJvm(cluster, id, 'SIGSTOP');
+    await until(() => eventCount(cluster, 'plugin-started') === 2 * starts, 'new JVMs', STEP_MS);
+    // By then, the connections from before the outage have ended, and so have the first tokens.
+    await pause(LIFETIME_MS);
+    await untilHealthy();
+    expect(eventCount(cluster, 'role-changed')).toBe(changes);
   });
 
   test('stay healthy, and keep their leader and their JVMs, through a thousand bad tokens', async () => {
