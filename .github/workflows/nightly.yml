@@ -18,7 +18,7 @@ jobs:
       matrix:
         include:
           - name: Long tests
-            command: npm run test:long
+            command: QUORATE_ALL_BUGS=1 npm run test:long
           - name: Node releases
             command: npm test -- releases
           - name: Kafka brokers

@@ -1,5 +1,7 @@
 /** The profiles that have a world of their own, behind one interface. They draw a plan instead of a scenario. */
 
+import { drawPlan as drawAccess } from './access/plan.ts';
+import { runAccess } from './access/run-access.ts';
 import type { SeparateProfile } from './cli/profiles.ts';
 import type { Counters } from './counters.ts';
 import { drawPlan as drawFormation } from './formation/plan.ts';
@@ -52,6 +54,13 @@ export const SEPARATE_WORLDS: Readonly<Record<SeparateProfile, SeparateWorld>> =
     const plan = { ...drawn, emptied: drawn.emptied.filter((node) => keep({ kind: 'lostDisk', node })) };
     tracing?.write(JSON.stringify(plan));
     const world = runFormation(plan);
+    return runOf(seed, `${plan.voters} voters`, world, world.violation);
+  },
+  async access(seed, keep, tracing) {
+    const drawn = drawAccess(seed);
+    const plan = { ...drawn, faults: drawn.faults.filter(keep) };
+    tracing?.write(JSON.stringify(plan));
+    const world = runAccess(plan, tracing?.write);
     return runOf(seed, `${plan.voters} voters`, world, world.violation);
   },
 };

@@ -26,6 +26,7 @@ test('a nightly run continues after the finished seeds and alternates between th
     'rolling-migration 5000-5009',
     'hand-back 5000-5004',
     'formation 5000-5009',
+    'access 5000-5002',
     'swarm 5005-5009',
   ]);
 });

@@ -8,6 +8,7 @@ export const ALL_PROFILES = [
   'rolling-migration',
   'hand-back',
   'formation',
+  'access',
 ] as const;
 
 export type AnyProfile = (typeof ALL_PROFILES)[number];

@@ -45,6 +45,7 @@ test.each([
   ['rolling-migration', 100],
   ['hand-back', 100],
   ['formation', 100],
+  ['access', 100],
 ] as const)('fails a run of %s that reaches nothing, from %i seeds on', (profile, seeds) => {
   vi.spyOn(process.stdout, 'write').mockReturnValue(true);
   expect(printTotals(profile, { ...NO_SEEDS, seeds }, false)).toBe(false);
@@ -70,7 +71,7 @@ test.each([
   ['--seed 7 --parts 1', '--parts needs one --seed of a profile without scenarios'],
   ['--profile restart --seed 7 --parts 1,x', '--parts needs a whole number, not x'],
   ['--messages', 'needs the profile rolling-migration or hand-back'],
-  ['--profile sick', 'sickness, rolling-migration, hand-back, formation, not sick'],
+  ['--profile sick', 'sickness, rolling-migration, hand-back, formation, access, not sick'],
 ])('rejects %s', (line, message) => {
   expect(() => readArguments(line.split(' '))).toThrow(message);
 });

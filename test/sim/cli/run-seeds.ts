@@ -24,6 +24,7 @@ const BATCH: Readonly<Record<AnyProfile, number>> = {
   'rolling-migration': 10,
   'hand-back': 10,
   formation: 50,
+  access: 5,
 };
 
 /** Returns whether all seeds passed. */

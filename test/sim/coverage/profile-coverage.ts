@@ -22,6 +22,7 @@ export const CHECKED_FROM_SEEDS: Readonly<Record<AnyProfile, number | null>> = {
   'rolling-migration': 100,
   'hand-back': 100,
   formation: 100,
+  access: 100,
 };
 
 const SUBJECT_SEEDS = 100;

@@ -1,4 +1,5 @@
 /** The minimum coverage of the profiles that have a world of their own. Their long tests read it too. */
+import { ACCESS_COVERAGE } from '../access/coverage.ts';
 import type { SeparateProfile } from '../cli/profiles.ts';
 import { FAULTS } from '../restart/plan.ts';
 import { LOADS, SICKNESSES } from '../sickness/plan.ts';
@@ -67,6 +68,7 @@ export const SEPARATE_COVERAGE: Readonly<Record<SeparateProfile, SeparateCoverag
       'crash.at.conversion': 2,
     },
   },
+  access: { seeds: 100, counts: ACCESS_COVERAGE },
   formation: {
     seeds: 100,
     counts: {

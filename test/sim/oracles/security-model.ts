@@ -139,18 +139,27 @@ const SHOWS: Readonly<Record<string, readonly AclOperation[]>> = {
 };
 
 function isAbout(acl: Acl, { principal, host, operation, topic }: AccessRequest): boolean {
+  return appliesTo(acl, topic) && matches(acl, principal, host, operation);
+}
+
+/** Whether an ACL is for this client and operation, whatever its resource. */
+export function matches(acl: Acl, principal: string, host: string, operation: AclOperation): boolean {
   if (acl.principal !== principal && acl.principal !== 'User:*') return false;
-  if (!appliesTo(acl, topic) || !hostMeans(acl.host, host)) return false;
+  if (!hostMeans(acl.host, host)) return false;
   if (acl.operation === 'ALL' || acl.operation === operation) return true;
   // Rights to read or change something include the right to describe it.
   return acl.permissionType === 'ALLOW' && (SHOWS[operation] ?? []).includes(acl.operation);
 }
 
 /** Whether an ACL applies to a topic with this name. */
-export function appliesTo({ resourceType, resourceName, patternType }: Acl, topic: string): boolean {
-  if (resourceType !== 'TOPIC') return false;
-  if (patternType === 'PREFIXED') return topic.indexOf(resourceName) === 0;
-  return resourceName === '*' || resourceName === topic;
+export function appliesTo(acl: Acl, topic: string): boolean {
+  return coversName(acl, 'TOPIC', topic);
+}
+
+export function coversName({ resourceType, resourceName, patternType }: Acl, type: string, name: string): boolean {
+  if (resourceType !== type) return false;
+  if (patternType === 'PREFIXED') return name.indexOf(resourceName) === 0;
+  return resourceName === '*' || resourceName === name;
 }
 
 /** Ranges in the simulator end at a dot: `10.1.0.0/16`. */
