@@ -3,6 +3,7 @@ import { messageOf } from '../../base/error.ts';
 import type { Request } from '../../net/kafka/wire/frames.ts';
 import { type Caller, consulted, type RequestHead } from '../access/caller.ts';
 import { guardRefusal, isOpen } from './refusals.ts';
+import { clusterOperations } from './requests/cluster-operations.ts';
 import { BROKER_LOGGER, loggerRefusal } from './requests/own-node.ts';
 import { maySeeConfigs } from './requests/topic.ts';
 import type { Context } from './serving.ts';
@@ -39,6 +40,7 @@ export function consultPlugins(
 function checkBesidesCommands(request: Request, context: Context, caller: Caller): void {
   guardRefusal(request, caller);
   context.interceptor?.check?.(request, context, caller);
+  if (request.api === 'DescribeCluster') clusterOperations(request.body, caller);
   if (request.api === 'CreateTopics') for (const { name } of request.body.topics) maySeeConfigs(caller, name);
   if (request.api !== 'DescribeConfigs' && request.api !== 'IncrementalAlterConfigs') return;
   if (request.body.resources.some(({ resourceType }) => resourceType === BROKER_LOGGER))

@@ -11,6 +11,7 @@ import type { QuorumDescription, ReplicaDescription } from '../../../schema/desc
 import { problemOf } from '../errors.ts';
 import { CONTROLLERS } from '../refusals.ts';
 import { type Context, describeBrokers, endpointOf, type Handler, isNotLeading, run, senderIn } from '../serving.ts';
+import { clusterOperations } from './cluster-operations.ts';
 import { finalizedVersion } from './feature.ts';
 import { brokerNodes } from './metadata.ts';
 
@@ -60,8 +61,16 @@ function replicaOf(replica: ReplicaDescription) {
 export const describeCluster: Handler<'DescribeCluster'> = ({ body }, context, sendResponse) => {
   const { clusterId } = context.service.status();
   const { endpointType } = body;
+  const clusterAuthorizedOperations = clusterOperations(body, context.caller);
   const respond = (problem: Failure | null, controllerId = -1, brokers: readonly Member[] = []): void =>
-    sendResponse({ ...problemOf(problem), endpointType, clusterId, controllerId, brokers });
+    sendResponse({
+      ...problemOf(problem),
+      endpointType,
+      clusterId,
+      controllerId,
+      brokers,
+      clusterAuthorizedOperations,
+    });
   if (endpointType === CONTROLLERS) {
     context.service.describeQuorum(
       (result) => {
