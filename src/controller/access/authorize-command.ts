@@ -7,10 +7,12 @@
  *    same whether or not that topic exists.
  * 3. A reply lists only topics that the client may describe.
  */
+
 import { type Failure, failure } from '../../base/error.ts';
 import { type Command, declarationOf } from '../../schema/commands/commands.ts';
 import { type Need, onCluster, onTopics } from '../../schema/commands/needs.ts';
 import { type AllowedPart, allowedPart, codeOf, divided, wholeOf, withoutHidden } from './allowed-part.ts';
+import { refusalOfForwarder } from './authorize-request.ts';
 import type { AccessState, Client } from './client.ts';
 import { denialsOf, denialText, LOGIN_ENDED, type Rights, refuse } from './rights.ts';
 import { rightsOf } from './rights-of.ts';
@@ -20,7 +22,7 @@ const DELETE_ON_CLUSTER = onCluster('DELETE');
 
 /** The part of a command that a client may run, or why it may run nothing. It reports each refusal. */
 export function authorizeCommand(client: Client, state: AccessState, command: Command): AllowedPart | Failure {
-  const refusal = refusalOnAnyState(client, command);
+  const refusal = refusalOnAnyState(client, command) ?? refusalOfForwarder(client, state);
   if (refusal !== null) return refusal;
   const rights = rightsOf(client, state);
   if (rights === null) return wholeOf(command);

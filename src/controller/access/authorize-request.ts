@@ -45,6 +45,7 @@ export function requestWithRole(name: string, role: Role): OtherRequest {
   return { name, role, need: onCluster(role === 'admin' ? 'ALTER' : 'DESCRIBE') };
 }
 
+const ENVELOPE = requestWithRole('Envelope', 'broker');
 export const FOLLOW: OtherRequest = requestWithRole('Follow', 'readOnly');
 export const DESCRIBE_QUORUM: OtherRequest = requestWithRole('DescribeQuorum', 'readOnly');
 export const CHANGE_VOTERS: OtherRequest = requestWithRole('ChangeVoters', 'admin');
@@ -54,6 +55,8 @@ export const TRANSFER_LEADERSHIP: OtherRequest = requestWithRole('TransferLeader
 export function authorizeRequest(client: Client, state: AccessState, request: OtherRequest): Failure | null {
   const { name, role, need } = request;
   if (!client.isCurrent()) return refuse(client, name, LOGIN_ENDED);
+  const forwarding = refusalOfForwarder(client, state);
+  if (forwarding !== null) return forwarding;
   const rights = rightsOf(client, state);
   // The console of one controller collects the logs of the others, after it has checked its own user.
   if (name === 'DescribeAuditLog' && isController(client, state)) return null;
@@ -66,6 +69,12 @@ export function authorizeRequest(client: Client, state: AccessState, request: Ot
     return isServedBeforeCatchingUp(rights, state, request) ? null : rights.retry;
   if (need === null || rights.allows(need) || rights.retry !== null) return rights.retry;
   return refuse(client, name, denialText(client, rights, need), denialsOf(client, rights, name, [need]));
+}
+
+/** Why the broker that has forwarded a client's request may not do so; null: it may, or there is none. */
+export function refusalOfForwarder({ forwardedBy }: Client, state: AccessState): Failure | null {
+  // A Java authorizer is asked about the Envelope only once, as in Kafka.
+  return forwardedBy?.rules.kind === 'acls' ? authorizeRequest(forwardedBy, state, ENVELOPE) : null;
 }
 
 /** Whether ACLs or a plug-in allow it, without a refusal in the log. Always true if roles decide, which say less. */

@@ -29,6 +29,8 @@ export interface Client {
   readonly isOnOpenListener: boolean;
   /** A role that is sufficient for this command too, such as `broker` for the creation of Kafka's internal topics. */
   readonly orRole?: Role;
+  /** The broker that has named this client in an Envelope. It needs the right to do so until the request is decided. */
+  readonly forwardedBy?: Client;
   /** Whether the password that it has logged in with is still valid. */
   readonly isCurrent: () => boolean;
   /** Called for each request that is refused, in whole or in part, so that the node can log it. */

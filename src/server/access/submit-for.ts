@@ -19,15 +19,17 @@ export interface ClientCommand {
   readonly parts?: ReplyParts | undefined;
   /** A role that is sufficient too. */
   readonly orRole?: Role | undefined;
+  /** The caller of the connection, if it has sent the command for another client. */
+  readonly forwarder?: Caller | null | undefined;
 }
 
 /** `caller` null: everybody may do everything. With Java plug-ins, it must come from {@link consultedOn}. */
 export function submitFor(
   caller: Caller | null,
   service: Pick<ServiceForClients, 'submit'>,
-  { command, origin, done, parts, orRole }: ClientCommand,
+  { command, origin, done, parts, orRole, forwarder }: ClientCommand,
 ): void {
-  const usual = caller?.asClient() ?? null;
+  const usual = clientOf(caller, forwarder);
   if (usual !== null && isFailure(usual)) {
     done({ kind: 'failed', failure: usual, leader: null });
     return;
@@ -54,9 +56,16 @@ export function noteBroker(connection: BrokerConnection, caller: Caller | null, 
 }
 
 /** The sender for a request to the driver, or why the client may send none. */
-export function senderOf(caller: Caller | null, origin: Origin): Sender | Failure {
-  const client = caller?.asClient() ?? null;
+export function senderOf(caller: Caller | null, origin: Origin, forwarder?: Caller | null): Sender | Failure {
+  const client = clientOf(caller, forwarder);
   return client !== null && isFailure(client) ? client : senderWith(origin, client);
+}
+
+function clientOf(caller: Caller | null, forwarder: Caller | null | undefined): Client | Failure | null {
+  const client = caller?.asClient() ?? null;
+  const forwardedBy = forwarder?.asClient() ?? null;
+  if (client === null || forwardedBy === null || isFailure(client)) return client;
+  return isFailure(forwardedBy) ? forwardedBy : { ...client, forwardedBy };
 }
 
 function senderWith({ principal, address, systemUser }: Origin, client: Client | null): Sender {

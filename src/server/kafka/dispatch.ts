@@ -66,6 +66,7 @@ function serveForwarded(
       isElsewhere = true;
     },
     caller,
+    forwarder: context.caller,
     origin: { principal: name, address },
     isTokenAuthenticated: isByToken,
   };

@@ -25,6 +25,8 @@ export interface Context {
   readonly service: ServiceForClients;
   /** The rights of the client; null: it may do everything. */
   readonly caller: Caller | null;
+  /** The broker that has sent the request in an Envelope; left out: none has. */
+  readonly forwarder?: Caller | null;
   /** Left out: the listener has no Java plug-ins. */
   readonly plugins?: RequestPlugins;
   /** The login of this connection; null: it has none, or a broker forwards the request. */
@@ -109,8 +111,8 @@ export function run<C extends Command>(context: Context, command: C, done: Done<
 }
 
 /** The client of a request that has passed its guard, for the driver. */
-export function senderIn({ caller, origin }: Context): Sender {
-  return succeeded(senderOf(caller, origin));
+export function senderIn({ caller, origin, forwarder }: Context): Sender {
+  return succeeded(senderOf(caller, origin, forwarder));
 }
 
 /**
@@ -167,10 +169,17 @@ function submit<C extends Command>(
   done: Done<C>,
   { orRole, parts }: { readonly orRole?: Role | undefined; readonly parts?: ReplyParts },
 ): void {
-  const { caller, plugins, service, broker, origin } = context;
+  const { caller, plugins, service, broker, origin, forwarder } = context;
   const submitAs = (client: Caller | null): void => {
     noteBroker(broker, client, command);
-    submitFor(client, service, { command, origin, done: resultHandler(context, command, done), parts, orRole });
+    submitFor(client, service, {
+      command,
+      origin,
+      done: resultHandler(context, command, done),
+      parts,
+      orRole,
+      forwarder,
+    });
   };
   if (caller === null || plugins === undefined) submitAs(caller);
   else plugins.after(consultedOn(caller, command, plugins.head), submitAs);

@@ -97,6 +97,14 @@ test('denies a change that was waiting when the right was revoked', () => {
   expect(transfers).toMatchObject([{ code: DENIED }]);
 });
 
+test('denies a forwarded change whose broker has lost its right, even if it names a super user', () => {
+  const { cluster, leader } = clusterWith(EVERYTHING);
+  const root = client('root', { isSuper: true, forwardedBy: ALICE });
+  expect(codeOf(send(cluster, leader, root, grant(EVERYTHING))())).toBe('NONE');
+  send(cluster, leader, null, revoke(EVERYTHING));
+  expect(codeOf(send(cluster, leader, root, grant(EVERYTHING))())).toBe(DENIED);
+});
+
 test('does not let a user with only Describe delete a topic that is created just before', () => {
   const { cluster, leader } = clusterWith(allow('DESCRIBE', 'orders'));
   cluster.run(registration(7, { clusterId: CLUSTER_ID }));
