@@ -90,7 +90,7 @@ describe.skipIf(kafkaProblem() !== null)('a Java authorizer', () => {
       expect(await createEveryWay(cluster, 'orders')).toEqual(Array(4).fill(ALLOWED));
       expect((await atConsole('alice', cluster.address(1, 'http'), '/api/settings/topics/orders')).status).toBe(403);
       expect(await createEveryWay(cluster, 'throw')).toEqual(
-        Array(4).fill(expect.stringMatching(/\$Acls has failed; the controller's log says why$/)),
+        Array(4).fill(expect.stringMatching(/\$Acls has failed; the controller's log says why("|$)/)),
       );
       for (const context of [
         'gold, /127.0.0.9, CONTROLLER, SASL_PLAINTEXT, 19, app',
@@ -160,7 +160,10 @@ describe.skipIf(kafkaProblem() !== null)('a Java authorizer', () => {
     await until(() => cluster.log(1).includes('$Acls does not start'), 'the failed start');
     expect(await scrape()).toMatch(/^quorate\w*plugin\S* [12]$/m);
     const missing = /the authorizer TestPlugins\$Acls does not start.*CLASSPATH/;
-    await expect(cluster.quorate('cluster', 'health', '-c', cluster.file(1))).rejects.toThrow(missing);
+    await expect(cluster.quorate('cluster', 'health', '-c', cluster.file(1))).rejects.toThrow(
+      "TestPlugins$Acls does not start; the controller's log says why",
+    );
+    expect(cluster.log(1)).toMatch(missing);
     await cluster.stop(1);
     await expect(cluster.quorate('server', '-c', cluster.file(1))).rejects.toThrow(missing);
   });

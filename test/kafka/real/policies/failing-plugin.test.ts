@@ -38,7 +38,7 @@ describe.skipIf(kafkaProblem() !== null)('a plug-in', { timeout: 120_000 }, () =
       log += chunk;
     });
     await until(() => log.includes('plugin-started'), 'the policy');
-    admin = await AdminClient.connect({ bootstrap: [`127.0.0.1:${port}`] });
+    admin = await AdminClient.connect({ bootstrap: [`127.0.0.1:${port}`], silenceTimeoutMs: 60_000 });
   }, 120_000);
 
   afterAll(() => {
