@@ -4,7 +4,7 @@ import { type ErrorCode, errorOf, type Failure, isFailure, QuorateError, throwFa
 import type { BoundUse } from '../base/limiter.ts';
 import { withUpgradeAdvice } from '../schema/command-frames.ts';
 import type { CommandResult } from '../schema/descriptions.ts';
-import { encodeContext } from '../schema/request-context.ts';
+import { type ConsoleUser, encodeContext } from '../schema/request-context.ts';
 import { AdminConnection } from './admin-connection.ts';
 import type { ExecuteOptions } from './call-options.ts';
 import { ClientSecurity, type SecurityOptions } from './client-tls.ts';
@@ -48,12 +48,19 @@ export class AdminCalls {
   readonly #context: Uint8Array | null;
   #lastNumber = 0;
 
-  /** `onProblem` is called for problems that make no request fail. Throws INVALID_ARGUMENT. */
+  /**
+   * `onProblem` is called for problems that make no request fail. `consoleUser`: on whose behalf a controller sends the
+   * requests. Throws INVALID_ARGUMENT.
+   */
   constructor(
     { systemUser, ...options }: AdminCoreOptions & SecurityOptions & { readonly systemUser?: string },
     onProblem: (problem: Failure) => void,
+    consoleUser: ConsoleUser | null = null,
   ) {
-    this.#context = systemUser === undefined ? null : encodeContext(systemUser);
+    this.#context =
+      systemUser === undefined && consoleUser === null
+        ? null
+        : encodeContext({ systemUser: systemUser ?? null, consoleUser });
     this.#core = new AdminCore(options, systemRandom);
     this.#security = new ClientSecurity(options, onProblem);
   }

@@ -12,7 +12,7 @@ import type { CommandResult } from './descriptions.ts';
 import { toFailure, toWireError } from './failures.ts';
 import { type Reader, skip, type ValueCodec } from './message.ts';
 import { failureOf, readBytes, readResponse, refuse } from './refuse.ts';
-import { CONTEXT_TAG, readSystemUser } from './request-context.ts';
+import { type ClientContext, CONTEXT_TAG, readContext } from './request-context.ts';
 import { errorWithLeader } from './shared.ts';
 import { LENGTH_DELIMITED, VARINT } from './wire-types.ts';
 
@@ -84,12 +84,12 @@ export function decodeCommandFrame(stream: CommandStreamName, bytes: Uint8Array)
 
 /**
  * Like {@link decodeCommandFrame}, in steps: each call of the result reads one command, or a part of a large one and
- * returns 'unfinished'. It returns null at the end. `onSystemUser` gets the user in the frame's context.
+ * returns 'unfinished'. It returns null at the end. `onContext` gets the user in the frame's context.
  */
 export function commandCursor(
   stream: CommandStreamName,
   bytes: Uint8Array,
-  onSystemUser?: (name: string | null) => void,
+  onContext?: (context: ClientContext) => void,
 ): CommandCursor {
   const reader = boundedReader(bytes);
   let open: { readonly item: Item; readonly read: () => Command | Failure | null } | null = null;
@@ -100,7 +100,7 @@ export function commandCursor(
       if (tag === ITEM_TAG) {
         const item = openItem(reader);
         open = { item, read: commandSteps(stream, reader, item) };
-      } else if (tag === CONTEXT_TAG && onSystemUser !== undefined) onSystemUser(readSystemUser(reader));
+      } else if (tag === CONTEXT_TAG && onContext !== undefined) onContext(readContext(reader));
       else skip(reader, tag, null);
     }
     const command = open.read();

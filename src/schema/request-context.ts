@@ -9,22 +9,46 @@ const MAX_USER_CHARACTERS = 64;
 
 export const CONTEXT_TAG = (FIELD << 3) | LENGTH_DELIMITED;
 
-const context = message({ systemUser: [3, string] });
+/** The user on whose behalf the console of a controller sends a request. */
+export interface ConsoleUser {
+  /** `User:name` */
+  readonly principal: string;
+  /** `address:port` of its connection to the console. */
+  readonly address: string;
+  /** In the format of a Java principal builder, as base64; empty: it has only its name. It can be secret. */
+  readonly serializedPrincipal: string;
+}
+
+export interface ClientContext {
+  /** Only a hint for logs; null: the client names none. */
+  readonly systemUser: string | null;
+  /** null: the client sends the request in its own name. */
+  readonly consoleUser: ConsoleUser | null;
+}
+
+const consoleUser = message<ConsoleUser>({
+  principal: [1, string],
+  address: [2, string],
+  serializedPrincipal: [3, string],
+});
+const context = message({ systemUser: [3, string], consoleUser: [4, optional(consoleUser)] });
 const request = message({ context: [FIELD, optional(context)] });
 
 /** Bytes to append to any request. Alone, they are a frame without commands. */
-export function encodeContext(systemUser: string): Uint8Array {
-  return request.encode({ context: { systemUser } });
+export function encodeContext({ systemUser, consoleUser }: ClientContext): Uint8Array {
+  return request.encode({ context: { systemUser: systemUser ?? '', consoleUser } });
 }
 
-/** null: the request names none. Throws MALFORMED_MESSAGE. */
-export function systemUserOf(bytes: Uint8Array): string | null {
-  return shortened(request.decode(bytes).context?.systemUser ?? '');
+/** Throws MALFORMED_MESSAGE. */
+export function contextOf(bytes: Uint8Array): ClientContext {
+  const { systemUser = '', consoleUser = null } = request.decode(bytes).context ?? {};
+  return { systemUser: shortened(systemUser), consoleUser };
 }
 
 /** The same for a reader that has just read {@link CONTEXT_TAG}. */
-export function readSystemUser(reader: Reader): string | null {
-  return shortened(context.readValue(reader, 'context').systemUser);
+export function readContext(reader: Reader): ClientContext {
+  const { systemUser, consoleUser } = context.readValue(reader, 'context');
+  return { systemUser: shortened(systemUser), consoleUser };
 }
 
 function shortened(name: string): string | null {

@@ -5,7 +5,7 @@
 import { type ReadonlySignal, signal } from '@preact/signals';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import type { ApiFailure, Tick } from '../../../src/server/console/api.ts';
-import { noteMissing, noteStatus, tick } from './ticks.ts';
+import { noteMissing, noteRefusal, noteStatus, tick } from './ticks.ts';
 
 export interface ApiResponse<T> {
   /** null: no response yet. */
@@ -27,6 +27,12 @@ const FINAL: ReadonlySet<string> = new Set([
   'CLUSTER_AUTHORIZATION_FAILED',
   'TOPIC_AUTHORIZATION_FAILED',
   'GROUP_AUTHORIZATION_FAILED',
+]);
+/** The controller runs, but has not caught up, denies the user, or cannot ask its authorizer. */
+const REFUSALS: ReadonlySet<string> = new Set([
+  'NOT_CONTROLLER',
+  'CLUSTER_AUTHORIZATION_FAILED',
+  'UNKNOWN_SERVER_ERROR',
 ]);
 const SPACING_MS = 1_000;
 /** How often to refresh responses that come from other controllers or brokers, or that the server caches briefly. */
@@ -149,8 +155,11 @@ function moving(path: string, tick: Tick): string {
 type Exchanged = { readonly data: unknown } | { readonly failure: ApiFailure };
 
 /** Sends one GET request. */
-export function get(path: string): Promise<Exchanged> {
-  return exchange(path, { headers: { Accept: 'application/json' } }, TIMEOUT_MS);
+export async function get(path: string): Promise<Exchanged> {
+  const response = await exchange(path, { headers: { Accept: 'application/json' } }, TIMEOUT_MS);
+  if (path === '/api/overview')
+    noteRefusal('failure' in response && REFUSALS.has(response.failure.code) ? response.failure : null);
+  return response;
 }
 
 /** Requests a change. */

@@ -1,6 +1,6 @@
 /** The current state as this tab knows it: the last tick, the cluster's clock, and whether the controller answers. */
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
-import type { Tick } from '../../../src/server/console/api.ts';
+import type { ApiFailure, Tick } from '../../../src/server/console/api.ts';
 import { openEventStream } from './event-stream.ts';
 import type { Attention } from './stream-worker.ts';
 
@@ -36,6 +36,16 @@ export const isLoggedOut: ReadonlySignal<boolean> = loginEnded;
 /** Call this with the status of each response. */
 export function noteStatus(status: number): void {
   loginEnded.value = status === UNAUTHORIZED;
+}
+
+const overviewRefusal = signal<ApiFailure | null>(null);
+
+/** Why the controller refuses the overview, for example because it has not caught up; null: it does not. */
+export const refusal: ReadonlySignal<ApiFailure | null> = overviewRefusal;
+
+/** Call this after each request for the overview. */
+export function noteRefusal(failure: ApiFailure | null): void {
+  overviewRefusal.value = failure;
 }
 
 /** Call this when a request gets no response. */

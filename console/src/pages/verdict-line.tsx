@@ -3,12 +3,12 @@ import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { Overview } from '../../../src/server/console/api.ts';
 import { get } from '../live/responses.ts';
-import { goneMs, isLoggedOut, tick } from '../live/ticks.ts';
+import { goneMs, isLoggedOut, refusal, tick } from '../live/ticks.ts';
 import { Changing } from '../look/bits.tsx';
 import { Controller, SeverityIcon } from '../look/marks.tsx';
 import { type Alert, nameOf } from '../words/alerts.ts';
 import { count, counted } from '../words/amounts.ts';
-import { headlineOf, LOGGED_OUT, sentence } from '../words/verdict.ts';
+import { headlineOf, LOGGED_OUT, refusedHeadline, sentence } from '../words/verdict.ts';
 
 const MAX_SHOWN = 4;
 
@@ -19,7 +19,10 @@ const ANNOUNCED = { well: 'The cluster is healthy.', ill: 'The cluster has probl
 export function VerdictLine(props: { readonly overview: Overview | null; readonly isBrief: boolean }): JSX.Element {
   const { overview, isBrief } = props;
   const isOut = isLoggedOut.value;
-  const { severity, text, reasons, alerts } = isOut ? LOGGED_OUT : headlineOf(overview, tick.value, goneMs.value);
+  const refused = refusal.value && refusedHeadline(refusal.value.message);
+  const { severity, text, reasons, alerts } = isOut
+    ? LOGGED_OUT
+    : (refused ?? headlineOf(overview, tick.value, goneMs.value));
   const isGone = goneMs.value !== null;
   useEffect(() => {
     // The stream of events does not say why it ended, but the status of this response does.
@@ -27,7 +30,7 @@ export function VerdictLine(props: { readonly overview: Overview | null; readonl
   }, [isGone]);
   const remarks = severity === 'unsure' ? [] : (overview?.verdict?.remarks ?? []).map(sentence);
   return (
-    <section class={`verdict ${severity} ${isBrief && !isOut ? 'brief' : ''}`} aria-label="Verdict">
+    <section class={`verdict ${severity} ${isBrief && !isOut && refused === null ? 'brief' : ''}`} aria-label="Verdict">
       <SeverityIcon severity={severity} />
       <div class="says">
         <strong>

@@ -20,6 +20,16 @@ export const LOGGED_OUT: Headline = {
   alerts: [],
 };
 
+/** Replaces the verdict while the controller refuses to give one. Its message has the reason. */
+export function refusedHeadline(message: string): Headline {
+  return {
+    severity: 'unsure',
+    text: 'The controller cannot show you the cluster.',
+    reasons: [sentence(message)],
+    alerts: [],
+  };
+}
+
 /** The beginning of a message that the headline already says. */
 const NO_LEADER = /^no leader (\(.*?\): (?=\d+ of the )|of Kafka's controllers answers: )/;
 

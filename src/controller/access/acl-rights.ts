@@ -61,7 +61,23 @@ export class AclRights implements Rights {
     const { resourceType, resourceName, orOnCluster = false } = need;
     const { index } = this.#state.acls;
     if (this.#allowsIfNoAcl && (resourceName === null || !index.hasAny(resourceType, resourceName))) return true;
-    return orOnCluster && this.allows(onCluster(need.operation));
+    return (orOnCluster && this.allows(onCluster(need.operation))) || this.#allowsAtConsole(need);
+  }
+
+  /** Invariant 2, for a need that no ACL is about. */
+  #allowsAtConsole({ operation, resourceType }: Need): boolean {
+    if (this.#client.isAtConsole !== true || operation === 'CLUSTER_ACTION') return false;
+    const enough = operation === 'DESCRIBE' || operation === 'DESCRIBE_CONFIGS' ? 'DESCRIBE' : 'ALTER';
+    return (resourceType !== 'CLUSTER' || operation !== enough) && this.allows(onCluster(enough));
+  }
+
+  denies(need: Need): boolean {
+    const { principal, host } = this.#client;
+    const { operation, resourceType, resourceName } = need;
+    if (principal.isSuper || (MEMBER_OPERATIONS.includes(operation) && this.isController())) return false;
+    if (resourceName !== null) return this.aclVerdict(need) === 'DENY';
+    const attempt = { principal: principal.name ?? '', host, operation, resourceType };
+    return hasAclForAnyResource(this.#state.acls.index, attempt, 'DENY');
   }
 
   allowsQuietly(need: Need): boolean {

@@ -34,6 +34,9 @@ const STATE_OF_QUORUM: readonly string[] = [
   'DescribeQuorum',
   'DescribeElectionHistory',
   'GET /metrics',
+  'GET /api/quorum',
+  'GET /api/elections',
+  'GET /api/events',
 ];
 
 /** A request with the need that corresponds to its role. */
@@ -81,6 +84,12 @@ export function refusalOfForwarder({ forwardedBy }: Client, state: AccessState):
 export function allowsQuietly(client: Client, state: AccessState, need: Need): boolean {
   const rights = rightsOf(client, state);
   return rights === null || (rights.allowsQuietly(need) && rights.retry === null);
+}
+
+/** Whether an ACL or a plug-in denies it, without a refusal in the log. Always false if roles decide. */
+export function denies(client: Client, state: AccessState, need: Need): boolean {
+  const rights = rightsOf(client, state);
+  return rights !== null && (rights.denies(need) || rights.retry !== null);
 }
 
 /** Each command gets a verdict of its own, when it is decided. */

@@ -31,6 +31,8 @@ export interface Client {
   readonly orRole?: Role;
   /** The broker that has named this client in an Envelope. It needs the right to do so until the request is decided. */
   readonly forwardedBy?: Client;
+  /** It uses the console, where Describe and Alter on the cluster count for every need that no ACL denies. */
+  readonly isAtConsole?: true;
   /** Whether the password that it has logged in with is still valid. */
   readonly isCurrent: () => boolean;
   /** Called for each request that is refused, in whole or in part, so that the node can log it. */

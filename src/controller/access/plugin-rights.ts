@@ -44,6 +44,11 @@ export class PluginRights implements Rights {
     return this.#lookUp(need, false);
   }
 
+  /** An authorizer does not say why it refuses. */
+  denies(need: Need): boolean {
+    return !this.allowsQuietly(need);
+  }
+
   /** Unlike with the built-in ACLs, a right to change the cluster leaves nothing to ask about its topics. */
   relevant(needs: readonly Need[]): readonly Need[] {
     return needs.filter(

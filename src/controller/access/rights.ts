@@ -13,6 +13,8 @@ export interface Rights {
   allows(need: Need): boolean;
   /** The same for something that it has not requested, and that is only left out if it is denied. */
   allowsQuietly(need: Need): boolean;
+  /** Whether a rule denies it, which is more than that none allows it. Without a name: for any resource of the type. */
+  denies(need: Need): boolean;
   /** Those of a command's needs that must be checked. */
   relevant(needs: readonly Need[]): readonly Need[];
   /** Which topics the reply to a command may list; null: all. */

@@ -5,16 +5,17 @@ import { type ConsoleReader, replyOf, resultOf } from '../../server/console/cons
 import type { ConsoleNode } from '../../server/console/console-node.ts';
 import { metadataRoutes } from '../../server/console/console-routes.ts';
 import type { Slices } from '../../server/console/slices.ts';
-import type { Route } from '../../server/http/http-route.ts';
+import { ONLY_THE_ROLE, type Route } from '../../server/http/http-route.ts';
 import type { KafkaLink } from '../kafka-link.ts';
 import { migrationRoutes } from '../status/migration-route.ts';
 import type { FollowedView } from './followed-view.ts';
 import { adminOf, lacking, readOnly } from './shadow-service.ts';
 
 export function shadowRoutes(node: ConsoleNode, view: FollowedView, slices: Slices, link: KafkaLink): readonly Route[] {
+  const reader = readerOf(node, view);
   return [
-    ...metadataRoutes(readerOf(node, view), slices),
-    ...migrationRoutes(node, view.quorum, link),
+    ...metadataRoutes(reader, slices),
+    ...migrationRoutes(reader, view.quorum, link),
     refused('GET', '/api/audit', lacking(view, 'audit log')),
     refused('GET', '/api/elections', lacking(view, 'history of elections')),
     refused('GET', '/api/log', lacking(view, 'log to read')),
@@ -29,7 +30,8 @@ function readerOf(node: ConsoleNode, view: FollowedView): ConsoleReader {
     node,
     addresses: () => [view.name],
     ...adminOf(node.service),
-    executeHere: (command) => replyOf(node, command),
+    execute: (command, user) => replyOf(node, command, user),
+    executeHere: (command, user) => replyOf(node, command, user),
     describeQuorumHere: () => resultOf<QuorumDescription>((done) => node.service.describeQuorum(done, 'local')),
     describeCluster: () => Promise.resolve(node.describe()),
     describeElectionHistory: () => Promise.reject(errorOf(lacking(view, 'history of elections'))),
@@ -37,5 +39,5 @@ function readerOf(node: ConsoleNode, view: FollowedView): ConsoleReader {
 }
 
 function refused(method: Route['method'], path: string, why: Failure): Route {
-  return { method, path, role: 'readOnly', handle: () => Promise.reject(errorOf(why)) };
+  return { method, path, role: 'readOnly', needs: ONLY_THE_ROLE, handle: () => Promise.reject(errorOf(why)) };
 }

@@ -101,6 +101,7 @@ export class ShadowServers {
     };
     this.grpc = this.#grpcServer(log, standIn);
     this.http = new HttpListener({
+      node: { acls: () => this.metadata.state().acls, whyNotReady: () => this.#readiness.problem },
       routes: [
         ...routes,
         ...probeRoutes(this.#ready, this.#readiness),

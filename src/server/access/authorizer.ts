@@ -121,6 +121,7 @@ export class Authorizer {
       isSuper: false,
       ...refusing(refused),
       aclsAllow: () => this.#options.acls === null,
+      atConsole: () => this.#unauthenticated(connection, problem),
       onBehalfOf: (name, from) => this.#known(connection, from, this.#principals.named(name)),
     };
   }

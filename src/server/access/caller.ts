@@ -61,6 +61,8 @@ export interface Caller {
   readonly isSuper: boolean;
   /** A Java authorizer decides for it. */
   readonly hasJavaAuthorizer?: boolean;
+  /** Its principal in the format of the principal builder, as base64. Secret: it can contain a token. */
+  readonly serializedPrincipal?: string | null;
   /** What travels with its requests to the driver, or why all of them are refused. */
   asClient(): Client | Failure;
   /**
@@ -77,8 +79,15 @@ export interface Caller {
   authorizePeer(request: PeerRequest): Failure | null;
   /** Whether ACLs allow it, without logging; always true if roles decide, which are not as detailed. */
   aclsAllow(need: Need): boolean;
-  /** The principal of this name, for which this caller sends requests; `host`: the address of that client. */
-  onBehalfOf(name: string, host: string): Caller;
+  /** Whether an ACL or a Java authorizer denies it, without logging. Without a name: for any resource of the type. */
+  aclsDeny(need: Need): boolean;
+  /**
+   * The principal of this name, for which this caller sends requests; `host`: the address of that client. `serialized`:
+   * see `serializedPrincipal`.
+   */
+  onBehalfOf(name: string, host: string, serialized?: string | null): Caller;
+  /** The same client as a user of the console (see `Client.isAtConsole`). */
+  atConsole(): Caller;
   /**
    * Only with Java plug-ins. Returns the caller for one request, which has a name and can decide what `check` asks.
    * `check` may run several times, and logs nothing. Consulting the result with the same `request` adds to it.
@@ -92,11 +101,21 @@ export interface Caller {
   readForwarded?(principal: Uint8Array, host: string): Promise<Forwarded | Failure>;
 }
 
-export type Checks = Pick<Caller, 'asClient' | 'authorizeParts' | 'authorizeRequest' | 'authorizePeer' | 'aclsAllow'>;
+export type Checks = Pick<
+  Caller,
+  'asClient' | 'authorizeParts' | 'authorizeRequest' | 'authorizePeer' | 'aclsAllow' | 'aclsDeny'
+>;
 
 /** The checks of a client that may do nothing. `why` is called for each. */
 export function refusing(why: () => Failure): Checks {
-  return { asClient: why, authorizeParts: why, authorizeRequest: why, authorizePeer: why, aclsAllow: () => false };
+  return {
+    asClient: why,
+    authorizeParts: why,
+    authorizeRequest: why,
+    authorizePeer: why,
+    aclsAllow: () => false,
+    aclsDeny: () => true,
+  };
 }
 
 /** {@link Caller.consult} for any caller. */

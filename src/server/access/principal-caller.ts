@@ -4,7 +4,7 @@ import type { Role } from '../../base/roles.ts';
 import type { AllowedPart } from '../../controller/access/allowed-part.ts';
 import { authorizeCommand } from '../../controller/access/authorize-command.ts';
 import { authorizePeer, type PeerRequest } from '../../controller/access/authorize-peer.ts';
-import { allowsQuietly, authorizeRequest, requestWithRole } from '../../controller/access/authorize-request.ts';
+import { allowsQuietly, authorizeRequest, denies, requestWithRole } from '../../controller/access/authorize-request.ts';
 import type { AccessState, Client } from '../../controller/access/client.ts';
 import type { Command } from '../../schema/commands/commands.ts';
 import type { Need } from '../../schema/commands/needs.ts';
@@ -57,6 +57,14 @@ export class PrincipalCaller implements Caller {
 
   aclsAllow(need: Need): boolean {
     return allowsQuietly(this.#client, this.#options.state(), need);
+  }
+
+  aclsDeny(need: Need): boolean {
+    return denies(this.#client, this.#options.state(), need);
+  }
+
+  atConsole(): Caller {
+    return new PrincipalCaller({ ...this.#client, isAtConsole: true }, this.#options);
   }
 
   onBehalfOf(name: string, host: string): Caller {

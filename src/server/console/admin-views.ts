@@ -10,7 +10,6 @@ import { metadataVersionName } from '../../config/metadata-versions.ts';
 import { METADATA_VERSION } from '../../metadata/features.ts';
 import type { Acl } from '../../metadata/security/security-records.ts';
 import type { ConfigResource, ConfigSource } from '../../schema/commands/commands.ts';
-import type { HttpRequest } from '../http/http-route.ts';
 import type {
   ExplainedBroker,
   ExplainedPartition,
@@ -26,7 +25,6 @@ import { withCommandLine } from './command-line.ts';
 import { type ConsoleReader, unlessFailed } from './console-client.ts';
 import type { ControllerNode } from './console-node.ts';
 import type { Query } from './query.ts';
-import { executeFor } from './rights/plugin-rights.ts';
 import { partitionRow } from './topic-rows.ts';
 
 const EVERY_ACL = {
@@ -99,12 +97,8 @@ export async function users(client: ConsoleReader, query: Query): Promise<Page<U
 }
 
 /** Parameters `text`, `offset`, `limit`. */
-export async function acls(client: ConsoleReader, query: Query, request: HttpRequest): Promise<Page<Acl>> {
-  const { acls } = await executeFor(
-    request,
-    { execute: (command) => client.execute(command) },
-    { kind: 'DescribeAcls', filter: EVERY_ACL },
-  );
+export async function acls(client: ConsoleReader, query: Query): Promise<Page<Acl>> {
+  const { acls } = await client.execute({ kind: 'DescribeAcls', filter: EVERY_ACL });
   const found = acls.filter(({ principal, resourceName }) => fits(query, `${principal} ${resourceName}`));
   return page(client, found, query, 'acls', 'list');
 }

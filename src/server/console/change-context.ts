@@ -1,6 +1,5 @@
 /** What the functions that make the console's changes get. */
 import type { Command, Replies } from '../../schema/commands/commands.ts';
-import type { Origin } from '../../schema/descriptions.ts';
 import type { HttpRequest } from '../http/http-route.ts';
 import type { ChangeRequest } from './change-request.ts';
 import type { ConsoleClient } from './console-client.ts';
@@ -12,11 +11,9 @@ export type Change<K extends ChangeRequest['kind']> = Extract<ChangeRequest, { r
 export interface ChangeContext {
   readonly client: ConsoleClient;
   readonly slices: Slices;
-  /** Who has requested the change. */
-  readonly origin: Origin;
-  /** The login with which Kafka's brokers are asked. */
-  readonly session: Pick<HttpRequest, 'login'>;
-  /** Runs a command in the name of `origin`. */
+  /** Who has requested the change. Kafka's brokers are asked with its login. */
+  readonly session: HttpRequest;
+  /** Runs a command with the rights of that user. */
   readonly execute: <C extends Command>(command: C) => Promise<Replies[C['kind']]>;
   /** The command line with these words. */
   readonly line: (...words: readonly string[]) => string;

@@ -30,6 +30,7 @@ import type { PartitionRecord } from '../../metadata/records.ts';
 import type { Acl, AclResourceType } from '../../metadata/security/security-records.ts';
 import { newCredential } from '../../net/sasl/scram-keys.ts';
 import type { AlterUserScramCredentialsCommand, CreatedTopic, NewTopic } from '../../schema/commands/commands.ts';
+import { onTopic } from '../../schema/commands/needs.ts';
 import type { HttpRequest } from '../http/http-route.ts';
 import type { ChangeRequest, ChangeResult } from './api.ts';
 import type { Change, ChangeContext } from './change-context.ts';
@@ -40,7 +41,8 @@ import { demote, promote } from './maintenance/demotion-changes.ts';
 import { cancelJob, effectOnJob, pauseHealing, recommission, turnHealing } from './maintenance/job-changes.ts';
 import type { JobPlanner } from './maintenance/job-planner.ts';
 import { type LedByOthers, ledByOthers, type TopicPartition } from './preferred-leaders.ts';
-import { executeFor } from './rights/plugin-rights.ts';
+import { asUser } from './rights/user-readers.ts';
+import { viewerOf, visibleTexts, visibleTopics } from './rights/visible-topics.ts';
 import type { Slices } from './slices.ts';
 
 /** Maximum number of names in a sentence. The rest are counted. */
@@ -54,17 +56,21 @@ export async function makeChange(
 ): Promise<ChangeResult> {
   const change = readChange(request.body);
   const origin = { principal: request.principal, address: request.address };
-  const execute: ChangeContext['execute'] = (command) => executeFor(request, client, command);
+  // Some changes look at the topic before they run a command, and their errors say whether it exists.
+  if ('topic' in change && change.topic !== null) await request.rights.require(onTopic('DESCRIBE', change.topic));
+  const { execute } = asUser(client, request);
   const line: ChangeContext['line'] = (...words) => commandLine(client.node.config, ...words);
   const isPassedOn = !client.leads;
   try {
-    const result = await carryOut(change, { client, slices, origin, session: request, execute, line }, planner);
-    // The active controller logs the change, but sees only this controller as the client.
+    const result = await carryOut(change, { client, slices, session: request, execute, line }, planner);
+    // A leader of release 0.5.0 or earlier logs only this controller as the client.
     if (isPassedOn && !change.dryRun)
       client.node.log('info', 'change-passed-on', { ...change, ...withoutSecrets(change), ...origin });
-    return result;
+    return await visibleTexts(viewerOf(client.node, request), result);
   } catch (thrown) {
     if (!isPassedOn || !(thrown instanceof QuorateError) || !refusedCaller(thrown)) throw thrown;
+    // A refusal begins with the principal that it is about.
+    if (thrown.message.startsWith(`${request.principal} `)) throw thrown;
     throw new QuorateError('CLUSTER_AUTHORIZATION_FAILED', whereElse(client), { cause: thrown });
   }
 }
@@ -132,7 +138,11 @@ async function electLeaders(change: Change<'elect-leaders'>, context: ChangeCont
   const which =
     topic === null ? ['--all'] : ['--topic', topic, ...(partition === null ? [] : ['--partition', String(partition)])];
   const command = line('partitions', 'elect', '--type', 'preferred', ...which);
-  const { electable, others } = await notPreferred(context, change);
+  const found = await notPreferred(context, change);
+  const maySee = topic === null ? await visibleTopics(viewerOf(context.client.node, context.session)) : null;
+  const visible = (all: readonly TopicPartition[]) => (maySee === null ? all : all.filter((one) => maySee(one.topic)));
+  const [electable, others] = [visible(found.electable), visible(found.others)];
+  const isForAll = topic === null && electable.length === found.electable.length;
   if (dryRun || electable.length === 0) {
     const will = `${counted(electable.length, 'partition')} ${electable.length === 1 ? 'goes' : 'go'} back to the preferred leader`;
     return {
@@ -140,12 +150,12 @@ async function electLeaders(change: Change<'elect-leaders'>, context: ChangeCont
       message: `${electable.length === 0 ? 'No partition would get another leader' : will}${left(others)}.`,
     };
   }
-  const partitions = topic === null ? null : electable;
+  const partitions = isForAll ? null : electable;
   const reply = await execute({ kind: 'ElectLeaders', electionType: 'PREFERRED', partitions });
   const elected = reply.partitions.filter(({ failure }) => failure === null);
   const refused = reply.partitions.filter(({ failure }) => failure !== null && failure.code !== 'ELECTION_NOT_NEEDED');
   const what = `${counted(elected.length, 'partition')} went back to the preferred leader`;
-  return { command, message: `${what}${left(topic === null ? refused : others)}.` };
+  return { command, message: `${what}${left(isForAll ? refused : [...others, ...refused])}.` };
 }
 
 /** Throws UNKNOWN_TOPIC_OR_PARTITION. */
@@ -172,10 +182,10 @@ async function transferLeadership(
   change: Change<'transfer-leadership'>,
   context: ChangeContext,
 ): Promise<ChangeResult> {
-  const { client, origin, line } = context;
+  const { client, session, line } = context;
   const { to, dryRun } = change;
   const leader = client.node.driver.inspect().raft.leader?.id;
-  const transfer = await client.transferLeadership(to, dryRun, origin);
+  const transfer = await client.transferLeadership(to, dryRun, session);
   const flags = to === null ? [] : ['--to', String(to)];
   return {
     command: line('quorum', 'transfer-leader', ...flags),
@@ -190,7 +200,7 @@ function whereElse(client: ConsoleClient): string {
     leader === null
       ? 'the active controller'
       : `the active controller, which is controller ${leader.id}${address === undefined ? '' : ` (${address})`}`;
-  return `the other controllers reject changes from this one, because its certificate does not have the role admin: use the console of ${where}`;
+  return `the other controllers reject changes from this one, because it lacks the right to forward them (up to release 0.5.0, the role admin): use the console of ${where}`;
 }
 
 /** Replacements for the fields that must not be logged. */

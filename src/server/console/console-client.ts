@@ -3,9 +3,10 @@
  * leader is known, queries for the leader fail at once.
  */
 
-import { errorOf, type Failure, QuorateError, succeeded } from '../../base/error.ts';
+import { errorOf, type Failure, QuorateError, succeeded, throwFailure } from '../../base/error.ts';
 import type { HealthAdmin } from '../../client/health/health-admin.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
+import { TRANSFER_LEADERSHIP } from '../../controller/access/authorize-request.ts';
 import type { AuditLogDescription, AuditQuery } from '../../schema/audit.ts';
 import type { Command, Replies } from '../../schema/commands/commands.ts';
 import type {
@@ -16,8 +17,12 @@ import type {
   Origin,
   QuorumDescription,
 } from '../../schema/descriptions.ts';
+import type { ConsoleUser } from '../../schema/request-context.ts';
+import { type Caller, consulted } from '../access/caller.ts';
+import { consultedOn, senderOf, submitFor } from '../access/submit-for.ts';
 import { isAudited } from '../audit/audited-service.ts';
 import { type ChangedResource, changedResources } from '../audit/changed-resources.ts';
+import type { HttpRequest } from '../http/http-route.ts';
 import { type ConsoleNode, type ControllerNode, leaderOf } from './console-node.ts';
 import type { OwnClient } from './own-client.ts';
 
@@ -26,12 +31,17 @@ const TIMEOUT_MS = 1_000;
 /** Commands may wait for other commands, and for a majority of the disks. */
 const COMMAND_TIMEOUT_MS = 10_000;
 
+/** Who has sent a request to the console. */
+export type RequestUser = Pick<HttpRequest, 'principal' | 'address' | 'rights'>;
+
 /** The queries of the pages that a shadow and a stand-in have too. */
 export interface ConsoleReader extends HealthAdmin {
   readonly node: ConsoleNode;
   /** The addresses at which `describeCluster` may get a response. */
   addresses(): readonly string[];
-  executeHere<C extends Command>(command: C): Promise<Replies[C['kind']]>;
+  /** `user` left out: the command runs with the rights of this node. */
+  execute<C extends Command>(command: C, user?: RequestUser): Promise<Replies[C['kind']]>;
+  executeHere<C extends Command>(command: C, user?: RequestUser): Promise<Replies[C['kind']]>;
   /** What this node knows. Only the leader knows the progress of the others. */
   describeQuorumHere(): Promise<QuorumDescription>;
 }
@@ -54,29 +64,50 @@ export class ConsoleClient implements ConsoleReader {
     return this.client.addresses();
   }
 
-  /** Runs a command on the active controller. `origin`: who asked for it. */
-  async execute<C extends Command>(command: C, origin?: Origin): Promise<Replies[C['kind']]> {
-    if (this.leads) return this.executeHere(command, origin);
+  /** Runs a command on the active controller, with the rights of `user`. Left out: with those of this controller. */
+  async execute<C extends Command>(command: C, user?: RequestUser): Promise<Replies[C['kind']]> {
+    if (this.leads) return this.executeHere(command, user);
     this.#mustKnowLeader();
-    const reply = await this.client.get().execute(command, { timeoutMs: COMMAND_TIMEOUT_MS });
-    // The active controller sees only this controller as the client, so the user is recorded here.
-    if (isAudited(command)) this.node.audit.add(command.kind, forwarded(changedResources(command, reply)), origin);
+    const reply = await this.#forward(command, user);
+    // A leader of release 0.5.0 or earlier records only this controller as the client.
+    if (isAudited(command))
+      this.node.audit.add(command.kind, forwarded(changedResources(command, reply)), user && originOf(user));
     return reply;
   }
 
-  executeHere<C extends Command>(command: C, origin?: Origin): Promise<Replies[C['kind']]> {
-    return replyOf(this.node, command, origin);
+  executeHere<C extends Command>(command: C, user?: RequestUser): Promise<Replies[C['kind']]> {
+    return replyOf(this.node, command, user);
   }
 
   /** Returns the new leader. */
-  async transferLeadership(to: number | null, dryRun: boolean, origin: Origin): Promise<LeadershipTransfer> {
-    if (!this.leads) {
-      this.#mustKnowLeader();
-      return this.client.get().transferLeadership(to, { dryRun, timeoutMs: COMMAND_TIMEOUT_MS });
+  async transferLeadership(to: number | null, dryRun: boolean, user: RequestUser): Promise<LeadershipTransfer> {
+    const { caller } = user.rights;
+    const { name, role } = TRANSFER_LEADERSHIP;
+    const client = caller && (await consulted(caller, { api: name }, (each) => each.authorizeRequest(name, role)));
+    throwFailure(client?.authorizeRequest(name, role));
+    if (this.leads) {
+      const sender = succeeded(senderOf(client, originOf(user)));
+      return resultOf<LeadershipTransfer>((done) => this.node.service.transferLeadership(to, dryRun, done, sender));
     }
-    return resultOf<LeadershipTransfer>((done) =>
-      this.node.service.transferLeadership(to, dryRun, done, { ...origin, client: null }),
+    this.#mustKnowLeader();
+    const options = { timeoutMs: COMMAND_TIMEOUT_MS };
+    if (client === null) return this.client.get().transferLeadership(to, { dryRun, ...options });
+    return this.client.onBehalfOf(namedFor(client, user), (calls) =>
+      calls.submit<'TransferLeadership'>({ kind: 'TransferLeadership', to, dryRun }, options),
     );
+  }
+
+  /** This node checks the rights too, because a leader of release 0.5.0 or earlier skips the name of the user. */
+  async #forward<C extends Command>(command: C, user: RequestUser | undefined): Promise<Replies[C['kind']]> {
+    const options = { timeoutMs: COMMAND_TIMEOUT_MS };
+    const caller = user?.rights.caller ?? null;
+    if (user === undefined || caller === null) return this.client.get().execute(command, options);
+    const client = await consultedOn(caller, command);
+    const part = succeeded(client.authorizeParts(command));
+    const reply = await this.client.onBehalfOf(namedFor(client, user), (calls) =>
+      calls.submit<C['kind']>(part.command, options),
+    );
+    return part.completion()(reply);
   }
 
   async describeQuorum(): Promise<QuorumDescription> {
@@ -120,14 +151,26 @@ function* forwarded(changed: Iterable<ChangedResource>): Iterable<ChangedResourc
     yield { resource, detail: `forwarded by the console${detail === null ? '' : `: ${detail}`}` };
 }
 
-/** Submits a command to the node's own service, and throws its failure. */
+function originOf({ principal, address }: RequestUser): Origin {
+  return { principal, address };
+}
+
+function namedFor({ name, serializedPrincipal }: Caller, { address }: RequestUser): ConsoleUser {
+  return { principal: name ?? '', address, serializedPrincipal: serializedPrincipal ?? '' };
+}
+
+/** Submits a command to the node's own service, and throws its failure. `user` left out: the node itself asks. */
 export async function replyOf<C extends Command>(
   { service }: { readonly service: Pick<ConsoleNode['service'], 'submit'> },
   command: C,
-  origin?: Origin,
+  user?: RequestUser,
 ): Promise<Replies[C['kind']]> {
+  const caller = user?.rights.caller ?? null;
+  const client = caller && (await consultedOn(caller, command));
   const result = await new Promise<CommandResult>((done) =>
-    service.submit(command, done, origin && { ...origin, client: null }),
+    user === undefined
+      ? service.submit(command, done)
+      : submitFor(client, service, { command, origin: originOf(user), done }),
   );
   if (result.kind === 'failed') throw errorOf(result.failure);
   return result.reply as Replies[C['kind']];

@@ -1,7 +1,15 @@
-/** The paths of the console's API. `api.ts` describes the responses. */
+/** The paths of the console's API, and what each one needs. `api.ts` describes the responses. */
 
 import { QuorateError } from '../../base/error.ts';
-import type { HttpEvents, HttpRequest, HttpResponse, Route } from '../http/http-route.ts';
+import { type Need, onCluster, onTopic } from '../../schema/commands/needs.ts';
+import {
+  type GuardedRoute,
+  type HttpEvents,
+  type HttpRequest,
+  type HttpResponse,
+  ONLY_THE_ROLE,
+  type Route,
+} from '../http/http-route.ts';
 import { json } from '../http/json-response.ts';
 import * as admin from './admin-views.ts';
 import { auditRoute } from './audit-view.ts';
@@ -23,7 +31,9 @@ import { OwnClient } from './own-client.ts';
 import { partitionMap } from './partition-map.ts';
 import { Query } from './query.ts';
 import { quorumView } from './quorum-view.ts';
-import { requireRead } from './rights/plugin-rights.ts';
+import { asUser } from './rights/user-readers.ts';
+import { type VisibleCounts, visibleCounts } from './rights/visible-counts.ts';
+import { viewerOf, visibleTexts } from './rights/visible-topics.ts';
 import { Slices } from './slices.ts';
 import { Ticks } from './ticks.ts';
 import { TopicOrder } from './topic-order.ts';
@@ -31,7 +41,20 @@ import { TopicsView } from './topics-view.ts';
 import { Verdicts } from './verdicts.ts';
 
 const PAGE = ['offset', 'limit'] as const;
+const SEARCH = ['text', ...PAGE] as const;
 const TOPICS = ['text', 'only', 'order', ...PAGE] as const;
+
+type Needs = GuardedRoute['needs'];
+
+/** For a route whose path names a topic, as `:name` or as `:topic`. */
+function ofTopic(...operations: readonly Need['operation'][]): Needs {
+  return ({ name = '', topic = name }) => operations.map((operation) => onTopic(operation, topic));
+}
+
+const OF_GROUP: Needs = ({ id = '' }) => [{ operation: 'DESCRIBE', resourceType: 'GROUP', resourceName: id }];
+const OF_BROKER_CONFIGS: Needs = () => [onCluster('DESCRIBE_CONFIGS')];
+/** Other clients get the same records by a Fetch. */
+const OF_LOG: Needs = () => [onCluster('CLUSTER_ACTION')];
 
 export function consoleRoutes(node: ControllerNode): readonly Route[] {
   const client = new ConsoleClient(node, new OwnClient(node));
@@ -41,19 +64,23 @@ export function consoleRoutes(node: ControllerNode): readonly Route[] {
   const pace = new JobPaceMeter(client, () => performance.now());
   return [
     ...metadataRoutes(client, slices, kafka),
-    reading('/api/healing', [], () => healingView(client)),
-    reading('/api/job-pace', [], async (_query, _named, request) => ({
+    reading('/api/healing', ONLY_THE_ROLE, [], (_query, _named, request) => healingView(asUser(client, request))),
+    reading('/api/job-pace', ONLY_THE_ROLE, [], async (_query, _named, request) => ({
       ...(await pace.measure(kafka.sizesOf(request))),
       ...withCommandLine(node, 'jobs', 'follow'),
     })),
     auditRoute(client),
-    reading('/api/elections', ['from', 'to'], electionsView(client)),
-    reading('/api/log', ['before', 'after', 'limit', 'type', 'text', 'noOps'], (query) => logPage(node, slices, query)),
-    reading('/api/snapshot', [], () => admin.snapshot(node)),
+    reading('/api/elections', ONLY_THE_ROLE, ['from', 'to'], electionsView(client)),
+    reading('/api/log', OF_LOG, ['before', 'after', 'limit', 'type', 'text', 'noOps'], (query, _, { rights }) =>
+      logPage(node, slices, query, rights),
+    ),
+    reading('/api/snapshot', ONLY_THE_ROLE, [], () => admin.snapshot(node)),
     {
       method: 'POST',
       path: '/api/changes',
       role: 'admin',
+      // Each command of a change declares its own needs.
+      needs: ONLY_THE_ROLE,
       handle: async (request) => json(await makeChange(client, slices, planner, request)),
     },
   ];
@@ -65,76 +92,130 @@ export function metadataRoutes(
   slices: Slices,
   kafka: KafkaViews = new KafkaViews(client.node),
 ): readonly Route[] {
+  const topics = new TopicsView(client.node, slices, new TopicOrder(client.node, slices));
+  return [
+    ...clusterRoutes(client, slices, kafka),
+    ...topicRoutes(client, slices, topics),
+    ...adminRoutes(client, kafka),
+    ...kafkaRoutes(client, slices, topics, kafka),
+    // `quorate dev` handles this path itself. Other controllers have no lab.
+    reading('/api/lab', ONLY_THE_ROLE, [], () => null),
+  ];
+}
+
+function clusterRoutes(client: ConsoleReader, slices: Slices, kafka: KafkaViews): readonly Route[] {
   const { node } = client;
-  const order = new TopicOrder(node, slices);
   const ticks = new Ticks(node);
   const verdicts = new Verdicts(client, () => ticks.notifySoon());
   const brokers = new BrokersView(client);
-  const topics = new TopicsView(node, slices, order);
+  /** For a view that is made of data which all users share. */
+  const forUser = async <T>(request: HttpRequest, view: (visible: VisibleCounts | null) => Promise<T>): Promise<T> => {
+    const viewer = viewerOf(node, request);
+    return visibleTexts(viewer, await view(await visibleCounts(node, slices, viewer)));
+  };
+  const handle = (): HttpEvents => ({ events: (send) => ticks.listen(send) });
   return [
-    { method: 'GET', path: '/api/events', role: 'readOnly', handle: () => ({ events: (send) => ticks.listen(send) }) },
-    reading('/api/overview', [], () => overviewOf(node, verdicts.get())),
+    { method: 'GET', path: '/api/events', role: 'readOnly', needs: ONLY_THE_ROLE, handle },
+    reading('/api/overview', ONLY_THE_ROLE, [], (_query, _named, request) =>
+      forUser(request, async (visible) =>
+        overviewOf(node, await verdicts.get(viewerOf(node, request), visible), visible),
+      ),
+    ),
     okToStopRoute(client, kafka),
-    reading('/api/stop-check/:id', [], (_, { id = '' }, request) =>
+    reading('/api/stop-check/:id', ONLY_THE_ROLE, [], (_, { id = '' }, request) =>
       stopCheck(client, kafka, request, wholeNumber(id, "a node's id")),
     ),
-    reading('/api/jobs', [], () => jobsView(client)),
-    reading('/api/quorum', [], quorumView(client)),
-    reading('/api/brokers', ['state', 'text', ...PAGE], (query) => brokers.list(query)),
-    reading('/api/brokers/:id', [], (_, { id = '' }) => brokers.describe(wholeNumber(id, "a broker's id"))),
-    reading('/api/replicas/:id', PAGE, (query, { id = '' }) =>
-      replicasView(node, slices, wholeNumber(id, "a broker's id"), query),
+    reading('/api/quorum', ONLY_THE_ROLE, [], quorumView(client)),
+    reading('/api/brokers', ONLY_THE_ROLE, ['state', 'text', ...PAGE], (query, _, request) =>
+      forUser(request, (visible) => brokers.list(query, visible)),
     ),
-    reading('/api/explain/brokers/:id', [], (_, { id = '' }) =>
-      admin.explainBroker(client, wholeNumber(id, "a broker's id")),
+    reading('/api/brokers/:id', ONLY_THE_ROLE, [], (_, { id = '' }, request) =>
+      forUser(request, (visible) => brokers.describe(brokerIdOf(id), visible)),
     ),
-    reading('/api/explain/partitions/:topic/:partition', [], (_, { topic = '', partition = '' }) =>
-      admin.explainPartition(client, topic, wholeNumber(partition, 'a partition')),
+    reading('/api/explain/brokers/:id', ONLY_THE_ROLE, [], (_, { id = '' }, request) =>
+      admin.explainBroker(asUser(client, request), brokerIdOf(id)),
     ),
-    reading('/api/topics', TOPICS, (query) => topics.list(query)),
-    reading('/api/topics/:name', ['only', ...PAGE], (query, { name = '' }) => topics.describe(name, query)),
-    reading('/api/partitions/map', [], partitionMap(node, slices, order)),
-    reading('/api/moves', PAGE, (query) => admin.moves(client, query)),
-    reading('/api/features', [], () => admin.features(client)),
-    reading('/api/users', ['text', ...PAGE], (query) => admin.users(client, query)),
-    reading('/api/acls', ['text', ...PAGE], (query, _, request) => admin.acls(client, query, request)),
-    reading('/api/settings/topics/:name', [], (_, { name = '' }, request) =>
-      admin.settings(client, 'TOPIC', name, (resource) => kafka.configs(resource, request)),
+  ];
+}
+
+function topicRoutes(client: ConsoleReader, slices: Slices, topics: TopicsView): readonly Route[] {
+  const { node } = client;
+  const map = partitionMap(node, slices, topics.order);
+  return [
+    reading('/api/topics', ONLY_THE_ROLE, TOPICS, (query, _, request) => topics.list(query, viewerOf(node, request))),
+    reading('/api/topics/:name', ofTopic('DESCRIBE'), ['only', ...PAGE], (query, { name = '' }, request) =>
+      topics.describe(name, query, viewerOf(node, request)),
     ),
-    reading('/api/settings/brokers/:id', [], (_, { id = '' }, request) =>
-      admin.settings(client, 'BROKER', id, (resource) => kafka.configs(resource, request)),
+    reading('/api/partitions/map', ONLY_THE_ROLE, [], (_query, _named, request) => map(viewerOf(node, request))),
+    reading('/api/replicas/:id', ONLY_THE_ROLE, PAGE, (query, { id = '' }, request) =>
+      replicasView(node, slices, brokerIdOf(id), query, viewerOf(node, request)),
     ),
-    reading('/api/kafka/groups', ['text', ...PAGE], (query, _, request) => kafka.groups(query, request)),
-    reading('/api/kafka/groups/:id', [], (_, { id = '' }, request) => kafka.group(id, request)),
-    reading('/api/kafka/sizes', TOPICS, async (query, _, request) =>
-      kafka.sizes((await topics.list(query)).items, request),
+    reading(
+      '/api/explain/partitions/:topic/:partition',
+      ofTopic('DESCRIBE'),
+      [],
+      (_, { topic = '', partition = '' }, request) =>
+        admin.explainPartition(asUser(client, request), topic, wholeNumber(partition, 'a partition')),
     ),
-    reading('/api/kafka/sizes/:topic', [], async (query, { topic = '' }, request) =>
-      kafka.sizes([(await topics.describe(topic, query)).topic], request),
+    reading('/api/jobs', ONLY_THE_ROLE, [], (_query, _named, request) => jobsView(asUser(client, request))),
+    reading('/api/moves', ONLY_THE_ROLE, PAGE, (query, _, request) => admin.moves(asUser(client, request), query)),
+  ];
+}
+
+function adminRoutes(client: ConsoleReader, kafka: KafkaViews): readonly Route[] {
+  const settings = (type: 'TOPIC' | 'BROKER', name: string, request: HttpRequest) =>
+    admin.settings(asUser(client, request), type, name, (resource) => kafka.configs(resource, request));
+  return [
+    reading('/api/features', ONLY_THE_ROLE, [], (_query, _named, request) => admin.features(asUser(client, request))),
+    reading('/api/users', ONLY_THE_ROLE, SEARCH, (query, _, request) => admin.users(asUser(client, request), query)),
+    reading('/api/acls', ONLY_THE_ROLE, SEARCH, (query, _, request) => admin.acls(asUser(client, request), query)),
+    reading('/api/settings/topics/:name', ofTopic('DESCRIBE_CONFIGS'), [], (_, { name = '' }, request) =>
+      settings('TOPIC', name, request),
     ),
-    reading('/api/kafka/disks/:id', PAGE, async (query, { id = '' }, request) => {
-      const brokerId = wholeNumber(id, "a broker's id");
-      return kafka.disks(brokerId, (await replicasView(node, slices, brokerId, query)).items, request);
+    reading('/api/settings/brokers/:id', OF_BROKER_CONFIGS, [], (_, { id = '' }, request) =>
+      settings('BROKER', id, request),
+    ),
+  ];
+}
+
+function kafkaRoutes({ node }: ConsoleReader, slices: Slices, topics: TopicsView, kafka: KafkaViews): readonly Route[] {
+  return [
+    reading('/api/kafka/groups', ONLY_THE_ROLE, SEARCH, (query, _, request) => kafka.groups(query, request)),
+    reading('/api/kafka/groups/:id', OF_GROUP, [], (_, { id = '' }, request) => kafka.group(id, request)),
+    reading('/api/kafka/sizes', ONLY_THE_ROLE, TOPICS, async (query, _, request) =>
+      kafka.sizes((await topics.list(query, viewerOf(node, request))).items, request),
+    ),
+    reading('/api/kafka/sizes/:topic', ofTopic('DESCRIBE'), [], async (query, { topic = '' }, request) =>
+      kafka.sizes([(await topics.describe(topic, query, viewerOf(node, request))).topic], request),
+    ),
+    reading('/api/kafka/disks/:id', ONLY_THE_ROLE, PAGE, async (query, { id = '' }, request) => {
+      const { items } = await replicasView(node, slices, brokerIdOf(id), query, viewerOf(node, request));
+      return kafka.disks(brokerIdOf(id), items, request);
     }),
-    reading('/api/kafka/messages/:topic/:partition', ['before', 'limit'], (query, named, request) =>
-      kafka.messages(named.topic ?? '', wholeNumber(named.partition ?? '', 'a partition'), query, request),
+    reading(
+      '/api/kafka/messages/:topic/:partition',
+      ofTopic('DESCRIBE', 'READ'),
+      ['before', 'limit'],
+      (query, named, request) =>
+        kafka.messages(named.topic ?? '', wholeNumber(named.partition ?? '', 'a partition'), query, request),
     ),
-    // `quorate dev` handles this path itself. Other controllers have no lab.
-    reading('/api/lab', [], () => null),
   ];
 }
 
 /** A route that changes nothing. `parameters` are those that it accepts. */
-export function reading(
+function reading(
   path: string,
+  needs: Needs,
   parameters: readonly string[],
   handler: (query: Query, named: HttpRequest['parameters'], request: HttpRequest) => unknown,
 ): Route {
-  const handle = async (request: HttpRequest): Promise<HttpResponse | HttpEvents> => {
-    await requireRead(path, request);
-    return json(await handler(new Query(request.query, parameters), request.parameters, request));
-  };
-  return { method: 'GET', path, role: 'readOnly', handle };
+  const handle = async (request: HttpRequest): Promise<HttpResponse> =>
+    json(await handler(new Query(request.query, parameters), request.parameters, request));
+  return { method: 'GET', path, role: 'readOnly', needs, handle };
+}
+
+function brokerIdOf(text: string): number {
+  return wholeNumber(text, "a broker's id");
 }
 
 function wholeNumber(text: string, what: string): number {

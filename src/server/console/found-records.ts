@@ -3,8 +3,10 @@
 import { offsetSpan } from '../../metadata/records.ts';
 import { mayHoldSecrets, withoutSecrets } from '../../metadata/security/record-secrets.ts';
 import { type DecodedBatch, decodeBatch } from '../../schema/bytes/batch.ts';
+import type { Need } from '../../schema/commands/needs.ts';
 import type { LogRecord } from './api.ts';
 import { type AnyRecord, holdsText, type NameOf, recordFields, summaryOf, topicsOf } from './record-row.ts';
+import { needsOfRecord } from './rights/record-needs.ts';
 
 export interface WantedRecords {
   readonly limit: number;
@@ -46,8 +48,14 @@ export class FoundRecords {
     return this.records.length >= this.#wanted.limit;
   }
 
-  /** `batches` are in log order. */
-  *take(batches: readonly Uint8Array[]): Generator<void, void> {
+  /** What a user needs to see all records of these batches. */
+  needsOf(batches: readonly Uint8Array[]): readonly Need[] {
+    const records = batches.flatMap((bytes) => placedRecords(decodeBatch(bytes)));
+    return records.flatMap(({ record }) => needsOfRecord(record, this.#nameOf));
+  }
+
+  /** `batches` are in log order. Records with a need that is not allowed are skipped, so no search finds them. */
+  *take(batches: readonly Uint8Array[], allows: (need: Need) => boolean): Generator<void, void> {
     for (const bytes of batches.toReversed()) {
       const decoded = decodeBatch(bytes);
       const { header } = decoded;
@@ -56,15 +64,15 @@ export class FoundRecords {
       for (const [index, placed] of placedRecords(decoded).reverse().entries()) {
         if (index % RECORDS_AT_ONCE === RECORDS_AT_ONCE - 1) yield;
         if (this.isFull) return;
-        this.#look(placed, decoded);
+        this.#look(placed, decoded, allows);
       }
       yield;
     }
   }
 
-  #look({ offset, record: stored }: Placed, { header }: DecodedBatch): void {
+  #look({ offset, record: stored }: Placed, { header }: DecodedBatch, allows: (need: Need) => boolean): void {
     const record = mayHoldSecrets(stored) ? withoutSecrets(stored) : stored;
-    if (this.#fits(offset, record)) {
+    if (this.#fits(offset, record) && needsOfRecord(record, this.#nameOf).every(allows)) {
       const found: Found = {
         offset,
         epoch: header.epoch,

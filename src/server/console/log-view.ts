@@ -5,6 +5,7 @@
 
 import { readBatchHeader } from '../../schema/bytes/batch.ts';
 import { RECORDS } from '../../schema/bytes/metadata-records.ts';
+import type { RequestRights } from '../http/request-rights.ts';
 import type { LogPage } from './api.ts';
 import { BackwardReader } from './backward-reader.ts';
 import { offlineCommandLine } from './command-line.ts';
@@ -19,7 +20,12 @@ const BULK_AND_CONTROL = ['Partitions', 'PartitionChanges', 'LeaderChange', 'KRa
 const TYPES: readonly string[] = [...Object.keys(RECORDS), ...BULK_AND_CONTROL];
 
 /** Parameters `before`, `after`, `limit`, `type`, `text`, `noOps`. */
-export async function logPage(node: ControllerNode, slices: Slices, query: Query): Promise<LogPage> {
+export async function logPage(
+  node: ControllerNode,
+  slices: Slices,
+  query: Query,
+  rights: RequestRights,
+): Promise<LogPage> {
   const { log, stableOffset } = node.driver.inspect();
   const { startOffset: logStartOffset } = log;
   const to = Math.max(logStartOffset, Math.min(query.number('before') ?? stableOffset, stableOffset));
@@ -37,7 +43,7 @@ export async function logPage(node: ControllerNode, slices: Slices, query: Query
   let end = to > wanted.from ? await reader.endOfBatch(to - 1) : wanted.from;
   while (end > wanted.from && !found.isFull) {
     const batches = await reader.before(end);
-    await slices.run(found.take(batches));
+    await slices.run(found.take(batches, await rights.verdicts(() => found.needsOf(batches))));
     const [first] = batches;
     if (first !== undefined) end = readBatchHeader(first).baseOffset;
     // Only after a read, so that a slow machine does not return the same empty page again and again.

@@ -10,13 +10,15 @@ import { findMinimums } from '../../client/minimums/find-minimums.ts';
 import type { BrokerMinimum } from '../../metadata/min-isr.ts';
 import { MAX_REPLICAS } from '../../metadata/partitions/isr-mask.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
-import type { HttpRequest, HttpResponse, Route } from '../http/http-route.ts';
+import { type HttpRequest, type HttpResponse, ONLY_THE_ROLE, type Route } from '../http/http-route.ts';
 import { json } from '../http/json-response.ts';
 import type { StopCheck } from './api.ts';
 import { withCommandLine } from './command-line.ts';
 import type { ConsoleReader } from './console-client.ts';
 import type { KafkaViews } from './kafka/kafka-views.ts';
 import { Query } from './query.ts';
+import { asController } from './rights/user-readers.ts';
+import { viewerOf, visibleTexts } from './rights/visible-topics.ts';
 
 /** The parameters are named like the options of the command. Without `id`, the route asks about this node. */
 export function okToStopRoute(client: ConsoleReader, kafka: Pick<KafkaViews, 'configs'>): Route {
@@ -32,7 +34,7 @@ export function okToStopRoute(client: ConsoleReader, kafka: Pick<KafkaViews, 'co
     });
     return json(verdict, verdict.okToStop ? 200 : 503);
   };
-  return { method: 'GET', path: '/api/ok-to-stop', role: 'readOnly', handle };
+  return { method: 'GET', path: '/api/ok-to-stop', role: 'readOnly', needs: ONLY_THE_ROLE, handle };
 }
 
 /** The parameter `accept-no-spare`. Throws INVALID_ARGUMENT. */
@@ -69,7 +71,8 @@ export async function stopCheck(
   };
 }
 
-function check(
+/** Hidden topics are not named, but they count: their partitions must stay online too. */
+async function check(
   client: ConsoleReader,
   kafka: Pick<KafkaViews, 'configs'>,
   request: HttpRequest,
@@ -78,5 +81,6 @@ function check(
 ): Promise<StopVerdict> {
   const requestMinimums = (brokers: readonly BrokerDescription[]): Promise<readonly BrokerMinimum[]> =>
     findMinimums(client, brokers, async (resource) => (await kafka.configs(resource, request)) ?? []);
-  return checkStop({ admin: client, requestMinimums, isBrokerServing, pause }, nodeIds, options);
+  const sources = { admin: asController(client, request), requestMinimums, isBrokerServing, pause };
+  return visibleTexts(viewerOf(client.node, request), await checkStop(sources, nodeIds, options));
 }

@@ -2,10 +2,12 @@
 import type { Overview, Verdict } from './api.ts';
 import { withCommandLine } from './command-line.ts';
 import { type ConsoleNode, leaderOf } from './console-node.ts';
+import type { VisibleCounts } from './rights/visible-counts.ts';
 
 const MAX_FENCED_IDS = 10;
 
-export function overviewOf(node: ConsoleNode, verdict: Verdict | null): Overview {
+/** `visible`: null if the user sees all topics. */
+export function overviewOf(node: ConsoleNode, verdict: Verdict | null, visible: VisibleCounts | null): Overview {
   const { state, raft } = node.driver.inspect();
   const brokers = state.brokers.all();
   const fencedIds = brokers.flatMap(({ brokerId, fenced }) => (fenced ? [brokerId] : [])).sort((a, b) => a - b);
@@ -14,8 +16,8 @@ export function overviewOf(node: ConsoleNode, verdict: Verdict | null): Overview
     verdict,
     leader: currentLeadership(node),
     voters: raft.voters.length,
-    topics: state.topics.size,
-    partitions: node.metrics.survey.counts(),
+    topics: visible?.topics ?? state.topics.size,
+    partitions: visible === null ? node.metrics.survey.counts() : { ...visible.partitions, countedMs: Date.now() },
     brokers: {
       registered: brokers.length,
       fenced: fencedIds.length,

@@ -6,10 +6,12 @@
 import type { DefaultMinimums } from '../../metadata/min-isr.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { partitionOf, type Topic } from '../../metadata/topics.ts';
+import type { NameFilter } from '../http/request-rights.ts';
 import { countRows, noCounts, PROBLEMS } from '../metrics/row-counts.ts';
 import type { PartitionMap } from './api.ts';
 import { withCommandLine } from './command-line.ts';
 import type { ConsoleNode } from './console-node.ts';
+import { type Viewer, visibleTopics } from './rights/visible-topics.ts';
 import { shared } from './shared-result.ts';
 import type { Slices } from './slices.ts';
 import { currentTopic, type TopicOrder } from './topic-order.ts';
@@ -30,19 +32,47 @@ interface Layout {
   readonly places: Int32Array;
 }
 
-export function partitionMap(node: ConsoleNode, slices: Slices, order: TopicOrder): () => Promise<PartitionMap> {
-  return shared(FRESH_MS, async () => {
-    const topics = await order.get();
+/** Only the users who see all topics share a map. */
+export function partitionMap(
+  node: ConsoleNode,
+  slices: Slices,
+  order: TopicOrder,
+): (viewer: Viewer) => Promise<PartitionMap> {
+  const draw = async (maySee: NameFilter | null): Promise<PartitionMap> => {
+    const all = await order.get();
     const { state } = node.driver.inspect();
-    const layout = await slices.run(layOut(state, topics));
+    const { topics, rows } =
+      maySee === null ? { topics: all, rows: state.partitions.liveRows } : await slices.run(only(state, all, maySee));
+    const layout = await slices.run(layOut(state, topics, rows));
     await slices.run(countProblems(state, node.metrics.survey.minimums(), layout));
     const command = withCommandLine(node, 'topics', 'describe', '--unavailable-partitions');
     return { total: layout.total, cells: layout.cells, ...command };
-  });
+  };
+  const ofAll = shared(FRESH_MS, () => draw(null));
+  return async (viewer) => {
+    const maySee = await visibleTopics(viewer);
+    return maySee === null ? ofAll() : draw(maySee);
+  };
 }
 
-function* layOut(state: ReadonlyState, topics: readonly Topic[]): Generator<void, Layout> {
-  const cellSize = Math.max(1, Math.ceil(state.partitions.liveRows / MAX_CELLS));
+/** The topics that the user may see, and the number of their partitions. */
+function* only(
+  state: ReadonlyState,
+  all: readonly Topic[],
+  maySee: NameFilter,
+): Generator<void, { topics: Topic[]; rows: number }> {
+  const found = { topics: [] as Topic[], rows: 0 };
+  for (const [index, topic] of all.entries()) {
+    if (index % TOPICS_AT_ONCE === 0) yield;
+    if (!maySee(topic.name)) continue;
+    found.topics.push(topic);
+    found.rows += currentTopic(state, topic)?.partitionCount ?? 0;
+  }
+  return found;
+}
+
+function* layOut(state: ReadonlyState, topics: readonly Topic[], rows: number): Generator<void, Layout> {
+  const cellSize = Math.max(1, Math.ceil(rows / MAX_CELLS));
   const cells: Cell[] = [];
   const places = new Int32Array(topics.reduce((max, { number }) => Math.max(max, number + 1), 0)).fill(-1);
   let total = 0;

@@ -1,11 +1,13 @@
 /** GET /api/topics and /api/topics/:name: pages of topics and partitions from this node's state. */
 import { QuorateError } from '../../base/error.ts';
 import type { Topic } from '../../metadata/topics.ts';
+import type { NameFilter } from '../http/request-rights.ts';
 import { type PartitionProblem, PROBLEMS } from '../metrics/row-counts.ts';
 import type { Page, TopicDetail, TopicRow } from './api.ts';
 import { withCommandLine } from './command-line.ts';
 import type { ConsoleNode } from './console-node.ts';
 import type { Query } from './query.ts';
+import { type Viewer, visibleTopics } from './rights/visible-topics.ts';
 import type { Slices } from './slices.ts';
 import { currentTopic, type TopicOrder } from './topic-order.ts';
 import { BY_WEIGHT, partitionRow, partitionsWith, topicRow } from './topic-rows.ts';
@@ -21,6 +23,8 @@ type Only = keyof typeof PROBLEM_OF;
 const PROBLEM_NAMES = Object.keys(PROBLEM_OF) as readonly Only[];
 const OVERRIDES = 'with-overrides';
 
+const DESCRIBE_CONFIGS = { operation: 'DESCRIBE_CONFIGS', resourceType: 'TOPIC' } as const;
+
 /** Number of topics between two checks of the clock. */
 const TOPICS_AT_ONCE = 256;
 
@@ -32,28 +36,33 @@ interface Fitting {
 export class TopicsView {
   readonly #node: ConsoleNode;
   readonly #slices: Slices;
-  readonly #order: TopicOrder;
+  readonly order: TopicOrder;
 
   constructor(node: ConsoleNode, slices: Slices, order: TopicOrder) {
     this.#node = node;
     this.#slices = slices;
-    this.#order = order;
+    this.order = order;
   }
 
   /** Parameters `text`, `only`, `order`, `offset`, `limit`. */
-  async list(query: Query): Promise<Page<TopicRow>> {
+  async list(query: Query, viewer: Viewer): Promise<Page<TopicRow>> {
     const text = query.text('text');
     const only = query.choice('only', [...PROBLEM_NAMES, OVERRIDES]);
     const order = query.choice('order', ['name', 'trouble']);
     const { offset, limit } = query.page();
-    const all = await this.#order.get();
+    const all = await this.order.get();
     if ((only !== null && only !== OVERRIDES) || order === 'trouble') await this.#node.metrics.survey.counted();
-    const isAll = text === '' && only === null;
+    const filters = [await visibleTopics(viewer)];
+    if (only === OVERRIDES)
+      filters.push(await viewer.rights.filter(DESCRIBE_CONFIGS, () => all.map(({ name }) => name)));
+    const maySee: NameFilter = (name) => filters.every((filter) => filter?.(name) ?? true);
+    const isAll = text === '' && only === null && filters[0] === null;
     const { topics, isLiteral } = isAll
       ? { topics: all, isLiteral: true }
-      : await this.#slices.run(this.#fitting(all, text, only));
+      : await this.#slices.run(this.#fitting(all, text, only, maySee));
     const sorted = order === 'trouble' ? await this.#slices.run(this.#worstFirst(topics)) : topics;
-    const items = await this.#slices.run(this.#rows(sorted.slice(offset, offset + limit)));
+    const rows = await this.#slices.run(this.#rows(sorted.slice(offset, offset + limit)));
+    const items = await withAllowedConfigs(rows, viewer);
     const flags = only === null ? [] : only === OVERRIDES ? ['--topics-with-overrides'] : PROBLEM_OF[only].flags;
     const named = text === '' ? [] : ['--topic', patternOf(text, isLiteral)];
     const verb = only === null ? 'list' : 'describe';
@@ -61,19 +70,20 @@ export class TopicsView {
   }
 
   /** Parameters `only`, `offset`, `limit`. Throws UNKNOWN_TOPIC_OR_PARTITION. */
-  async describe(name: string, query: Query): Promise<TopicDetail> {
+  async describe(name: string, query: Query, viewer: Viewer): Promise<TopicDetail> {
     const only = query.choice('only', PROBLEM_NAMES);
     const { offset, limit } = query.page();
     const defaults = this.#node.metrics.survey.minimums();
     const { state } = this.#node.driver.inspect();
     const found = state.topics.byName(name);
     if (found === undefined) throw new QuorateError('UNKNOWN_TOPIC_OR_PARTITION', `there is no topic '${name}'`);
-    const row = await this.#slices.run(topicRow(state, defaults, found));
+    const counted = await this.#slices.run(topicRow(state, defaults, found));
+    const [row = counted] = await withAllowedConfigs([counted], viewer);
     const wanted = only === null ? null : PROBLEMS[PROBLEM_OF[only].problem];
     const picked = wanted === null ? null : await this.#slices.run(partitionsWith(state, defaults, found, wanted));
     // The topic may have been deleted while its partitions were counted. Its rows may belong to another topic now.
     const topic = state.topics.byName(name);
-    if (topic?.id !== found.id) return this.describe(name, query);
+    if (topic?.id !== found.id) return this.describe(name, query, viewer);
     const end = Math.min(topic.partitionCount, offset + limit);
     const shown =
       picked?.slice(offset, offset + limit) ?? Array.from({ length: Math.max(0, end - offset) }, (_, i) => offset + i);
@@ -90,10 +100,15 @@ export class TopicsView {
   }
 
   /** Ignores case. `isLiteral`: a search that respects case would find the same topics. */
-  *#fitting(all: readonly Topic[], text: string, only: Only | typeof OVERRIDES | null): Generator<void, Fitting> {
+  *#fitting(
+    all: readonly Topic[],
+    text: string,
+    only: Only | typeof OVERRIDES | null,
+    maySee: NameFilter,
+  ): Generator<void, Fitting> {
     const wanted = text.toLowerCase();
     const fits = (topic: Topic): boolean => {
-      if (!topic.name.toLowerCase().includes(wanted)) return false;
+      if (!topic.name.toLowerCase().includes(wanted) || !maySee(topic.name)) return false;
       if (only === null) return true;
       if (only !== OVERRIDES) return this.#node.metrics.survey.hasProblem(topic, PROBLEM_OF[only].problem);
       return this.#node.driver.inspect().state.configs.configsOf('TOPIC', topic.name).size > 0;
@@ -133,6 +148,12 @@ export class TopicsView {
     }
     return rows;
   }
+}
+
+/** A topic whose configs the user may not read is shown without them. */
+async function withAllowedConfigs(rows: readonly TopicRow[], { rights }: Viewer): Promise<readonly TopicRow[]> {
+  const mayRead = await rights.filter(DESCRIBE_CONFIGS, () => rows.map(({ name }) => name));
+  return mayRead === null ? rows : rows.map((row) => (mayRead(row.name) ? row : { ...row, configs: [] }));
 }
 
 /**

@@ -5,12 +5,15 @@
 import { setTimeout } from 'node:timers/promises';
 import { messageOf, QuorateError } from '../../base/error.ts';
 import { findHealth, proposed } from '../../client/health/find-health.ts';
-import { evaluateHealth, type Proposal } from '../../client/health/health-verdict.ts';
+import { evaluateHealth, type HealthFindings, type Proposal } from '../../client/health/health-verdict.ts';
 import { refusedCaller, surveyControllers } from '../../client/health/survey.ts';
 import { logFault } from '../http/json-response.ts';
 import type { Verdict } from './api.ts';
 import type { ConsoleReader } from './console-client.ts';
 import { asOf } from './console-node.ts';
+import type { VisibleCounts } from './rights/visible-counts.ts';
+import { visibleFindings } from './rights/visible-findings.ts';
+import type { Viewer } from './rights/visible-topics.ts';
 
 const INTERVAL_MS = 5_000;
 /** Checks continue for this long after the last request. */
@@ -24,6 +27,8 @@ export class Verdicts {
   readonly #client: ConsoleReader;
   readonly #made: () => void;
   #last: Verdict | null = null;
+  /** The facts behind that verdict, which include all topics; null: the check has failed. */
+  #findings: HealthFindings | null = null;
   /** Leader and epoch at the time of the last verdict. */
   #lastLeadership = '';
   #startedMs = Number.NEGATIVE_INFINITY;
@@ -37,8 +42,15 @@ export class Verdicts {
     client.node.history.watch(() => void setImmediate(() => this.#renew()));
   }
 
-  /** The last verdict; null: none yet, or one that the present leader contradicts. */
-  get(): Verdict | null {
+  /** The last verdict, for the topics that the user sees. `visible`: null if that is all of them. */
+  async get(viewer: Viewer, visible: VisibleCounts | null): Promise<Verdict | null> {
+    const [verdict, findings] = [this.#ofAllTopics(), this.#findings];
+    if (verdict === null || findings === null || visible === null) return verdict;
+    return { ...verdict, ...verdictOn(await visibleFindings(viewer, findings, visible)) };
+  }
+
+  /** null: there is none yet, or the present leader contradicts it. */
+  #ofAllTopics(): Verdict | null {
     const nowMs = performance.now();
     if (nowMs - this.#askedMs > INTEREST_MS) this.#last = null;
     this.#askedMs = nowMs;
@@ -65,21 +77,22 @@ export class Verdicts {
   async #make(): Promise<void> {
     const leadership = this.#leadership();
     const judgedMs = Date.now();
-    this.#last = { ...(await this.#evaluate()), judgedMs };
+    const { verdict, findings } = await this.#evaluate();
+    this.#last = { ...verdict, judgedMs };
+    this.#findings = findings;
     this.#lastLeadership = leadership;
   }
 
-  async #evaluate(): Promise<Omit<Verdict, 'judgedMs'>> {
+  async #evaluate(): Promise<{ verdict: Omit<Verdict, 'judgedMs'>; findings: HealthFindings | null }> {
     try {
       const survey = await surveyControllers(this.#client, this.#client.addresses());
-      const { healthy, problems, remarks, canLose } = evaluateHealth(
-        await findHealth(this.#client, survey, () => this.#propose()),
-      );
-      return { healthy, problems, remarks, canLose };
+      const findings = await findHealth(this.#client, survey, () => this.#propose());
+      return { verdict: verdictOn(findings), findings };
     } catch (thrown) {
       if (!(thrown instanceof QuorateError)) logFault(this.#client.node.log, 'verdict', thrown);
       const message = `the cluster cannot be checked from here: ${messageOf(thrown)}`;
-      return { healthy: false, problems: [{ code: 'not-judged', message }], remarks: [], canLose: null };
+      const problems = [{ code: 'not-judged', message }] as const;
+      return { verdict: { healthy: false, problems, remarks: [], canLose: null }, findings: null };
     }
   }
 
@@ -117,4 +130,9 @@ export class Verdicts {
     const { leaderId, epoch } = asOf(this.#client.node);
     return `${leaderId ?? 'none'} ${epoch}`;
   }
+}
+
+function verdictOn(findings: HealthFindings): Omit<Verdict, 'judgedMs'> {
+  const { healthy, problems, remarks, canLose } = evaluateHealth(findings);
+  return { healthy, problems, remarks, canLose };
 }

@@ -10,10 +10,12 @@ import { type Failure, QuorateError } from '../../base/error.ts';
 import type { BytesMethod } from '../../net/channel/service-definitions.ts';
 import { type FailedCall, failedCall } from '../../net/channel/status.ts';
 import { type Arrival, clientOf } from '../../net/port/port.ts';
+import { type ConsoleUser, contextOf } from '../../schema/request-context.ts';
 import type { Authorizer } from '../access/authorizer.ts';
 import { type Caller, consulted } from '../access/caller.ts';
+import { consoleUserOf } from '../access/console-user.ts';
 
-type AnyCall = Pick<ServerWritableStream<Buffer, Buffer>, 'getPeer' | 'getAuthContext'>;
+type AnyCall = Pick<ServerWritableStream<Buffer, Buffer>, 'getPeer' | 'getAuthContext' | 'request'>;
 
 export class AccessControl {
   readonly #authorizer: Authorizer;
@@ -39,12 +41,22 @@ export class AccessControl {
     });
   }
 
-  /** Asks the plug-ins whether the client may use a method; null: there is nothing to ask. */
+  /**
+   * Finds out for whom a console sends the call, and asks the plug-ins whether that client may use the method. null:
+   * there is nothing to wait for. Throws MALFORMED_MESSAGE.
+   */
   consult(call: AnyCall, method: BytesMethod): Promise<unknown> | null {
-    if (!this.#authorizer.hasPlugins || method.role === 'anyone') return null;
-    const caller = this.#ofConnection.get(call.getPeer());
+    if (method.role === 'anyone') return null;
+    const user = method.responseStream ? null : contextOf(call.request).consoleUser;
+    const { hasPlugins } = this.#authorizer;
+    if (!hasPlugins && user === null) return null;
+    const caller = hasPlugins ? this.#ofConnection.get(call.getPeer()) : this.callerOf(call);
     if (caller === undefined) return Promise.reject(new QuorateError('UNREACHABLE', 'the connection is closed'));
-    return consultOnMethod(caller, method).then((client) => this.#ofCall.set(call, client));
+    return this.#consultAs(caller, user, method).then((client) => this.#ofCall.set(call, client));
+  }
+
+  async #consultAs(sender: Caller, user: ConsoleUser | null, method: BytesMethod): Promise<Caller> {
+    return consultOnMethod(user === null || !sender.isKnown ? sender : await consoleUserOf(sender, user), method);
   }
 
   /** The caller for the commands of this call. */

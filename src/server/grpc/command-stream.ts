@@ -34,7 +34,9 @@ import {
 import { type Command, isRead } from '../../schema/commands/commands.ts';
 import type { CommandResult, Origin } from '../../schema/descriptions.ts';
 import { failureOf } from '../../schema/refuse.ts';
+import type { ClientContext, ConsoleUser } from '../../schema/request-context.ts';
 import type { Caller } from '../access/caller.ts';
+import { consoleUserOf } from '../access/console-user.ts';
 import { givenBy } from '../access/mutation-client.ts';
 import { withRequester } from '../access/requester.ts';
 import { consultedOn, noteBroker, submitFor } from '../access/submit-for.ts';
@@ -132,7 +134,7 @@ export class CommandStream {
   #receive(bytes: Buffer): void {
     if (this.#state !== 'open') return;
     const frame = {
-      next: commandCursor(this.#name, bytes, this.#noteSystemUser),
+      next: commandCursor(this.#name, bytes, this.#noteContext),
       bytes: bytes.length + CHUNK_OVERHEAD_BYTES,
     };
     this.#frames.push(frame);
@@ -141,7 +143,11 @@ export class CommandStream {
     this.#settle();
   }
 
-  readonly #noteSystemUser = (systemUser: string | null): void => {
+  /** On whose behalf the console of another controller sends the commands; null: the client sends its own. */
+  #consoleUser: ConsoleUser | null = null;
+
+  readonly #noteContext = ({ systemUser, consoleUser }: ClientContext): void => {
+    this.#consoleUser = consoleUser ?? this.#consoleUser;
     if (systemUser !== null) this.#origin = { ...this.#origin, systemUser };
   };
 
@@ -186,15 +192,21 @@ export class CommandStream {
     const caller = this.#caller;
     const refusal = this.#tooMany();
     if (refusal !== null) this.#respond(number, { kind: 'failed', failure: refusal, leader: null });
-    else if (caller?.consult !== undefined) void this.#submitAfterVerdict(number, command, caller);
+    else if (caller !== null && (caller.consult !== undefined || this.#consoleUser !== null))
+      void this.#submitAfterVerdict(number, command, caller);
     else this.#submit(number, command, caller);
   }
 
-  async #submitAfterVerdict(number: number, command: Command, caller: Caller): Promise<void> {
+  async #submitAfterVerdict(number: number, sent: Command, sender: Caller): Promise<void> {
     this.#awaitsVerdict = true;
     this.#settle();
     try {
-      const client = await consultedOn(caller, command);
+      const user = this.#consoleUser;
+      const caller = user === null ? sender : await consoleUserOf(sender, user);
+      const client = await consultedOn(caller, sent);
+      const isForwarded = user !== null && caller !== sender;
+      const command = isForwarded ? withRequester(client, sent) : sent;
+      if (isForwarded) this.#origin = { principal: user.principal, address: user.address };
       if (this.#state === 'closed') return;
       if (client.mayAskAgain?.(command) !== true) this.#submit(number, command, client);
       else await new Promise<void>((responded) => this.#submit(number, command, client, responded));

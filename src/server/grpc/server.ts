@@ -263,7 +263,12 @@ function register(
       });
   };
   const handle: Handler = (call, account) => {
-    const verdict = access?.consult(call, method) ?? null;
+    let verdict: Promise<unknown> | null;
+    try {
+      verdict = access?.consult(call, method) ?? null;
+    } catch (error) {
+      verdict = Promise.reject(error);
+    }
     if (verdict === null) {
       handleNow(call, account);
       return;

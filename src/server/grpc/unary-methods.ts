@@ -29,7 +29,7 @@ import { type Message, message } from '../../schema/message.ts';
 import { type DescribeNode, nodeDescription, nodeQuery } from '../../schema/node-description.ts';
 import { changeVoters, describeQuorum, transferLeadership } from '../../schema/quorum-requests.ts';
 import { failureOf } from '../../schema/refuse.ts';
-import { systemUserOf } from '../../schema/request-context.ts';
+import { contextOf } from '../../schema/request-context.ts';
 import type { Caller } from '../access/caller.ts';
 import { givenBy } from '../access/mutation-client.ts';
 import { withRequester } from '../access/requester.ts';
@@ -151,8 +151,10 @@ export class UnaryMethods {
   }
 
   #originOf(call: UnaryCall): Origin {
-    const origin = { principal: this.#access?.callerOf(call)?.name ?? null, address: call.getPeer() };
-    const systemUser = systemUserOf(call.request);
+    const { systemUser, consoleUser } = contextOf(call.request);
+    const caller = this.#access?.callerOf(call);
+    const isForwarded = consoleUser !== null && caller?.isAnonymous === false;
+    const origin = { principal: caller?.name ?? null, address: isForwarded ? consoleUser.address : call.getPeer() };
     return systemUser === null ? origin : { ...origin, systemUser };
   }
 

@@ -7,18 +7,22 @@
  * 2. Pages of other sites cannot change anything (same-site.ts).
  * 3. Errors of a route are answered; those that are not typed failures are also logged.
  * 4. If there are passwords, each request is authorized by the one that it contains (Basic, RFC 7617), not by an
- *    earlier one.
+ *    earlier one. A remembered password ends as soon as its user is removed or gets another one.
+ * 5. No handler runs without the rights that its route declares (http-access.ts).
+ * 6. The login and the right of an open event stream are checked again every second.
  */
 
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
+import { setTimeout as after } from 'node:timers/promises';
 import { must } from '../../base/assert.ts';
-import { type Failure, QuorateError } from '../../base/error.ts';
+import { QuorateError } from '../../base/error.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import type { Log } from '../../base/log.ts';
 import { accountOf, mostIdle } from '../../net/budget/connection-budget.ts';
 import { clientOf } from '../../net/port/port.ts';
 import type { Caller } from '../access/caller.ts';
+import { admit, type GuardedNode, runRoute } from './http-access.ts';
 import { type HttpEvents, type HttpRequest, type HttpResponse, parametersOf, REST, type Route } from './http-route.ts';
 import { failureResponse, logFault, nothingAt, refusal } from './json-response.ts';
 import { foreignChange } from './same-site.ts';
@@ -29,12 +33,19 @@ export interface HttpListenerOptions {
   /** Host names of this machine, in lower case. */
   readonly names: ReadonlySet<string>;
   readonly log: Log;
-  /** How long a correct password is remembered on a connection before it is checked again (default 60,000). */
-  readonly passwordMemoryMs?: number;
+  /** Left out: this listener has no ACLs. */
+  readonly node?: GuardedNode;
 }
 
-/** The rights of the user with this password; null: there is none. */
-export type Login = (name: string, password: string) => Promise<Caller | null>;
+/** A user whose password was accepted. */
+export interface LoggedIn {
+  readonly caller: Caller;
+  /** Whether that password is still valid. */
+  readonly isCurrent: () => boolean;
+}
+
+/** null: no user has this password. */
+export type Login = (name: string, password: string) => Promise<LoggedIn | null>;
 
 /** Tells clients that they can send a password; browsers then ask for one. */
 const ASK_FOR_PASSWORD = { 'WWW-Authenticate': 'Basic realm="Quorate", charset="UTF-8"' };
@@ -49,12 +60,16 @@ interface Client {
    * The credentials of the last request, who sent it, and until when that counts: deriving keys takes time, and
    * passwords change.
    */
-  last: (Known & { readonly credentials: string; readonly untilMs: number }) | null;
+  last: (Known & { readonly credentials: string; readonly isValid: () => boolean }) | null;
 }
 
 /** Who sends a request, and how the client has logged in. */
 type Known = { readonly caller: Caller | null } & Pick<HttpRequest, 'login'>;
 
+/** An event stream, and the check of whether its client may still read it. */
+type CheckedEvents = HttpEvents & { readonly isAllowed: () => Promise<boolean> };
+
+/** How long a password is remembered on a connection. A Java plug-in does not report that one has changed. */
 const PASSWORD_MEMORY_MS = 60_000;
 const MAX_CONNECTIONS = 500;
 const MAX_EVENT_STREAMS = 100;
@@ -68,6 +83,7 @@ const REQUEST_TIMEOUT_MS = 10_000;
 const MAX_UNREAD_BYTES = 1024 * 1024;
 /** How often a comment is sent, so that dead connections are noticed. */
 const KEEP_ALIVE_MS = 15_000;
+const STREAM_CHECK_MS = 1_000;
 
 /** The page loads nothing from other sites, and no other site may embed it. */
 const SAFE_HEADERS = {
@@ -159,7 +175,7 @@ export class HttpListener {
     }
   }
 
-  async #route(request: IncomingMessage): Promise<HttpResponse | HttpEvents> {
+  async #route(request: IncomingMessage): Promise<HttpResponse | CheckedEvents> {
     const [path = '/', search = ''] = splitOnce(request.url ?? '/', '?');
     const method = request.method === 'HEAD' ? 'GET' : request.method;
     let isKnownPath = false;
@@ -168,22 +184,34 @@ export class HttpListener {
       if (parameters === null || (route.path === REST && isKnownPath)) continue;
       isKnownPath = true;
       if (route.method !== method) continue;
-      const client = must(this.#clients.get(request.socket), 'the connection was not accepted by this listener');
-      const { caller, login } = await forRoute(await this.#authenticate(client, request.headers.authorization), route);
-      const refused = caller && routeRefusal(caller, route);
-      if (refused?.code === 'UNKNOWN_SERVER_ERROR') return refusal(refused.code, refused.message, 503);
-      if (refused) {
-        const response = refusal(refused.code, refused.message, caller?.isKnown === true ? 403 : 401);
-        return response.status === 401 && client.login !== null ? { ...response, headers: ASK_FOR_PASSWORD } : response;
-      }
-      const body = route.method === 'POST' ? await this.#readChange(request) : { json: null };
-      if (!('json' in body)) return body;
-      const pluginCaller = caller?.hasJavaAuthorizer === true ? caller : undefined;
-      const sender = { pluginCaller, principal: caller?.name ?? null, login, address: clientOf(request.socket) };
-      return route.handle({ parameters, query: new URLSearchParams(search), body: body.json, ...sender });
+      return this.#serve(route, request, { parameters, query: new URLSearchParams(search) });
     }
     if (isKnownPath) return refusal('INVALID_ARGUMENT', `the method ${request.method} is not allowed here`, 405);
     return nothingAt(path);
+  }
+
+  async #serve(
+    route: Route,
+    request: IncomingMessage,
+    target: Pick<HttpRequest, 'parameters' | 'query'>,
+  ): Promise<HttpResponse | CheckedEvents> {
+    const { node } = this.#options;
+    const client = must(this.#clients.get(request.socket), 'the connection was not accepted by this listener');
+    const authenticate = (): Promise<Known> => this.#authenticate(client, request.headers.authorization);
+    const known = await authenticate();
+    const { caller, refused } = await admit(known.caller, route, node);
+    if (refused?.status === 401 && client.login !== null) return { ...refused, headers: ASK_FOR_PASSWORD };
+    if (refused !== null) return refused;
+    const body = route.method === 'POST' ? await this.#readChange(request) : { json: null };
+    if (!('json' in body)) return body;
+    // With plug-ins, only the caller that was consulted has a name.
+    const login = caller && known.login && 'certificateOf' in known.login ? { certificateOf: caller } : known.login;
+    const sender = { principal: caller?.name ?? null, login, address: clientOf(request.socket) };
+    const result = await runRoute(route, { ...target, body: body.json, ...sender }, caller, node);
+    if (!('events' in result)) return result;
+    const isAllowed = async (): Promise<boolean> =>
+      (await admit((await authenticate()).caller, route, node)).refused === null;
+    return { ...result, isAllowed };
   }
 
   /** The client of one request. A wrong password gives the same rights as none. */
@@ -195,17 +223,18 @@ export class HttpListener {
     };
     const credentials = /^Basic +([\w+/=-]+) *$/i.exec(authorization ?? '')?.[1];
     if (client.login === null || credentials === undefined) return connected;
-    if (client.last?.credentials !== credentials || performance.now() >= client.last.untilMs) {
+    if (client.last?.credentials !== credentials || !client.last.isValid()) {
       const [name = '', password = ''] = splitOnce(Buffer.from(credentials, 'base64').toString(), ':');
-      const caller = await this.#login(client.login, name, password);
-      const untilMs = performance.now() + (this.#options.passwordMemoryMs ?? PASSWORD_MEMORY_MS);
-      const known: Known = caller === null ? connected : { caller, login: { name, password } };
-      client.last = { ...known, credentials, untilMs };
+      const user = await this.#login(client.login, name, password);
+      const untilMs = performance.now() + PASSWORD_MEMORY_MS;
+      const known: Known = user === null ? connected : { caller: user.caller, login: { name, password } };
+      const isValid = (): boolean => performance.now() < untilMs && (user?.isCurrent() ?? true);
+      client.last = { ...known, credentials, isValid };
     }
     return client.last;
   }
 
-  async #login(login: Login, name: string, password: string): Promise<Caller | null> {
+  async #login(login: Login, name: string, password: string): Promise<LoggedIn | null> {
     if (!this.#maxLogins.tryAdmit(this.#logins))
       throw new QuorateError('OVERLOADED', `${MAX_LOGINS} clients are logging in already; try again`);
     this.#logins++;
@@ -234,7 +263,7 @@ export class HttpListener {
     }
   }
 
-  #stream({ events }: HttpEvents, response: ServerResponse): void {
+  #stream({ events, isAllowed }: CheckedEvents, response: ServerResponse): void {
     if (!this.#maxStreams.tryAdmit(this.#streams)) {
       send(
         null,
@@ -248,6 +277,7 @@ export class HttpListener {
     response.writeHead(200, { ...SAFE_HEADERS, ...type });
     response.flushHeaders();
     const write = (text: string): void => {
+      if (response.writableEnded) return;
       if (response.writableLength > MAX_UNREAD_BYTES) response.destroy();
       else response.write(text);
       accountOf(response.req.socket).noteWrite();
@@ -259,6 +289,18 @@ export class HttpListener {
       clearInterval(keepAlive);
       stop();
     });
+    void this.#endWithRight(response, isAllowed);
+  }
+
+  /** Invariant 6. The page connects again, and then gets the reason. */
+  async #endWithRight(response: ServerResponse, isAllowed: () => Promise<boolean>): Promise<void> {
+    try {
+      do await after(STREAM_CHECK_MS, undefined, { ref: false });
+      while (!response.destroyed && (await isAllowed()));
+    } catch (thrown) {
+      if (!(thrown instanceof QuorateError)) logFault(this.#options.log, response.req.url, thrown);
+    }
+    response.end();
   }
 }
 
@@ -280,20 +322,4 @@ function send(request: IncomingMessage | null, response: ServerResponse, result:
   const waitingBytes = response.socket === null ? bytes.length : 0;
   response.once('close', () => account.hold(-waitingBytes));
   account.hold(waitingBytes);
-}
-
-function routeRefusal(caller: Caller, { method, path, role }: Route): Failure | null {
-  return role && caller.authorizeRequest(`${method} ${path}`, role);
-}
-
-/** Consults the Java plug-ins, if there are any. Probes have no role, and never wait for them. */
-async function forRoute(known: Known, route: Route): Promise<Known> {
-  if (known.caller?.consult === undefined || route.role === null) return known;
-  const caller = await known.caller.consult({ api: `${route.method} ${route.path}` }, (who) =>
-    routeRefusal(who, route),
-  );
-  return {
-    caller,
-    login: known.login !== null && 'certificateOf' in known.login ? { certificateOf: caller } : known.login,
-  };
 }

@@ -3,7 +3,9 @@
 import { QuorateError } from '../../base/error.ts';
 import type { Role } from '../../base/roles.ts';
 import type { NamedPassword } from '../../base/sasl.ts';
+import type { Need } from '../../schema/commands/needs.ts';
 import type { Caller } from '../access/caller.ts';
+import type { RequestRights } from './request-rights.ts';
 
 /** One request. Everything in it may come from users. */
 export interface HttpRequest {
@@ -16,8 +18,8 @@ export interface HttpRequest {
   readonly principal: string | null;
   /** How the client has logged in; null: not at all. A password is secret. */
   readonly login: NamedPassword | { readonly certificateOf: Caller } | null;
-  /** Only with a Java authorizer, which also decides about each command that the request causes. */
-  readonly pluginCaller?: Caller | undefined;
+  /** For the topics and other resources that the response shows, and for the commands that the request causes. */
+  readonly rights: RequestRights;
   /** `address:port` of the client. */
   readonly address: string;
 }
@@ -40,14 +42,31 @@ export interface HttpEvents {
   readonly events: (send: SendEvent) => () => void;
 }
 
-export interface Route {
+interface Served {
   readonly method: 'GET' | 'POST';
   /** Such as `/api/topics/:name`. A path that ends in `*` matches everything after it. */
   readonly path: string;
-  /** The role that a client needs on a listener with mtls; null: none, as for probes. */
-  readonly role: Role | null;
   handle(request: HttpRequest): HttpResponse | HttpEvents | Promise<HttpResponse | HttpEvents>;
 }
+
+/** A route for every client, such as a probe. It must show nothing of the metadata. */
+interface OpenRoute extends Served {
+  readonly role: null;
+}
+
+export interface GuardedRoute extends Served {
+  /** The role that a client needs. With ACLs, `readOnly` means Describe on the cluster, and `admin` Alter. */
+  readonly role: Role;
+  /** What it needs besides, for the resources in its path. A list leaves out denied items by `HttpRequest.rights`. */
+  readonly needs: (parameters: HttpRequest['parameters']) => readonly Need[];
+  /** The response to a client that has logged in, but gets no verdict because a plug-in fails. Default: status 503. */
+  readonly withoutVerdict?: () => HttpResponse;
+}
+
+export type Route = OpenRoute | GuardedRoute;
+
+/** The needs of a route whose role is enough. */
+export const ONLY_THE_ROLE: GuardedRoute['needs'] = () => [];
 
 /** The path of a route for every address that no other route has. */
 export const REST = '/*';

@@ -4,10 +4,11 @@ import { METRICS_COMPAT, type NodeConfig } from '../../config/config.ts';
 import type { ControllerNode } from '../console/console-node.ts';
 import { consoleRoutes } from '../console/console-routes.ts';
 import { consolePage } from '../http/console-page.ts';
-import type { HttpResponse, Route } from '../http/http-route.ts';
+import { type HttpResponse, ONLY_THE_ROLE, type Route } from '../http/http-route.ts';
 import { refusal } from '../http/json-response.ts';
 import { probeRoutes, type Ready } from '../http/probe-routes.ts';
-import { EXPOSITION_TYPE } from '../metrics/exposition.ts';
+import { EXPOSITION_TYPE, expose } from '../metrics/exposition.ts';
+import { PROCESS_METRICS } from '../metrics/process-metrics.ts';
 import type { NodeMetrics } from './node-metrics.ts';
 import type { Readiness } from './readiness.ts';
 
@@ -28,7 +29,10 @@ export function httpRoutes(node: ServedNode): readonly Route[] {
   ];
 }
 
-/** `/metrics`, for Prometheus. */
+/**
+ * `/metrics`, for Prometheus. While a Java plug-in fails, nobody can be authorized. A client that has logged in then
+ * gets only the number of failing plug-ins, so that an alert can name the cause.
+ */
 export function metricsRoute(metrics: Pick<NodeMetrics, 'text'>): Route {
   const respond = async (requested: string | null): Promise<HttpResponse> => {
     const compat = METRICS_COMPAT.find((known) => known === requested);
@@ -36,7 +40,15 @@ export function metricsRoute(metrics: Pick<NodeMetrics, 'text'>): Route {
       return refusal('INVALID_ARGUMENT', `compat is '${requested}'; allowed: ${METRICS_COMPAT.join(', ')}`, 400);
     return { type: EXPOSITION_TYPE, body: await metrics.text(compat) };
   };
-  return { method: 'GET', path: '/metrics', role: 'readOnly', handle: ({ query }) => respond(query.get('compat')) };
+  const { quorate_failing_plugins } = PROCESS_METRICS;
+  return {
+    method: 'GET',
+    path: '/metrics',
+    role: 'readOnly',
+    needs: ONLY_THE_ROLE,
+    withoutVerdict: () => ({ type: EXPOSITION_TYPE, body: expose({ quorate_failing_plugins }, null) }),
+    handle: ({ query }) => respond(query.get('compat')),
+  };
 }
 
 /**

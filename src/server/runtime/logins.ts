@@ -13,7 +13,7 @@ import { type CredentialSource, KnownUsers } from '../../net/sasl/known-users.ts
 import { tokenSigner } from '../../net/sasl/token-signer.ts';
 import { tlsSessionOf } from '../../net/tls/tls-session.ts';
 import type { Authorizer } from '../access/authorizer.ts';
-import type { Caller } from '../access/caller.ts';
+import type { LoggedIn } from '../http/http-listener.ts';
 import { type LoginOptions, loginOf } from '../kafka/sasl-session.ts';
 import type { JavaLogins } from './java-logins.ts';
 
@@ -75,7 +75,7 @@ export class Logins {
     name: string,
     password: string,
     failed: (message: string) => void,
-  ): Promise<Caller | null> {
+  ): Promise<LoggedIn | null> {
     let endTurn = await this.#takeTurn();
     const withoutTurn: WithoutTurn = async (waiting) => {
       endTurn();
@@ -106,7 +106,7 @@ async function tryLogin(
   name: string,
   password: string,
   withoutTurn: WithoutTurn,
-): Promise<Caller | string[]> {
+): Promise<LoggedIn | string[]> {
   if (login.obstacle !== undefined) return [login.obstacle];
   const mechanisms = login.mechanisms.filter(isSaslMechanism);
   if (mechanisms.length === 0) return ['HTTP needs a password: add SCRAM-SHA-512 to the mechanisms of the listener'];
@@ -123,7 +123,9 @@ async function tryLogin(
         return step.bytes;
       });
       const [identity] = accepted;
-      if (identity !== undefined) return login.callerOf(identity.user, loginOf(mechanism, identity));
+      if (identity === undefined) continue;
+      const { user, isCurrent = () => true } = identity;
+      return { caller: login.callerOf(user, loginOf(mechanism, identity)), isCurrent };
     } catch (thrown) {
       if (!(thrown instanceof QuorateError)) throw thrown;
       reasons.add(thrown.message);

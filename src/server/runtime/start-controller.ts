@@ -311,7 +311,12 @@ export async function startHoldingController(
     stopped,
     describe,
   });
-  const http: HttpListener = new HttpListener({ routes, names: namesOf(config), log });
+  const http: HttpListener = new HttpListener({
+    routes,
+    names: namesOf(config),
+    log,
+    node: { acls: () => state().acls, whyNotReady: () => readiness.problem },
+  });
   const address = await ports.open({ grpc, kafka, http, onLoginOutage: () => driver.noteLoginOutage() }, metadata);
   const { clusterId, directoryId } = driver.status();
   log('info', 'controller-started', { clusterId, directoryId, address });

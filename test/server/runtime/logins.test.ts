@@ -56,10 +56,17 @@ beforeEach(async () => {
     maxSessionMs: 0,
   };
   http = new HttpListener({
-    routes: [{ method: 'GET', path: '/who', role: 'readOnly', handle: ({ principal }) => json({ principal }) }],
+    routes: [
+      {
+        method: 'GET',
+        path: '/who',
+        role: 'readOnly',
+        needs: () => [],
+        handle: ({ principal }) => json({ principal }),
+      },
+    ],
     names: new Set(),
     log: () => undefined,
-    passwordMemoryMs: 0,
   });
   const logins = new Logins();
   const failed = (message: string): void => void lines.push(message);

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { epoch, offset } from '../../../src/base/ids.ts';
 import type { NodeStatus } from '../../../src/schema/descriptions.ts';
 import { probeRoutes } from '../../../src/server/http/probe-routes.ts';
+import { RequestRights } from '../../../src/server/http/request-rights.ts';
 import { withBroker } from '../../../src/server/runtime/broker-probes.ts';
 import { Readiness } from '../../../src/server/runtime/readiness.ts';
 import { controllerDescription } from '../../fixtures/descriptions.ts';
@@ -65,7 +66,14 @@ test('/readyz lists the individual checks only with ?verbose', async () => {
   const readiness = new Readiness(800);
   readiness.update(status({}), 900);
   const route = probeRoutes(readiness).find(({ path }) => path === '/readyz');
-  const request = { parameters: {}, body: null, principal: null, login: null, address: '' };
+  const request = {
+    parameters: {},
+    body: null,
+    principal: null,
+    login: null,
+    address: '',
+    rights: new RequestRights(null),
+  };
   const get = async (query: string) => route?.handle({ ...request, query: new URLSearchParams(query) });
   const verdict = 'not ready: leader 2 has not responded for 0.9 s\n';
   expect(await get('')).toMatchObject({ status: 503, body: verdict });
@@ -79,7 +87,14 @@ test("/readyz fails while the node's broker is not serving, unless that check is
     withBroker(controller, () => 'the broker is fenced'),
     controller,
   );
-  const request = { parameters: {}, body: null, principal: null, login: null, address: '' };
+  const request = {
+    parameters: {},
+    body: null,
+    principal: null,
+    login: null,
+    address: '',
+    rights: new RequestRights(null),
+  };
   const ask = (query: string) =>
     routes.find(({ path }) => path === '/readyz')?.handle({ ...request, query: new URLSearchParams(query) });
   expect(await ask('verbose')).toMatchObject({

@@ -38,6 +38,7 @@ interface Identity {
   readonly host: string;
   readonly isAnonymous: boolean;
   readonly isForwarded: boolean;
+  readonly isAtConsole?: true;
   /** null: it has no principal. Rejects with PluginError. */
   readonly identify: (isOfMember: boolean) => Promise<PluginPrincipal | null>;
 }
@@ -60,6 +61,7 @@ const NOT_CONSULTED = refusing(() => failure('UNKNOWN_SERVER_ERROR', 'this is a 
 
 class PluginCaller implements Caller {
   name: string | null = null;
+  serializedPrincipal: string | null = null;
   isSuper = false;
   readonly isKnown = true;
   readonly isAnonymous: boolean;
@@ -134,8 +136,16 @@ class PluginCaller implements Caller {
     return this.#rights.aclsAllow(need);
   }
 
-  onBehalfOf(name: string, host: string, principal: PluginPrincipal = { name, bytes: null }): Caller {
-    return this.#forwardedClient(host, async () => principal);
+  aclsDeny(need: Need): boolean {
+    return this.#rights.aclsDeny(need);
+  }
+
+  onBehalfOf(name: string, host: string, bytes: string | null = null): Caller {
+    return this.#forwardedClient(host, async () => ({ name, bytes }));
+  }
+
+  atConsole(): Caller {
+    return new PluginCaller(this.#options, { ...this.#client, isAtConsole: true }, null);
   }
 
   async readForwarded(bytes: Uint8Array, host: string): Promise<Forwarded | Failure> {
@@ -143,7 +153,7 @@ class PluginCaller implements Caller {
       const principal = await this.#deserialize(bytes);
       if (isFailure(principal)) return principal;
       const { name, isByToken = false } = principal;
-      return { name, isByToken, caller: this.onBehalfOf(name, host, principal) };
+      return { name, isByToken, caller: this.#forwardedClient(host, async () => principal) };
     } catch (thrown) {
       if (!(thrown instanceof PluginError)) throw thrown;
       // The request itself fails, because a broker hides the error of an Envelope from its client.
@@ -170,6 +180,7 @@ class PluginCaller implements Caller {
     const isOfMember = !isForwarded && MEMBER_REQUESTS.has(request.api);
     const principal = await identify(isOfMember);
     this.name = principal?.name ?? null;
+    this.serializedPrincipal = principal?.bytes ?? null;
     const refuse = (what: string, message: string): Failure => this.#options.refuse(this.name, what, message);
     const authorizer = plugins.authorizer();
     if (principal === null) {
@@ -179,7 +190,7 @@ class PluginCaller implements Caller {
     else if (authorizer === null) {
       const rights = builtIn(principal.name, host);
       this.isSuper = rights.isSuper;
-      this.#rights = rights;
+      this.#rights = this.#client.isAtConsole ? rights.atConsole() : rights;
     } else {
       const client = { principal, listener: plugins.name, host, peer: connected.peer };
       const context = { clientId: 'quorate', ...request, apiKey: apiKeyFor(request.api), ...client };

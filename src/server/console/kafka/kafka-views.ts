@@ -36,7 +36,7 @@ const GROUP_TOOLS: Readonly<Record<string, string>> = { share: 'kafka-share-grou
 /** A broker requires this to list all groups, and to describe its directories. */
 const DESCRIBE_CLUSTER = onCluster('DESCRIBE');
 
-type SessionRequest = Pick<HttpRequest, 'login'>;
+type SessionRequest = Pick<HttpRequest, 'login' | 'rights'>;
 
 export class KafkaViews {
   readonly #node: ConsoleNode;
@@ -164,14 +164,23 @@ export class KafkaViews {
   }
 
   /** null: all that the brokers return. */
-  async #visibleTo({ login }: SessionRequest, listGroups: () => Promise<readonly string[]>): Promise<Visible | null> {
+  async #visibleTo(
+    { login, rights: own }: SessionRequest,
+    listGroups: () => Promise<readonly string[]>,
+  ): Promise<Visible | null> {
     const rights = new UserRights(login, this.#node.config);
-    if (!rights.isLimited) return null;
+    const describe = (resourceType: 'GROUP' | 'TOPIC') => ({ operation: 'DESCRIBE', resourceType }) as const;
+    if (!rights.isLimited && !own.isLimited(describe('GROUP')) && !own.isLimited(describe('TOPIC'))) return null;
+    // The brokers see the address of this node, so they cannot apply an ACL that denies the user's host.
+    const visible = async (type: 'GROUP' | 'TOPIC', names: readonly string[]): Promise<ReadonlySet<string>> => {
+      const maySee = await own.filter(describe(type), () => names);
+      return rights.describable(type, maySee === null ? names : names.filter(maySee));
+    };
     const groups = await listGroups();
     const topics = Array.from(this.#node.driver.inspect().state.topics.all(), ({ name }) => name);
     return {
-      groups: await rights.describable('GROUP', groups),
-      topics: await rights.describable('TOPIC', topics),
+      groups: await visible('GROUP', groups),
+      topics: await visible('TOPIC', topics),
     };
   }
 

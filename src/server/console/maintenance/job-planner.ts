@@ -25,6 +25,7 @@ import type { Command } from '../../../schema/commands/commands.ts';
 import type { ChangeResult } from '../api.ts';
 import type { Change, ChangeContext } from '../change-context.ts';
 import type { KafkaViews } from '../kafka/kafka-views.ts';
+import { asController } from '../rights/user-readers.ts';
 
 const KEPT_MS = 10 * 60_000;
 /** This controller makes their replies in steps, but would decode the leader's in one. */
@@ -46,7 +47,7 @@ type JobChange = Change<'decommission' | 'rebalance' | 'set-replication-factor'>
 
 interface KeptPlan {
   readonly id: string;
-  /** The command line, which says what was asked for. */
+  /** Who has asked for what. Another user may not see the same topics. */
   readonly asked: string;
   readonly prepared: PreparedJob;
   readonly expiry: NodeJS.Timeout;
@@ -63,17 +64,18 @@ export class JobPlanner {
 
   async carryOut(change: JobChange, context: ChangeContext): Promise<ChangeResult> {
     const command = context.line(...wordsOf(change));
+    const asked = `${context.session.principal} ${command}`;
     const prepared =
       change.dryRun || change.planId === undefined
         ? await this.#prepare(change, context)
-        : this.#keptPlan(change.planId, command);
+        : this.#keptPlan(change.planId, asked);
     if (prepared.command === null) {
       const notes = prepared.plan.notes.map((note) => ` Note: ${note}.`).join('');
       return { command, message: `${nothingToDoText(requestOf(change))}${notes}`, isNeedless: true };
     }
     if (change.dryRun) {
       const { moves, copiedReplicas, copiedBytes, brokers, worstTopic, notes } = prepared.plan;
-      const id = this.#keep(command, prepared);
+      const id = this.#keep(asked, prepared);
       const plan = { id, partitions: moves.length, copiedReplicas, copiedBytes, brokers, notes };
       return { command, message: purposeOf(change), plan: { ...plan, worstTopicLines: worstTopicLines(worstTopic) } };
     }
@@ -87,8 +89,9 @@ export class JobPlanner {
     this.#isPlanning = true;
     try {
       const { client, execute, session } = context;
+      const local = asController(client, session);
       const sources: JobSources = {
-        admin: { execute: (each) => (LARGE_QUERIES.includes(each.kind) ? client.executeHere(each) : execute(each)) },
+        admin: { execute: (each) => (LARGE_QUERIES.includes(each.kind) ? local.executeHere(each) : execute(each)) },
         sizesOf: this.#kafka.sizesOf(session),
         disksOf: this.#kafka.disksOf(session),
         configsOf: async (_, { resources: [resource] }) =>

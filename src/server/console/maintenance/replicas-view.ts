@@ -1,22 +1,25 @@
 /** GET /api/replicas/:id: the partitions that have a replica on a broker, from this node's own state. */
 import { partitionOf } from '../../../metadata/topics.ts';
+import type { NameFilter } from '../../http/request-rights.ts';
 import type { BrokerReplica, Page } from '../api.ts';
 import { withCommandLine } from '../command-line.ts';
 import type { ConsoleNode } from '../console-node.ts';
 import type { Query } from '../query.ts';
+import { type Viewer, visibleTopics } from '../rights/visible-topics.ts';
 import type { Slices } from '../slices.ts';
 import { partitionRow } from '../topic-rows.ts';
 
 const ROWS_AT_ONCE = 4_096;
 
 /** Parameters `offset`, `limit`. */
-export function replicasView(
+export async function replicasView(
   node: ConsoleNode,
   slices: Slices,
   brokerId: number,
   query: Query,
+  viewer: Viewer,
 ): Promise<Page<BrokerReplica>> {
-  return slices.run(scan(node, brokerId, query.page()));
+  return slices.run(scan(node, brokerId, query.page(), await visibleTopics(viewer)));
 }
 
 /** The state may change between the steps, so each partition is described in the step that finds it. */
@@ -24,6 +27,7 @@ function* scan(
   node: ConsoleNode,
   brokerId: number,
   { offset, limit }: ReturnType<Query['page']>,
+  maySee: NameFilter | null,
 ): Generator<void, Page<BrokerReplica>> {
   const rows = new Int32Array(ROWS_AT_ONCE);
   const items: BrokerReplica[] = [];
@@ -33,13 +37,15 @@ function* scan(
     const { state } = node.driver.inspect();
     if (next >= state.partitions.rowEnd) break;
     const { found, nextRow } = state.partitions.scanReplicas(brokerId, next, ROWS_AT_ONCE, rows);
-    const shown = rows.subarray(Math.max(0, offset - total), Math.max(0, Math.min(found, offset + limit - total)));
-    for (const row of shown) {
-      const topic = state.topics.byNumber(state.partitions.topicNumberOf(row));
+    const topicAt = (row: number) => state.topics.byNumber(state.partitions.topicNumberOf(row));
+    const all = rows.subarray(0, found);
+    const visible = maySee === null ? all : all.filter((row) => maySee(topicAt(row)?.name ?? ''));
+    for (const row of visible.subarray(Math.max(0, offset - total), Math.max(0, offset + limit - total))) {
+      const topic = topicAt(row);
       if (topic === undefined) continue;
       items.push({ topic: topic.name, ...partitionRow(state, defaults, topic, partitionOf(topic, row)) });
     }
-    total += found;
+    total += visible.length;
     next = nextRow;
   }
   return { total, items, ...withCommandLine(node, 'topics', 'describe') };

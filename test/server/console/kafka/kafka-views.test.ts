@@ -11,6 +11,7 @@ import { Authorizer } from '../../../../src/server/access/authorizer.ts';
 import type { ConsoleNode } from '../../../../src/server/console/console-node.ts';
 import { KafkaViews } from '../../../../src/server/console/kafka/kafka-views.ts';
 import { Query } from '../../../../src/server/console/query.ts';
+import { RequestRights } from '../../../../src/server/http/request-rights.ts';
 
 const YAML = 'controllers: [{id: 1, dir: c1, listeners: {QUORATE: "127.0.0.1:9093"}}]';
 const CONFIG = nodeConfig(parseConfig('cluster.yaml', YAML).config, 1);
@@ -54,7 +55,10 @@ function consoleOf(user: string, authorizer: 'acls' | 'roles' = 'acls') {
     state: () => ({ ...state, lag: null }),
     anonymous: null,
   }).callerOf({ peer: '10.0.0.9:1', certificate: null, certificateProblem: null, user });
-  return [new KafkaViews(node as unknown as ConsoleNode), { login: { certificateOf } }] as const;
+  return [
+    new KafkaViews(node as unknown as ConsoleNode),
+    { login: { certificateOf }, rights: new RequestRights(certificateOf) },
+  ] as const;
 }
 
 test('rights on the cluster show no messages, groups or configs of topics', async () => {
