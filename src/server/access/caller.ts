@@ -28,10 +28,19 @@ export interface Connected {
   readonly isCurrent?: () => boolean;
 }
 
+/** The controller or the broker that a request claims to come from. */
+export interface Member {
+  readonly id: number;
+  /** Left out: the request names no registration. */
+  readonly brokerEpoch?: number;
+}
+
 /** What a plug-in learns about a request. Only Kafka's protocol has more than its name. */
 export interface RequestHead {
   /** Kafka's name of the request, the kind of a command, a gRPC method or an HTTP route. */
   readonly api: string;
+  /** Only for the requests in `plugins/members.ts`. */
+  readonly member?: Member | undefined;
   readonly apiVersion?: number;
   readonly clientId?: string | null;
   readonly correlationId?: number;

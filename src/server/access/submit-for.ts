@@ -10,6 +10,7 @@ import type { Command } from '../../schema/commands/commands.ts';
 import type { CommandResult, Origin } from '../../schema/descriptions.ts';
 import { type Caller, consulted, type RequestHead } from './caller.ts';
 import { submitAskingAgain } from './plugins/ask-again.ts';
+import { memberOfCommand } from './plugins/members.ts';
 
 export interface ClientCommand {
   readonly command: Command;
@@ -44,7 +45,7 @@ export function submitFor(
 export function consultedOn(
   caller: Caller,
   command: Command,
-  head: RequestHead = { api: command.kind },
+  head: RequestHead = { api: command.kind, member: memberOfCommand(command) },
 ): Promise<Caller> {
   return consulted(caller, head, (client) => client.authorizeParts(command));
 }

@@ -23,16 +23,20 @@ export function peerGuard(
   const name = METHODS[stream];
   const peer = call.getPeer();
   const host = peer.slice(0, peer.lastIndexOf(':'));
-  const atOpening = (client: Caller): Failure | null => client.authorizePeer({ name, sender: null });
+  let lastId: NodeId | null = null;
+  const check = (client: Caller): Failure | null =>
+    client.authorizePeer({
+      name,
+      // Most verdicts do not depend on it, and it may look up names.
+      get sender() {
+        return lastId === null ? null : identify(lastId, host);
+      },
+    });
   return {
-    refusal: (id) =>
-      caller.authorizePeer({
-        name,
-        // Most verdicts do not depend on it, and it may look up names.
-        get sender() {
-          return identify(id, host);
-        },
-      }),
-    watch: (ended) => watchVerdict(caller, name, atOpening, ended),
+    refusal: (id) => {
+      lastId = id;
+      return check(caller);
+    },
+    watch: (ended) => watchVerdict(caller, name, check, ended),
   };
 }

@@ -2,6 +2,7 @@
 import { messageOf } from '../../base/error.ts';
 import type { Request } from '../../net/kafka/wire/frames.ts';
 import { type Caller, consulted, type RequestHead } from '../access/caller.ts';
+import { memberOfRequest } from '../access/plugins/members.ts';
 import { guardRefusal, isOpen } from './refusals.ts';
 import { clusterOperations } from './requests/cluster-operations.ts';
 import { BROKER_LOGGER, loggerRefusal } from './requests/own-node.ts';
@@ -20,10 +21,19 @@ export function consultPlugins(
     serve(context);
     return;
   }
-  const head: RequestHead = { api, apiVersion, clientId, correlationId, software: context.client.software };
+  const head: RequestHead = {
+    api,
+    apiVersion,
+    clientId,
+    correlationId,
+    software: context.client.software,
+    member: memberOfRequest(request),
+  };
+  // As in Kafka, a heartbeat extends the session even if its broker has stopped waiting for a slow authorizer.
+  const isDropped = (): boolean => context.isOver() && api !== 'BrokerHeartbeat';
   const after = <T>(result: Promise<T>, next: (value: T) => void): void => {
     result
-      .then((value) => (context.isOver() ? undefined : next(value)))
+      .then((value) => (isDropped() ? undefined : next(value)))
       .catch((thrown: unknown) => {
         context.refused(messageOf(thrown));
         disconnect();

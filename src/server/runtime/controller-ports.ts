@@ -47,7 +47,7 @@ interface Listener {
 
 /** The newest metadata of the node, with the ACLs, users and tokens. */
 export interface NodeMetadata {
-  readonly state: () => Pick<ReadonlyState, 'acls' | 'configs' | 'topics'> & CredentialSource & TokenSource;
+  readonly state: () => Pick<ReadonlyState, 'acls' | 'brokers' | 'configs' | 'topics'> & CredentialSource & TokenSource;
   /** Why the node has not caught up since its start; null: it has. */
   readonly lag: () => Lag | null;
 }
@@ -217,8 +217,8 @@ export class ControllerPorts {
 }
 
 function accessState({ state, lag }: NodeMetadata): AuthorizedState {
-  const { acls, configs, topics } = state();
-  return { acls, configs, topics, lag: lag() };
+  const { acls, brokers, configs, topics } = state();
+  return { acls, brokers, configs, topics, lag: lag() };
 }
 
 function loginWanted({ security: { sasl } }: PortConfig): string {

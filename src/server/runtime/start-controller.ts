@@ -80,6 +80,8 @@ const SILENT_AFTER_TIMEOUTS = 2;
 /** How often to check whether the node can serve. */
 const READINESS_CHECK_MS = 200;
 const CONNECT_VOTERS_MS = 1_000;
+/** The other controller accepts a connection only after its plug-ins have decided, and they may be slow. */
+const CONNECT_WITH_PLUGINS_MS = 5_000;
 
 /** A controller that runs in this process. */
 export interface RunningController {
@@ -202,7 +204,8 @@ export async function startHoldingController(
 ): Promise<RunningController> {
   const measures = new Measures(systemClock);
   const tls = new ChannelTls(ports.first.tls, ownLogin(config));
-  const transport = new PeerTransport({ fetched: (ms) => measures.fetch.observe(ms), log, tls });
+  const peerOptions = ports.hasPlugins ? { connectTimeoutMs: CONNECT_WITH_PLUGINS_MS } : {};
+  const transport = new PeerTransport({ ...peerOptions, fetched: (ms) => measures.fetch.observe(ms), log, tls });
   const ending = new Ending({ log, lock, transport, ports, monitor: new LoopMonitor(measures.loopDelay) });
   // Uses its own NodeDisk, so that neither the log nor the history waits for the other.
   const history = new ElectionHistory(new NodeDisk(config.dir), log);

@@ -5,7 +5,9 @@ import type { NodeConfig, PortConfig } from '../../../config/config.ts';
 import type { JavaService } from '../../../jvm/java-service.ts';
 import { PluginError } from '../../../jvm/plugin-error.ts';
 import type { PluginJvm } from '../../../jvm/plugin-jvm.ts';
+import type { RequestHead } from '../caller.ts';
 import { type AuthorizedNode, JavaAuthorizer } from './java-authorizer.ts';
+import { keepsMemberAlive } from './members.ts';
 import { PrincipalBuilder } from './principal-builder.ts';
 import { builderService, listenerAt } from './services.ts';
 
@@ -15,6 +17,8 @@ export interface ListenerPlugins {
   readonly name: string;
   builder(): PrincipalBuilder | null;
   authorizer(): JavaAuthorizer | null;
+  /** See `members.ts`. */
+  keepsMemberAlive(request: RequestHead): Promise<boolean>;
   /** A heartbeat is refused only because a plug-in has failed. That must not fence its broker. */
   readonly onUndecidedHeartbeat: () => void;
 }
@@ -23,6 +27,7 @@ export class AccessPlugins {
   readonly #config: NodeConfig;
   readonly #jvm: Pick<PluginJvm, 'open'>;
   readonly #log: Log;
+  #node: AuthorizedNode | null = null;
   #builderService: JavaService | null = null;
   #builder: PrincipalBuilder | null = null;
   #authorizer: JavaAuthorizer | null = null;
@@ -35,6 +40,7 @@ export class AccessPlugins {
 
   /** Call this before a port opens. Rejects with PluginError. */
   async start(node: AuthorizedNode): Promise<void> {
+    this.#node = node;
     if (this.#hasAuthorizer) this.#authorizer = new JavaAuthorizer(this.#config, node, this.#jvm);
     await Promise.all([this.#startBuilder(), this.#authorizer?.start()]);
   }
@@ -46,6 +52,7 @@ export class AccessPlugins {
     return {
       name,
       onUndecidedHeartbeat,
+      keepsMemberAlive: (request) => keepsMemberAlive(must(this.#node, 'the plug-ins have not started'), request),
       builder: () => (principalBuilder === null ? null : this.#builder),
       authorizer: () => (this.#hasAuthorizer ? must(this.#authorizer, 'the authorizer has not started') : null),
     };

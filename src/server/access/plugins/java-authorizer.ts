@@ -9,28 +9,35 @@ import type { JavaService } from '../../../jvm/java-service.ts';
 import { PluginError } from '../../../jvm/plugin-error.ts';
 import type { PluginJvm } from '../../../jvm/plugin-jvm.ts';
 import type { ConfigsView } from '../../../metadata/configs.ts';
+import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
+import { BoundedMap } from '../../../net/bounded-map.ts';
 import { AclCommands, type Mutation } from './acl-commands.ts';
 import { AclFeed, type AclList } from './acl-feed.ts';
 import { submitAskingAgain } from './ask-again.ts';
 import { ConfigFeed } from './config-feed.ts';
-import { LastResults } from './last-results.ts';
+import { EARLIER_YES_MS, LastResults, type MayUseEarlierYes } from './last-results.ts';
+import { opensRaftPort } from './members.ts';
 import type { Action, RequestContext } from './request-context.ts';
 import { authorizerService, ownContext, UNLOGGED_CLUSTER_ACTION } from './services.ts';
 
 export interface AuthorizedState extends AccessState {
   readonly acls: AclList & AccessState['acls'];
+  readonly brokers: Pick<ReadonlyState['brokers'], 'get'>;
   readonly configs: Pick<ConfigsView, 'configsOf'>;
 }
 
 /** The controller or the stand-in that serves now. */
 export interface AuthorizedNode {
-  service(): Pick<ControllerService, 'submit' | 'status'>;
+  service(): Pick<ControllerService, 'submit' | 'status' | 'describeQuorum'>;
   state(): AuthorizedState;
 }
 
 /** An authorizer may ask its server for each action. A long list must not look like a hang. */
 const ACTIONS_PER_CALL = 50;
 const POLL_BACKOFF_MS = 200;
+const RENEWAL_MS = 30_000;
+const MAX_VOTERS = 32;
+const ELECTIONS: readonly string[] = ['Vote', 'BeginQuorumEpoch', 'EndQuorumEpoch'];
 
 export class JavaAuthorizer {
   readonly className: string;
@@ -41,8 +48,9 @@ export class JavaAuthorizer {
   readonly #service: JavaService;
   readonly #configFeed: ConfigFeed;
   readonly #members: LastResults<true>;
-  /** Those of `super.users` that the plug-in has accepted as members. Not every authorizer reads that key. */
-  readonly #superUsers = new Set<string>();
+  /** The last allowed request of each client that has acted as a controller, by its key in `#members`. */
+  readonly #voters = new BoundedMap<string, RequestContext>(MAX_VOTERS);
+  #renewal: NodeJS.Timeout | undefined;
   /** null: the authorizer does not use the ACLs in the metadata. */
   #feed: AclFeed | null = null;
   #isClosed = false;
@@ -60,8 +68,8 @@ export class JavaAuthorizer {
     this.title = spec.title;
     this.node = node;
     this.#config = config;
-    this.#members = new LastResults(spec.title);
     this.#service = jvm.open(spec);
+    this.#members = new LastResults(this.#service, spec.title, EARLIER_YES_MS);
     this.aclCommands = new AclCommands({
       title: spec.title,
       call: (method, args) => {
@@ -86,10 +94,8 @@ export class JavaAuthorizer {
       this.#feed = new AclFeed(() => this.#loadedAcls());
       void this.#serveMutations();
     }
-    for (const name of this.#config.security.superUsers)
-      this.authorize(ownContext(this.#config, name), [UNLOGGED_CLUSTER_ACTION]).then(([isAllowed]) => {
-        if (isAllowed === true) this.#superUsers.add(name);
-      }, rethrowBug);
+    this.#renewVerdicts();
+    this.#renewal = setInterval(() => this.#renewVerdicts(), RENEWAL_MS).unref();
   }
 
   /** Whether each action is allowed. Rejects with PluginError. */
@@ -98,7 +104,12 @@ export class JavaAuthorizer {
     const user = `${context.host} ${context.principal.name}`;
     for (let at = 0; at < actions.length; at += ACTIONS_PER_CALL) {
       this.#sendAcls();
-      const args = { ...context, actions: actions.slice(at, at + ACTIONS_PER_CALL), aclVersion: this.#feed?.version };
+      const args = {
+        ...context,
+        member: undefined,
+        actions: actions.slice(at, at + ACTIONS_PER_CALL),
+        aclVersion: this.#feed?.version,
+      };
       const results = (await this.#service.call('authorize', args, user)) as readonly boolean[] | null;
       if (results === null)
         throw new PluginError(
@@ -109,23 +120,41 @@ export class JavaAuthorizer {
     return verdicts;
   }
 
-  /** The verdict on one of `MEMBER_REQUESTS`; see `last-results.ts`. */
-  async authorizeMember(context: RequestContext, action: Action): Promise<boolean> {
-    const { listener, host, principal } = context;
+  /** The verdict on one of `MEMBER_REQUESTS`; see `last-results.ts`. Rejects with PluginError. */
+  async authorizeMember(context: RequestContext, action: Action, mayUseEarlierYes: MayUseEarlierYes): Promise<boolean> {
+    const { api, listener, host, principal, member } = context;
+    const key = JSON.stringify([action.operation, listener, host, principal.name, member?.id]);
+    const isOfSuperUser = this.#config.security.superUsers.includes(principal.name);
     const isOfNode = action.operation === 'CLUSTER_ACTION';
+    // A new leader has never seen the brokers, but it has asked about each of `super.users`.
+    const otherKey = isOfSuperUser && isOfNode ? principal.name : key;
     const ask = async (): Promise<true | null> => {
-      const [isAllowed] = await this.authorize(context, [action]);
-      if (isOfNode && isAllowed !== true) this.#superUsers.delete(principal.name);
-      return isAllowed || null;
+      const yes = await this.#yesOrNull(context, action);
+      if (yes === null) await this.#members.renew(otherKey, async () => null);
+      else if (isOfNode && (ELECTIONS.includes(api) || opensRaftPort(context))) this.#voters.set(key, context);
+      return yes;
     };
-    const presumed = (isOfNode && this.#superUsers.has(principal.name)) || null;
-    return (
-      (await this.#members.get(`${action.operation} ${listener} ${host} ${principal.name}`, ask, presumed)) === true
-    );
+    return (await this.#members.get({ key, otherKey, ask, mayUseEarlierYes })) === true;
+  }
+
+  /** An old yes does not count, but a voter may send nothing to this node for months before it needs a vote. */
+  #renewVerdicts(): void {
+    if (this.#service.isDown) return;
+    const superUsers = this.#config.security.superUsers.map((name) => [name, ownContext(this.#config, name)] as const);
+    for (const [key, context] of [...superUsers, ...this.#voters])
+      this.#members
+        .renew(key, () => this.#yesOrNull(context, UNLOGGED_CLUSTER_ACTION))
+        .then((yes) => yes ?? this.#voters.delete(key), rethrowBug);
+  }
+
+  async #yesOrNull(context: RequestContext, action: Action): Promise<true | null> {
+    const [isAllowed] = await this.authorize(context, [action]);
+    return isAllowed || null;
   }
 
   close(): void {
     this.#isClosed = true;
+    clearInterval(this.#renewal);
     this.#configFeed.close();
     this.#service.close();
   }

@@ -1,60 +1,93 @@
 /**
- * Keeps a plug-in's last result for each controller and broker, so that its failure costs neither the quorum nor a
- * broker's session.
+ * Remembers what a plug-in has allowed to controllers and brokers, so that a short outage of the plug-in costs neither
+ * the quorum nor a broker's session.
  *
- * 1. A plug-in that responds in time always decides.
- * 2. Otherwise its last yes counts. A no replaces that yes, even if it arrives late.
- * 3. While a call is overdue, a client with a last yes does not wait, and causes no further call.
+ * 1. A plug-in that is not down always decides, however long it takes. If it throws, the request fails.
+ * 2. While it is down, nobody waits for it. A request either gets the earlier yes, or fails at once.
+ * 3. An earlier yes counts for at most EARLIER_YES_MS after the plug-in went down. A no ends it, even if it comes late.
  */
+import type { JavaService } from '../../../jvm/java-service.ts';
 import { PluginError } from '../../../jvm/plugin-error.ts';
 import { BoundedMap } from '../../../net/bounded-map.ts';
 
-/** The wait of a client with a last yes. Controllers give a connection a second, and it may need two plug-ins. */
-export const GRACE_MS = 200;
-/** The wait of other clients. A broker gives up its heartbeat after 4.5 s. */
-export const MEMBER_TIMEOUT_MS = 2_000;
+/** Long enough to replace a JVM twice, even if the plug-in needs two minutes to start. */
+export const EARLIER_YES_MS: number = 5 * 60_000;
 const MAX_CLIENTS = 10_000;
 
-interface Entry<T> {
-  /** null: the plug-in has said no. undefined: it has said nothing. */
-  last: T | null | undefined;
-  overdueCalls: number;
+/** Whether an earlier yes may count for a request. It is called only while the plug-in is down. */
+export type MayUseEarlierYes = () => Promise<boolean>;
+
+interface MemberQuery<T> {
+  /** Requests with the same key would get the same result from the plug-in. */
+  readonly key: string;
+  /** Calls the plug-in. null means no. */
+  readonly ask: () => Promise<T | null>;
+  readonly mayUseEarlierYes: MayUseEarlierYes;
+  /** The key whose yes counts if there is no result for `key`. */
+  readonly otherKey?: string;
 }
 
 export class LastResults<T> {
+  readonly #service: Pick<JavaService, 'isDown'>;
   readonly #title: string;
-  readonly #entries = new BoundedMap<string, Entry<T>>(MAX_CLIENTS);
+  readonly #maxAgeMs: number;
+  readonly #results = new BoundedMap<string, { readonly value: T | null; readonly atMs: number }>(MAX_CLIENTS);
+  /** Ends the wait of each request for which the plug-in has not responded yet. */
+  readonly #waiting = new Set<() => void>();
+  #wentDownMs = performance.now();
 
-  /** `title` names the plug-in. */
-  constructor(title: string) {
+  /** `title` names the plug-in. A yes that is older than `maxAgeMs` never counts. */
+  constructor(
+    service: Pick<JavaService, 'isDown' | 'onDown'>,
+    title: string,
+    maxAgeMs: number = Number.POSITIVE_INFINITY,
+  ) {
+    this.#service = service;
     this.#title = title;
+    this.#maxAgeMs = maxAgeMs;
+    service.onDown(() => {
+      this.#wentDownMs = performance.now();
+      for (const stopWaiting of this.#waiting) stopWaiting();
+    });
   }
 
-  /** null means no. `presumed`: the last yes if there is no result for this key yet. Rejects with PluginError. */
-  get(key: string, ask: () => Promise<T | null>, presumed: T | null = null): Promise<T | null> {
-    const entry = this.#entries.get(key) ?? { last: undefined, overdueCalls: 0 };
-    this.#entries.set(key, entry);
-    const lastYes = (): T | null => (entry.last === undefined ? presumed : entry.last);
-    if (entry.overdueCalls > 0 && lastYes() !== null) return Promise.resolve(lastYes());
+  /** null means no. Rejects with PluginError. */
+  async get(query: MemberQuery<T>): Promise<T | null> {
+    try {
+      if (!this.#service.isDown) return await this.#unlessDown(this.renew(query.key, query.ask));
+    } catch (thrown) {
+      if (!(thrown instanceof PluginError) || !this.#service.isDown) throw thrown;
+    }
+    const yes = (await query.mayUseEarlierYes()) ? this.#earlierYes(query) : null;
+    if (yes === null) throw this.#downError();
+    return yes;
+  }
+
+  /** Calls the plug-in, and remembers its result. Rejects with PluginError. */
+  async renew(key: string, ask: () => Promise<T | null>): Promise<T | null> {
+    const value = await ask();
+    this.#results.set(key, { value, atMs: performance.now() });
+    return value;
+  }
+
+  #unlessDown(result: Promise<T | null>): Promise<T | null> {
     return new Promise((resolve, reject) => {
-      const fallBack = (thrown: unknown): void =>
-        thrown instanceof PluginError && lastYes() !== null ? resolve(lastYes()) : reject(thrown);
-      const waitMs = lastYes() === null ? MEMBER_TIMEOUT_MS : GRACE_MS;
-      let isOverdue = false;
-      const timer = setTimeout(() => {
-        isOverdue = true;
-        entry.overdueCalls++;
-        fallBack(new PluginError(`${this.#title} is unavailable: it gave no response in ${waitMs} ms`));
-      }, waitMs);
-      ask()
-        .finally(() => {
-          clearTimeout(timer);
-          if (isOverdue) entry.overdueCalls--;
-        })
-        .then((result) => {
-          entry.last = result;
-          resolve(result);
-        }, fallBack);
+      const stopWaiting = (): void => reject(this.#downError());
+      this.#waiting.add(stopWaiting);
+      result.then(resolve, reject).finally(() => this.#waiting.delete(stopWaiting));
     });
+  }
+
+  #earlierYes({ key, otherKey = key }: MemberQuery<T>): T | null {
+    const nowMs = performance.now();
+    if (nowMs - this.#wentDownMs >= EARLIER_YES_MS) return null;
+    const last = [this.#results.get(key), this.#results.get(otherKey)].find(
+      (result) => result !== undefined && (result.value === null || nowMs - result.atMs < this.#maxAgeMs),
+    );
+    return last?.value ?? null;
+  }
+
+  #downError(): PluginError {
+    return new PluginError(`${this.#title} is unavailable; try again, and see quorate cluster health for the reason`);
   }
 }

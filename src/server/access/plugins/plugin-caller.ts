@@ -18,6 +18,7 @@ import { type Caller, type Checks, type Connected, type Forwarded, type RequestH
 import { readForwarded } from '../forwarded.ts';
 import type { ListenerPlugins } from './access-plugins.ts';
 import { isAclCommand } from './acl-commands.ts';
+import type { MayUseEarlierYes } from './last-results.ts';
 import { apiKeyFor, MEMBER_REQUESTS, type PluginPrincipal, type RequestContext } from './request-context.ts';
 import { Verdicts } from './verdicts.ts';
 
@@ -40,7 +41,7 @@ interface Identity {
   readonly isForwarded: boolean;
   readonly isAtConsole?: true;
   /** null: it has no principal. Rejects with PluginError. */
-  readonly identify: (isOfMember: boolean) => Promise<PluginPrincipal | null>;
+  readonly identify: (mayUseEarlierYes: MayUseEarlierYes | null) => Promise<PluginPrincipal | null>;
 }
 
 /** `usual`: the client as it is named without a principal builder. */
@@ -50,14 +51,19 @@ export function pluginCaller(options: PluginCallerOptions, host: string, usual: 
   const { name, isAnonymous } = usual;
   const build = principal === undefined ? plugins.builder()?.forConnection(plugins.name, host, connected) : undefined;
   const named = name === null ? null : { name, bytes: principal?.bytes ?? null };
-  const identify: Identity['identify'] = async (isOfMember) => {
-    const found = build === undefined ? named : await build(isOfMember);
+  const identify: Identity['identify'] = async (mayUseEarlierYes) => {
+    const found = build === undefined ? named : await build(mayUseEarlierYes);
     return found && { ...found, isByToken };
   };
   return new PluginCaller(options, { host, isAnonymous, isForwarded: false, identify }, null);
 }
 
 const NOT_CONSULTED = refusing(() => failure('UNKNOWN_SERVER_ERROR', 'this is a bug: the plug-ins were not consulted'));
+
+const ONLY_VOTERS = failure(
+  'UNKNOWN_SERVER_ERROR',
+  'a Java plug-in of this controller is unavailable, so it serves only voters; try again',
+);
 
 class PluginCaller implements Caller {
   name: string | null = null;
@@ -71,6 +77,8 @@ class PluginCaller implements Caller {
   readonly #client: Identity;
   readonly #request: RequestHead | null;
   #rights: Checks = NOT_CONSULTED;
+  /** A plug-in was down, so whatever this caller may do rests on an earlier yes. */
+  #isDuringOutage = false;
   /** null: no Java authorizer decides about this request. */
   #asked: { readonly verdicts: Verdicts; readonly context: RequestContext } | null = null;
 
@@ -92,7 +100,9 @@ class PluginCaller implements Caller {
       await caller.#asked?.verdicts.load(() => this.#options.inTrial(() => check(caller)));
     } catch (thrown) {
       if (!(thrown instanceof PluginError)) throw thrown;
-      if (request.api === 'BrokerHeartbeat') this.#options.plugins.onUndecidedHeartbeat();
+      const { plugins } = this.#options;
+      const isOfBroker = request.api === 'BrokerHeartbeat' && !this.#client.isForwarded;
+      if (isOfBroker && (await plugins.keepsMemberAlive(request))) plugins.onUndecidedHeartbeat();
       caller.#refuseAll(failure(thrown.code, thrown.message));
     }
     return caller;
@@ -107,6 +117,7 @@ class PluginCaller implements Caller {
   }
 
   authorizePeer(request: PeerRequest): Failure | null {
+    if (this.#isDuringOutage && request.sender === 'no voter') return ONLY_VOTERS;
     return this.#rights.authorizePeer(request);
   }
 
@@ -177,8 +188,12 @@ class PluginCaller implements Caller {
   async #begin(request: RequestHead): Promise<void> {
     const { plugins, connected, builtIn, withVerdicts } = this.#options;
     const { host, isForwarded, identify } = this.#client;
-    const isOfMember = !isForwarded && MEMBER_REQUESTS.has(request.api);
-    const principal = await identify(isOfMember);
+    const duringOutage: MayUseEarlierYes = () => {
+      this.#isDuringOutage = true;
+      return plugins.keepsMemberAlive(request);
+    };
+    const mayUseEarlierYes = !isForwarded && MEMBER_REQUESTS.has(request.api) ? duringOutage : null;
+    const principal = await identify(mayUseEarlierYes);
     this.name = principal?.name ?? null;
     this.serializedPrincipal = principal?.bytes ?? null;
     const refuse = (what: string, message: string): Failure => this.#options.refuse(this.name, what, message);
@@ -194,7 +209,7 @@ class PluginCaller implements Caller {
     } else {
       const client = { principal, listener: plugins.name, host, peer: connected.peer };
       const context = { clientId: 'quorate', ...request, apiKey: apiKeyFor(request.api), ...client };
-      const verdicts = new Verdicts({ authorizer, context, isOfMember });
+      const verdicts = new Verdicts({ authorizer, context, mayUseEarlierYes });
       this.#asked = { verdicts, context };
       this.#rights = withVerdicts(principal.name, host, verdicts);
     }

@@ -5,7 +5,7 @@ import type { JavaService } from '../../../jvm/java-service.ts';
 import { tlsSessionOf } from '../../../net/tls/tls-session.ts';
 import type { Connected } from '../caller.ts';
 import { unreadablePrincipal } from '../forwarded.ts';
-import { LastResults } from './last-results.ts';
+import { LastResults, type MayUseEarlierYes } from './last-results.ts';
 import type { PluginPrincipal } from './request-context.ts';
 
 export class PrincipalBuilder {
@@ -16,18 +16,19 @@ export class PrincipalBuilder {
   constructor(service: JavaService, title: string) {
     this.title = title;
     this.#service = service;
-    this.#last = new LastResults(title);
+    this.#last = new LastResults(service, title);
   }
 
   /**
    * Returns the function that gets the principal of a connection, which is built once. Its result is null if the
-   * builder rejects the client. `isOfMember`: the request may use the principal of an earlier, equal connection.
+   * builder rejects the client. With `mayUseEarlierYes`, a builder that is down is not waited for, and the request may
+   * get the principal of an earlier, equal connection.
    */
   forConnection(
     listener: string,
     host: string,
     { socket, user = null, login }: Connected,
-  ): (isOfMember: boolean) => Promise<PluginPrincipal | null> {
+  ): (mayUseEarlierYes: MayUseEarlierYes | null) => Promise<PluginPrincipal | null> {
     const tls = tlsSessionOf(socket);
     const client = { listener, host, user, mechanism: login?.mechanism ?? '' };
     // A node's broker and its controller agree on different ciphers, but are the same client.
@@ -39,9 +40,9 @@ export class PrincipalBuilder {
       built = (await this.#service.call('build', { ...client, tls }, key)) as PluginPrincipal | null;
       return built;
     };
-    return async (isOfMember) => {
+    return async (mayUseEarlierYes) => {
       if (built !== undefined) return built;
-      return isOfMember ? this.#last.get(key, build) : build();
+      return mayUseEarlierYes === null ? build() : this.#last.get({ key, ask: build, mayUseEarlierYes });
     };
   }
 

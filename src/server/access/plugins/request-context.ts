@@ -88,14 +88,14 @@ export function apiKeyFor(api: string): number {
 }
 
 /**
- * The requests that keep the quorum and the brokers running. `Commands`, `Session` and `Envelope` only contain other
- * requests, which are authorized one by one.
+ * The requests of controllers and brokers, which do not wait for a plug-in that is down. `members.ts` says which of
+ * them may rely on an earlier yes. The others fail at once, so that they hold up no heartbeat behind them.
  */
 export const MEMBER_REQUESTS: ReadonlySet<string> = new Set([
   ...['Vote', 'BeginQuorumEpoch', 'EndQuorumEpoch', 'Epoch', 'Fetch', 'FetchSnapshot'],
   ...['BrokerRegistration', 'RegisterBroker', 'BrokerHeartbeat', 'ReportNode'],
   ...['AlterPartition', 'AssignReplicasToDirs', 'AllocateProducerIds'],
-  ...['Commands', 'Session', 'Envelope'],
-  // Otherwise no alert could name the plug-in that fails.
+  ...['Commands', 'Session'],
+  // Otherwise Prometheus would give up before it learns that a plug-in is down.
   'GET /metrics',
 ]);

@@ -9,13 +9,14 @@ import type { Failure } from '../../../base/error.ts';
 import type { AccessState, PluginAction, PluginVerdicts } from '../../../controller/access/client.ts';
 import { failureOf } from '../../../schema/refuse.ts';
 import type { JavaAuthorizer } from './java-authorizer.ts';
+import type { MayUseEarlierYes } from './last-results.ts';
 import type { Action, RequestContext } from './request-context.ts';
 
 export interface VerdictsOptions {
   readonly authorizer: JavaAuthorizer;
   readonly context: RequestContext;
-  /** It is one of `MEMBER_REQUESTS`, and no broker has forwarded it. */
-  readonly isOfMember: boolean;
+  /** null unless it is one of `MEMBER_REQUESTS`, and no broker has forwarded it. */
+  readonly mayUseEarlierYes: MayUseEarlierYes | null;
 }
 
 /** Topics can be created faster than the authorizer is asked. After so many rounds, a list leaves the newest out. */
@@ -41,7 +42,7 @@ export class Verdicts implements PluginVerdicts {
 
   /** Whether a change of the ACLs outdates the verdicts (invariant 1). */
   get dependOnAcls(): boolean {
-    return this.#options.authorizer.usesMetadata && !this.#options.isOfMember;
+    return this.#options.authorizer.usesMetadata && this.#options.mayUseEarlierYes === null;
   }
 
   verdictOn(action: PluginAction, acls: AccessState['acls']): boolean | null {
@@ -93,10 +94,10 @@ export class Verdicts implements PluginVerdicts {
   }
 
   async #ask(actions: readonly Action[]): Promise<readonly boolean[]> {
-    const { authorizer, context, isOfMember } = this.#options;
+    const { authorizer, context, mayUseEarlierYes } = this.#options;
     const [first] = actions;
-    if (isOfMember && actions.length === 1 && first?.resourceType === 'CLUSTER')
-      return [await authorizer.authorizeMember(context, first)];
+    if (mayUseEarlierYes !== null && actions.length === 1 && first?.resourceType === 'CLUSTER')
+      return [await authorizer.authorizeMember(context, first, mayUseEarlierYes)];
     return authorizer.authorize(context, actions);
   }
 }

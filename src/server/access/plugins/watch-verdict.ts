@@ -14,7 +14,7 @@ export function watchVerdict(
   check: (caller: Caller) => Failure | null,
   ended: (why: Failure) => void,
 ): () => void {
-  if (caller?.hasJavaAuthorizer !== true) return () => {};
+  if (caller?.consult === undefined) return () => {};
   let isStopped = false;
   const ask = async (): Promise<void> => {
     const refusal = await decide(caller, api, check).catch(failureOf);

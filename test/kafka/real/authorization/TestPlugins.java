@@ -97,6 +97,29 @@ public class TestPlugins {
     }
   }
 
+  /** Allows everything, except to the users in the file of "slow.file". Its first line is a delay in milliseconds. */
+  public static class Slow extends StandardAuthorizer {
+    private java.nio.file.Path file;
+
+    @Override
+    public void configure(Map<String, ?> configs) {
+      super.configure(configs);
+      file = java.nio.file.Path.of((String) configs.get("slow.file"));
+    }
+
+    @Override
+    public List<AuthorizationResult> authorize(AuthorizableRequestContext context, List<Action> actions) {
+      try {
+        List<String> lines = java.nio.file.Files.readAllLines(file);
+        Thread.sleep(Long.parseLong(lines.get(0)));
+        boolean isDenied = lines.contains(context.principal().getName());
+        return Collections.nCopies(actions.size(), isDenied ? AuthorizationResult.DENIED : AuthorizationResult.ALLOWED);
+      } catch (java.io.IOException | InterruptedException failed) {
+        throw new IllegalStateException(failed);
+      }
+    }
+  }
+
   public static class Policy implements CreateTopicPolicy {
     public void configure(Map<String, ?> configs) {}
 

@@ -1,14 +1,15 @@
 /** Java authorizers and principal builders at controllers without brokers. */
-import { appendFileSync, readdirSync, rmSync } from 'node:fs';
+import { appendFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { ERROR_NUMBERS } from '../../../../src/base/error.ts';
 import type { Uuid } from '../../../../src/base/uuid.ts';
 import { kafkaProblem } from '../../../../src/jvm/kafka-release.ts';
 import type { Acl } from '../../../../src/metadata/security/security-records.ts';
 import { decodeResponse, encodeRequest } from '../../../../src/net/kafka/wire/frames.ts';
 import { encodePrincipal } from '../../../../src/net/kafka/wire/principal.ts';
 import { freePorts } from '../../../e2e/cluster.ts';
-import { until } from '../../../e2e/until.ts';
+import { pause, until } from '../../../e2e/until.ts';
 import { scratchForEachTest } from '../../../fixtures/scratch.ts';
 import { CLUSTER_ID, type ClusterShape, MigratingCluster } from '../migrating-cluster.ts';
 import { destroyAfterTest, VERSIONS } from '../migration-fixture.ts';
@@ -158,7 +159,7 @@ describe.skipIf(kafkaProblem() !== null)('a Java authorizer', () => {
     rmSync(join(dir, 'classes', 'TestPlugins$Acls.class'));
     process.kill(pluginJvmOf(cluster, 1), 'SIGKILL');
     await until(() => cluster.log(1).includes('$Acls does not start'), 'the failed start');
-    expect(await scrape()).toMatch(/^quorate\w*plugin\S* [12]$/m);
+    expect((await scrape()).match(/^\w.*/gm)).toEqual([expect.stringMatching(/^quorate_failing_plugins [12]$/)]);
     const missing = /the authorizer TestPlugins\$Acls does not start.*CLASSPATH/;
     await expect(cluster.quorate('cluster', 'health', '-c', cluster.file(1))).rejects.toThrow(
       "TestPlugins$Acls does not start; the controller's log says why",
@@ -166,6 +167,42 @@ describe.skipIf(kafkaProblem() !== null)('a Java authorizer', () => {
     expect(cluster.log(1)).toMatch(missing);
     await cluster.stop(1);
     await expect(cluster.quorate('server', '-c', cluster.file(1))).rejects.toThrow(missing);
+  });
+
+  /** Starts a controller whose authorizer takes its delay, and the users that it denies, from `setRules`. */
+  async function startSlow(...lines: readonly string[]) {
+    const file = join(dir, 'slow.txt');
+    const setRules = (delayMs: number, ...denied: readonly User[]): void => {
+      writeFileSync(`${file}.new`, [delayMs, ...denied].join('\n'));
+      renameSync(`${file}.new`, file);
+    };
+    setRules(0);
+    const cluster = await start([
+      ...LOGIN_LINES,
+      'authorizer.class.name=TestPlugins$Slow',
+      `slow.file=${file}`,
+      ...lines,
+    ]);
+    return { cluster, setRules, address: cluster.address(1, 'controller') };
+  }
+
+  test('that needs 400 ms refuses a broker that comes back after its right was revoked', async () => {
+    const { setRules, address } = await startSlow();
+    const heartbeat = await registerBroker(address);
+    setRules(400);
+    expect(await heartbeat(address)).toMatchObject({ errorCode: 0, isFenced: false });
+    setRules(400, 'bob');
+    expect(await heartbeat(address)).toMatchObject({ errorCode: ERROR_NUMBERS.CLUSTER_AUTHORIZATION_FAILED });
+    await expect(registerBroker(address)).rejects.toThrow(`${ERROR_NUMBERS.CLUSTER_AUTHORIZATION_FAILED}`);
+  });
+
+  test('that is slower than the timeout of heartbeats still lets them keep a session', async () => {
+    const { cluster, setRules, address } = await startSlow('broker.session.timeout.ms=5000');
+    const heartbeat = await registerBroker(address);
+    expect(await heartbeat(address)).toMatchObject({ isFenced: false });
+    setRules(1_500);
+    for (const endMs = Date.now() + 8_000; Date.now() < endMs; ) await heartbeat(address, 700);
+    expect(cluster.log(1)).not.toContain('"broker-fenced"');
   });
 
   test('costs neither an election nor the session of a broker while all JVMs are paused', async () => {
@@ -196,7 +233,7 @@ describe.skipIf(kafkaProblem() !== null)('a Java authorizer', () => {
     expect(others.filter((id) => hasLogged(id, 'plugin-jvm-ended'))).toEqual([]);
     const address = cluster.address(nextLeader(), 'controller');
     expect(await heartbeat(address)).toMatchObject({ errorCode: -1 });
-    await until(async () => (await heartbeat(address)).errorCode === 0, 'a heartbeat with a verdict');
+    await until(async () => (await heartbeat(address))?.errorCode === 0, 'a heartbeat with a verdict');
     expect(others.filter((id) => hasLogged(id, 'broker-fenced'))).toEqual([]);
   });
 });
@@ -216,7 +253,11 @@ async function registerBroker(leader: string) {
   );
   expect(errorCode).toBe(0);
   const beat = { ...broker, brokerEpoch, currentMetadataOffset: brokerEpoch, wantFence: false, wantShutDown: false };
-  return (address: string) => asKafkaClient('bob', address, (to) => to.request('BrokerHeartbeat', beat));
+  return (address: string, timeoutMs?: number) =>
+    asKafkaClient('bob', address, (to) => {
+      const response = to.request('BrokerHeartbeat', beat);
+      return timeoutMs === undefined ? response : Promise.race([response, pause(timeoutMs)]);
+    });
 }
 
 describe.skipIf(kafkaProblem() !== null)('a principal builder at a listener without logins', () => {

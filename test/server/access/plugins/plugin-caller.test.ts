@@ -6,16 +6,19 @@ import { isFailure, succeeded } from '../../../../src/base/error.ts';
 import { parseConfig } from '../../../../src/config/load-config.ts';
 import { nodeConfig } from '../../../../src/config/node-config.ts';
 import { PluginError } from '../../../../src/jvm/plugin-error.ts';
+import type { BrokerRegistration } from '../../../../src/metadata/brokers.ts';
 import { ConfigTable } from '../../../../src/metadata/configs.ts';
 import { AclTable } from '../../../../src/metadata/security/acls.ts';
 import { ADMIN_SERVICE } from '../../../../src/net/channel/service-definitions.ts';
 import { asBuffer } from '../../../../src/net/channel/stream-writer.ts';
 import { encodeCommandFrame } from '../../../../src/schema/command-frames.ts';
 import { COMMANDS, type Command } from '../../../../src/schema/commands/commands.ts';
+import type { QuorumDescription } from '../../../../src/schema/descriptions.ts';
 import { Authorizer } from '../../../../src/server/access/authorizer.ts';
-import { type Caller, decide } from '../../../../src/server/access/caller.ts';
+import { type Caller, consulted, decide, type Member } from '../../../../src/server/access/caller.ts';
 import { AccessPlugins } from '../../../../src/server/access/plugins/access-plugins.ts';
 import type { Action, RequestContext } from '../../../../src/server/access/plugins/request-context.ts';
+import { consultedOn } from '../../../../src/server/access/submit-for.ts';
 import { heartbeatCommand } from '../../../fixtures/records.ts';
 import { FakeService, startListener } from '../../grpc/fake-service.ts';
 
@@ -28,6 +31,7 @@ authorizer.class.name=com.example.Rules
 super.users=User:node;User:ignored`;
 const TOPICS = Array.from({ length: 120 }, (_, at) => ({ name: `t${at}` }));
 const HEARTBEAT = heartbeatCommand();
+const [VOTER_ID, FENCED_ID] = [71, 72];
 
 /** Matches what is allowed, as "principal operation resource"; null: the JVM is down. */
 let allowed: RegExp | null;
@@ -50,14 +54,30 @@ beforeEach(async () => {
   const config = nodeConfig(parseConfig('/s.properties', FILE, { hostname: 'h', environment: {} }).config, null);
   const all = new AccessPlugins(
     config,
-    { open: () => ({ ready: Promise.resolve(), isDown: false, onDown: () => () => {}, call, close: () => {} }) },
+    {
+      open: () => ({
+        ready: Promise.resolve(),
+        get isDown() {
+          return allowed === null;
+        },
+        onDown: () => () => {},
+        call,
+        close: () => {},
+      }),
+    },
     () => {},
   );
   const topics = { all: () => TOPICS, byId: () => undefined, byName: () => ({}) };
   const acls = new AclTable();
-  const state = () => ({ acls, configs: new ConfigTable(), topics, lag: null });
+  const registrations = new Map(
+    [HEARTBEAT.brokerId, FENCED_ID].map((id) => [id, { fenced: id === FENCED_ID, brokerEpoch: HEARTBEAT.brokerEpoch }]),
+  );
+  const brokers = { get: (id: number) => registrations.get(id) as BrokerRegistration | undefined };
+  service.quorum = { voters: [{ id: VOTER_ID }] } as unknown as QuorumDescription;
+  const state = () => ({ acls, brokers, configs: new ConfigTable(), topics, lag: null });
   service.accessState = state;
   await all.start({ service: () => service, state });
+  onTestFinished(() => all.close());
   await nextTurn();
   const plugins = all.at({ names: ['CONTROLLER'] }, () => undecidedHeartbeats++);
   const options = { acls: null, state, anonymous: 'User:ANONYMOUS', plugins };
@@ -70,8 +90,7 @@ beforeEach(async () => {
 
 const callerOf = (user: string): Caller =>
   authorizer.callerOf({ peer: '127.0.0.1:1', certificate: null, certificateProblem: null, user });
-const partOf = (caller: Caller, command: Command) =>
-  decide(caller, command.kind, (each) => each.authorizeParts(command));
+const partOf = async (caller: Caller, command: Command) => (await consultedOn(caller, command)).authorizeParts(command);
 const mayRun = async (caller: Caller, command: Command): Promise<boolean> => !isFailure(await partOf(caller, command));
 const deletion = (...names: readonly string[]) =>
   ({ kind: 'DeleteTopics', topics: names.map((name) => ({ name })) }) as const;
@@ -95,30 +114,69 @@ test('lists only the topics that the authorizer has allowed', async () => {
   expect(reply).toMatchObject({ topics: [{ name: 't7' }, { name: 't119' }] });
 });
 
-test('keeps a yes only for the own requests of members while the JVM is down', async () => {
+/** Whether a request that needs ClusterAction is allowed. */
+async function maySend(user: string, api: string, member?: Member): Promise<boolean> {
+  const check = (caller: Caller) => caller.authorizeRequest(api, 'broker');
+  return check(await consulted(callerOf(user), { api, member }, check)) === null;
+}
+
+test('keeps a yes only for the heartbeats of an active broker while the JVM is down', async () => {
   allowed = /broker/;
   const broker = callerOf('broker');
-  const forwarded = broker.onBehalfOf('User:broker', '127.0.0.1');
   const tryAll = () =>
-    Promise.all([mayRun(broker, HEARTBEAT), mayRun(broker, deletion('t1')), mayRun(forwarded, HEARTBEAT)]);
-  expect(await tryAll()).toEqual([true, true, true]);
+    Promise.all([
+      mayRun(broker, HEARTBEAT),
+      mayRun(broker, { ...HEARTBEAT, brokerEpoch: HEARTBEAT.brokerEpoch + 1 }),
+      mayRun(broker, { ...HEARTBEAT, brokerId: FENCED_ID }),
+      mayRun(broker.onBehalfOf('User:broker', '127.0.0.1'), HEARTBEAT),
+      mayRun(broker, deletion('t1')),
+      mayRun(broker, { kind: 'AllocateProducerIds', brokerId: HEARTBEAT.brokerId, brokerEpoch: HEARTBEAT.brokerEpoch }),
+      ...['BrokerRegistration', 'Envelope'].map((api) => maySend('broker', api)),
+    ]);
+  expect(await tryAll()).toEqual(Array(8).fill(true));
   allowed = null;
-  expect(await tryAll()).toEqual([true, false, false]);
+  expect(await tryAll()).toEqual([true, ...Array(7).fill(false)]);
+  // None of these may delay the fencing of a broker that has really failed.
+  expect(undecidedHeartbeats).toBe(0);
 });
 
-test('lets a known scraper read the metrics during an outage, but does not take it for a broker', async () => {
-  const scrape = (user: string) =>
-    decide(callerOf(user), 'GET /metrics', (each) => each.authorizeRequest('GET /metrics', 'readOnly'));
-  allowed = /prometheus DESCRIBE/;
-  await scrape('prometheus');
+test('keeps a yes for the fetches of voters and active brokers, and for the elections of voters', async () => {
+  allowed = /member/;
+  const ids = [VOTER_ID, HEARTBEAT.brokerId, FENCED_ID, -1];
+  const tryAll = (api: string) => Promise.all(ids.map((id) => maySend('member', api, { id })));
+  expect(await tryAll('Fetch')).toEqual([true, true, true, true]);
   allowed = null;
-  expect([await scrape('prometheus'), await scrape('stranger')]).toMatchObject([null, { message: 'the JVM is down' }]);
-  expect(await mayRun(callerOf('prometheus'), HEARTBEAT)).toBe(false);
+  expect(await tryAll('Fetch')).toEqual([true, true, false, false]);
+  expect(await tryAll('Vote')).toEqual([true, false, false, false]);
+});
+
+test('serves only voters at the raft port while the JVM is down', async () => {
+  allowed = /member/;
+  const trySenders = async () => {
+    const caller = await consulted(callerOf('member'), { api: 'Fetch' }, (each) =>
+      each.authorizePeer({ name: 'Fetch', sender: null }),
+    );
+    return (['voter at its address', 'no voter'] as const).map(
+      (sender) => caller.authorizePeer({ name: 'Fetch', sender }) === null,
+    );
+  };
+  expect(await trySenders()).toEqual([true, true]);
+  allowed = null;
+  expect(await trySenders()).toEqual([true, false]);
+});
+
+test('does not let a scraper read the metrics on an earlier yes', async () => {
+  const scrape = () =>
+    decide(callerOf('prometheus'), 'GET /metrics', (each) => each.authorizeRequest('GET /metrics', 'readOnly'));
+  allowed = /prometheus DESCRIBE/;
+  expect(await scrape()).toBeNull();
+  allowed = null;
+  expect(await scrape()).toMatchObject({ code: 'UNKNOWN_SERVER_ERROR' });
 });
 
 test('admits a new member during an outage only if the authorizer has accepted it as a super user', async () => {
   allowed = null;
-  const verdicts = ['node', 'ignored', 'stranger'].map((user) => mayRun(callerOf(user), HEARTBEAT));
+  const verdicts = ['node', 'ignored', 'unknown'].map((user) => mayRun(callerOf(user), HEARTBEAT));
   expect(await Promise.all(verdicts)).toEqual([true, false, false]);
   expect(undecidedHeartbeats).toBe(2);
 });
