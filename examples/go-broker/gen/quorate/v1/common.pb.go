@@ -341,7 +341,11 @@ type RequestContext struct {
 	ClientId string `protobuf:"bytes,2,opt,name=client_id,json=clientId,proto3" json:"client_id,omitempty"`
 	// The user of the operating system who runs the client. The audit log records it as a hint: nothing checks it, and it
 	// grants nothing. On a stream of commands it holds for the later frames, so send it first, without commands.
-	SystemUser    string `protobuf:"bytes,3,opt,name=system_user,json=systemUser,proto3" json:"system_user,omitempty"`
+	SystemUser string `protobuf:"bytes,3,opt,name=system_user,json=systemUser,proto3" json:"system_user,omitempty"`
+	// Set by a controller that forwards what a user of its console has requested. The request is then decided with the
+	// rights of that user. Only a client with the role controller, or with ClusterAction on the cluster, may send it. On a
+	// stream of commands it holds for the later frames. Releases up to 0.5.0 skip it.
+	ConsoleUser   *ConsoleUser `protobuf:"bytes,4,opt,name=console_user,json=consoleUser,proto3" json:"console_user,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -397,6 +401,77 @@ func (x *RequestContext) GetSystemUser() string {
 	return ""
 }
 
+func (x *RequestContext) GetConsoleUser() *ConsoleUser {
+	if x != nil {
+		return x.ConsoleUser
+	}
+	return nil
+}
+
+// The user on whose behalf the console of a controller sends a request.
+type ConsoleUser struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Such as "User:alice".
+	Principal string `protobuf:"bytes,1,opt,name=principal,proto3" json:"principal,omitempty"`
+	// address:port of the user's connection to the console.
+	Address string `protobuf:"bytes,2,opt,name=address,proto3" json:"address,omitempty"`
+	// The principal in the format of a Java principal builder, as base64; empty: it has only its name. It can be secret.
+	SerializedPrincipal string `protobuf:"bytes,3,opt,name=serialized_principal,json=serializedPrincipal,proto3" json:"serialized_principal,omitempty"`
+	unknownFields       protoimpl.UnknownFields
+	sizeCache           protoimpl.SizeCache
+}
+
+func (x *ConsoleUser) Reset() {
+	*x = ConsoleUser{}
+	mi := &file_quorate_v1_common_proto_msgTypes[6]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ConsoleUser) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ConsoleUser) ProtoMessage() {}
+
+func (x *ConsoleUser) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_common_proto_msgTypes[6]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ConsoleUser.ProtoReflect.Descriptor instead.
+func (*ConsoleUser) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_common_proto_rawDescGZIP(), []int{6}
+}
+
+func (x *ConsoleUser) GetPrincipal() string {
+	if x != nil {
+		return x.Principal
+	}
+	return ""
+}
+
+func (x *ConsoleUser) GetAddress() string {
+	if x != nil {
+		return x.Address
+	}
+	return ""
+}
+
+func (x *ConsoleUser) GetSerializedPrincipal() string {
+	if x != nil {
+		return x.SerializedPrincipal
+	}
+	return ""
+}
+
 var File_quorate_v1_common_proto protoreflect.FileDescriptor
 
 const file_quorate_v1_common_proto_rawDesc = "" +
@@ -421,12 +496,17 @@ const file_quorate_v1_common_proto_rawDesc = "" +
 	"\x05epoch\x18\x02 \x01(\x04R\x05epoch\"3\n" +
 	"\tPrincipal\x12\x12\n" +
 	"\x04type\x18\x01 \x01(\tR\x04type\x12\x12\n" +
-	"\x04name\x18\x02 \x01(\tR\x04name\"\x83\x01\n" +
+	"\x04name\x18\x02 \x01(\tR\x04name\"\xbf\x01\n" +
 	"\x0eRequestContext\x123\n" +
 	"\tprincipal\x18\x01 \x01(\v2\x15.quorate.v1.PrincipalR\tprincipal\x12\x1b\n" +
 	"\tclient_id\x18\x02 \x01(\tR\bclientId\x12\x1f\n" +
 	"\vsystem_user\x18\x03 \x01(\tR\n" +
-	"systemUserB\x9e\x01\n" +
+	"systemUser\x12:\n" +
+	"\fconsole_user\x18\x04 \x01(\v2\x17.quorate.v1.ConsoleUserR\vconsoleUser\"x\n" +
+	"\vConsoleUser\x12\x1c\n" +
+	"\tprincipal\x18\x01 \x01(\tR\tprincipal\x12\x18\n" +
+	"\aaddress\x18\x02 \x01(\tR\aaddress\x121\n" +
+	"\x14serialized_principal\x18\x03 \x01(\tR\x13serializedPrincipalB\x9e\x01\n" +
 	"\x0ecom.quorate.v1B\vCommonProtoP\x01Z6example.com/quorate/go-broker/gen/quorate/v1;quoratev1\xa2\x02\x03QXX\xaa\x02\n" +
 	"Quorate.V1\xca\x02\n" +
 	"Quorate\\V1\xe2\x02\x16Quorate\\V1\\GPBMetadata\xea\x02\vQuorate::V1b\x06proto3"
@@ -443,7 +523,7 @@ func file_quorate_v1_common_proto_rawDescGZIP() []byte {
 	return file_quorate_v1_common_proto_rawDescData
 }
 
-var file_quorate_v1_common_proto_msgTypes = make([]protoimpl.MessageInfo, 6)
+var file_quorate_v1_common_proto_msgTypes = make([]protoimpl.MessageInfo, 7)
 var file_quorate_v1_common_proto_goTypes = []any{
 	(*Error)(nil),          // 0: quorate.v1.Error
 	(*LeaderAddress)(nil),  // 1: quorate.v1.LeaderAddress
@@ -451,16 +531,18 @@ var file_quorate_v1_common_proto_goTypes = []any{
 	(*LogPosition)(nil),    // 3: quorate.v1.LogPosition
 	(*Principal)(nil),      // 4: quorate.v1.Principal
 	(*RequestContext)(nil), // 5: quorate.v1.RequestContext
+	(*ConsoleUser)(nil),    // 6: quorate.v1.ConsoleUser
 }
 var file_quorate_v1_common_proto_depIdxs = []int32{
 	1, // 0: quorate.v1.Error.leader:type_name -> quorate.v1.LeaderAddress
 	2, // 1: quorate.v1.LeaderAddress.endpoints:type_name -> quorate.v1.NodeEndpoint
 	4, // 2: quorate.v1.RequestContext.principal:type_name -> quorate.v1.Principal
-	3, // [3:3] is the sub-list for method output_type
-	3, // [3:3] is the sub-list for method input_type
-	3, // [3:3] is the sub-list for extension type_name
-	3, // [3:3] is the sub-list for extension extendee
-	0, // [0:3] is the sub-list for field type_name
+	6, // 3: quorate.v1.RequestContext.console_user:type_name -> quorate.v1.ConsoleUser
+	4, // [4:4] is the sub-list for method output_type
+	4, // [4:4] is the sub-list for method input_type
+	4, // [4:4] is the sub-list for extension type_name
+	4, // [4:4] is the sub-list for extension extendee
+	0, // [0:4] is the sub-list for field type_name
 }
 
 func init() { file_quorate_v1_common_proto_init() }
@@ -474,7 +556,7 @@ func file_quorate_v1_common_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_quorate_v1_common_proto_rawDesc), len(file_quorate_v1_common_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   6,
+			NumMessages:   7,
 			NumExtensions: 0,
 			NumServices:   0,
 		},
