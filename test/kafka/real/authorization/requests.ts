@@ -93,7 +93,7 @@ export function forwardable(doomedId: Uuid) {
       { topics: doomed.map((name) => ({ name, topicId: ZERO_UUID })), timeoutMs },
       { items: doomed },
     ),
-    DeleteTopicById: request('DeleteTopics', { topics: [{ topicId: doomedId }], timeoutMs }, { listed: [BY_ID] }),
+    DeleteTopicById: request('DeleteTopics', { topics: [{ topicId: doomedId }], timeoutMs }),
     DeleteUnknownId: request('DeleteTopics', { topics: [{ topicId: SOME_ID }], timeoutMs }),
     CreatePartitions: request(
       'CreatePartitions',
@@ -179,11 +179,15 @@ export function ofBrokers(payrollId: Uuid) {
   return {
     Metadata: describe(named, { items: NAMED_TOPICS }),
     MetadataOfAll: describe(null, all),
-    MetadataById: describe([{ name: null, topicId: payrollId }], { listed: ['payroll'] }),
+    MetadataById: describe([{ name: null, topicId: payrollId }], {
+      listed: ['payroll'],
+      fields: ['topicAuthorizedOperations'],
+    }),
     MetadataOfUnknownId: describe([{ name: null, topicId: SOME_ID }]),
     DescribeTopicPartitions: request('DescribeTopicPartitions', { topics: named }, { items: NAMED_TOPICS }),
     DescribeAllPartitions: request('DescribeTopicPartitions', { topics: [] }, all),
-    DescribeUserScramCredentials: request('DescribeUserScramCredentials', { users: null }),
+    // With null for all users, Kafka sends no response to a denied client.
+    DescribeUserScramCredentials: request('DescribeUserScramCredentials', { users: [] }),
     DescribeBrokers: request(
       'DescribeCluster',
       { endpointType: 1, includeClusterAuthorizedOperations: true },

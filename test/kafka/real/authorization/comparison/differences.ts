@@ -1,0 +1,166 @@
+/** The only verdicts that may differ from Kafka's. The table in docs/access-differences.md has a row for each. */
+import type { AclOperation } from '../../../../../src/metadata/security/security-records.ts';
+import { BY_ID, MISSING, type RequestName } from '../requests.ts';
+import type { Way } from './outcomes.ts';
+
+export const ALLOWED = 'allowed';
+/** Any of the error codes for a denial. */
+export const DENIED = 'denied';
+export const SHOWN = 'shown';
+export const HIDDEN = 'hidden';
+/** The verdict on a request whose connection is closed instead of a response. */
+export const CLOSED = 'CONNECTION_CLOSED';
+/** The item that stands for the whole request. */
+export const WHOLE = '(request)';
+
+/** One verdict of Kafka, and what is known about the client. */
+export interface Verdict {
+  /** Real nodes are compared in the usual one. test/controller/access/differences.test.ts has the others. */
+  readonly situation: 'usual' | 'no leader' | 'voter without a login' | 'role broker' | 'role controller';
+  readonly way: Way;
+  /** Quorate's name for the request. */
+  readonly name: string;
+  /** Kafka's request. */
+  readonly like: RequestName;
+  /**
+   * `error`: the error code of an item. `list`: whether a topic is listed. `name`: whether the response may name a
+   * topic that the request does not. `field`: the value of a field. `effect`: whether a topic is deleted.
+   */
+  readonly aspect: 'error' | 'list' | 'name' | 'field' | 'effect';
+  readonly item: string;
+  readonly kafka: string;
+  readonly hasJavaAuthorizer: boolean;
+  /** Whether Kafka allows the client a request that needs one right on the cluster. */
+  kafkaAllows(request: RequestName): boolean;
+  /** `topic` left out: on the cluster. */
+  aclDenies(operation: AclOperation, topic?: string): boolean;
+}
+
+export interface Difference {
+  /** The first column of its row. */
+  readonly title: string;
+  /** The verdict that Quorate must give; null: this difference does not apply. */
+  readonly verdict: (verdict: Verdict) => string | null;
+}
+
+const DESCRIBES_TOPICS: readonly RequestName[] = [
+  'Metadata',
+  'MetadataOfAll',
+  'MetadataById',
+  'DescribeTopicPartitions',
+  'DescribeAllPartitions',
+];
+
+/** The operation that Kafka checks only on the cluster, if the client has it there. */
+const CLUSTER_WIDE: Partial<Record<RequestName, AclOperation>> = {
+  CreateTopics: 'CREATE',
+  CreateOneTopic: 'CREATE',
+  DeleteTopics: 'DELETE',
+  DeleteTopicById: 'DELETE',
+  ElectLeaders: 'ALTER',
+  AlterPartitionReassignments: 'ALTER',
+};
+
+const mayDescribeCluster = (verdict: Verdict): boolean => verdict.kafkaAllows('DescribeQuorum');
+
+function topicOf({ like, item }: Verdict): string | undefined {
+  if (item !== WHOLE) return item === '' ? undefined : item;
+  return { DeleteTopicById: BY_ID, MetadataById: 'payroll', CreateOneTopic: 'new' }[like as string];
+}
+
+/** What the console does for a client that has only the right on the cluster. */
+const IN_CONSOLE: Partial<Record<RequestName, AclOperation>> = {
+  DescribeConfigs: 'DESCRIBE_CONFIGS',
+  Fetch: 'CLUSTER_ACTION',
+  CreateTopics: 'CREATE',
+  IncrementalAlterConfigs: 'ALTER_CONFIGS',
+};
+
+/** Whether the client has the right on the cluster that the route needs. */
+function mayUseRoute(verdict: Verdict): boolean {
+  const needsAlter = verdict.name.startsWith('POST') || verdict.name === 'GET /api/audit';
+  return needsAlter ? verdict.kafkaAllows('UnregisterBroker') : mayDescribeCluster(verdict);
+}
+
+const STATE_OF_QUORUM = ['DescribeCluster', 'DescribeQuorum', 'DescribeElectionHistory', 'GET /metrics'];
+
+/** What members of the cluster do. */
+const OF_MEMBERS: Partial<Record<RequestName, AclOperation>> = {
+  Fetch: 'CLUSTER_ACTION',
+  DescribeQuorum: 'DESCRIBE',
+  Metadata: 'DESCRIBE',
+  DescribeConfigs: 'DESCRIBE_CONFIGS',
+};
+
+/** The first one that applies counts. */
+export const DIFFERENCES: readonly Difference[] = [
+  {
+    title: 'Without a leader, every user may ask why',
+    verdict: (v) =>
+      v.situation === 'no leader' && STATE_OF_QUORUM.includes(v.name) && !v.aclDenies('DESCRIBE') ? ALLOWED : null,
+  },
+  {
+    title: 'Without logins, a voter needs no ACL',
+    verdict: (v) => (v.situation === 'voter without a login' && !v.aclDenies('CLUSTER_ACTION') ? ALLOWED : null),
+  },
+  {
+    title: 'With logins, no ACL opens the raft port',
+    verdict: (v) => (v.situation === 'usual' && v.way === 'raft port' && !v.hasJavaAuthorizer ? DENIED : null),
+  },
+  {
+    title: 'The roles of members count',
+    verdict: (v) => {
+      const operation = OF_MEMBERS[v.like];
+      if (operation === undefined) return null;
+      if (v.situation === 'role controller') return v.aclDenies('CLUSTER_ACTION') ? null : ALLOWED;
+      return v.situation === 'role broker' && !v.aclDenies(operation, topicOf(v)) ? ALLOWED : null;
+    },
+  },
+  {
+    title: 'The console needs a right on the cluster',
+    verdict: (v) => (v.way !== 'HTTP' || mayUseRoute(v) ? null : v.aspect === 'error' ? DENIED : HIDDEN),
+  },
+  {
+    title: 'In the console, that right is enough',
+    verdict: (v) => {
+      const operation = IN_CONSOLE[v.like];
+      if (v.way !== 'HTTP' || v.hasJavaAuthorizer || v.aspect !== 'error' || operation === undefined) return null;
+      return v.aclDenies(operation, topicOf(v)) ? null : ALLOWED;
+    },
+  },
+  {
+    title: 'Describe on the cluster counts for all topics',
+    verdict: (v) => {
+      if (v.hasJavaAuthorizer || !mayDescribeCluster(v) || v.aclDenies('DESCRIBE', topicOf(v))) return null;
+      if (v.aspect === 'name' || v.aspect === 'list') return SHOWN;
+      const learnsOfAbsence = v.like === 'DeleteTopics' && MISSING.some((topic) => topic === v.item);
+      return v.aspect === 'error' && (DESCRIBES_TOPICS.includes(v.like) || learnsOfAbsence) ? ALLOWED : null;
+    },
+  },
+  {
+    title: 'A Deny on a topic wins over a right on the cluster',
+    verdict: (v) => {
+      const [operation, topic] = [CLUSTER_WIDE[v.like], topicOf(v)];
+      if (v.hasJavaAuthorizer || topic === undefined) return null;
+      if (v.like === 'ListPartitionReassignments' && v.aspect === 'list')
+        return v.aclDenies('DESCRIBE', topic) ? HIDDEN : null;
+      return v.aspect === 'error' && v.kafka === ALLOWED && operation && v.aclDenies(operation, topic) ? DENIED : null;
+    },
+  },
+  {
+    title: 'A denied fetch does not stop a broker',
+    verdict: ({ way, like, aspect, kafka }) => {
+      if (way !== "Kafka's protocol" || aspect !== 'error' || kafka === ALLOWED) return null;
+      return like === 'Fetch' ? 'TOPIC_AUTHORIZATION_FAILED' : like === 'FetchSnapshot' ? CLOSED : null;
+    },
+  },
+];
+
+/** The verdict that Quorate must give, and the difference from which it follows. */
+export function expectationFor(verdict: Verdict): { readonly expected: string; readonly title: string | null } {
+  for (const difference of DIFFERENCES) {
+    const expected = difference.verdict(verdict);
+    if (expected !== null) return { expected, title: difference.title };
+  }
+  return { expected: verdict.kafka, title: null };
+}
