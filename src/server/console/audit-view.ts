@@ -1,6 +1,6 @@
 /** GET /api/audit: the newest changes in the audit logs of all controllers. */
 import { collectAudit } from '../../client/collect-audit.ts';
-import type { Need } from '../../schema/commands/needs.ts';
+import { AUDITED_TYPES, needsOfEntry } from '../audit/entry-needs.ts';
 import { type HttpRequest, type HttpResponse, ONLY_THE_ROLE, type Route } from '../http/http-route.ts';
 import { json } from '../http/json-response.ts';
 import type { Audit } from './api.ts';
@@ -9,8 +9,6 @@ import type { ConsoleClient } from './console-client.ts';
 import { Query } from './query.ts';
 
 const LIMIT = 100;
-/** The resources that have ACLs of their own, by the first word of an entry's resource. */
-const TYPES: Readonly<Record<string, Need['resourceType']>> = { topic: 'TOPIC', group: 'GROUP' };
 
 /** `topic`: the name of a topic. It needs the same role as the command. */
 export function auditRoute(client: ConsoleClient): Route {
@@ -18,13 +16,13 @@ export function auditRoute(client: ConsoleClient): Route {
     const topic = new Query(request.query, ['topic']).text('topic') || null;
     const { rights } = request;
     // Hidden entries must not count towards the limit, so a user with denied resources needs the whole logs.
-    const isLimited = Object.values(TYPES).some((resourceType) =>
+    const isLimited = Object.values(AUDITED_TYPES).some((resourceType) =>
       rights.isLimited({ operation: 'DESCRIBE', resourceType }),
     );
     const filter = { topic, principal: null, sinceMs: 0, limit: isLimited ? 0 : LIMIT };
     const all = await collectAudit(client, client.client.addresses(), filter);
-    const allows = await rights.verdicts(() => all.entries.flatMap(needsOf));
-    const visible = all.entries.filter((entry) => needsOf(entry).every(allows));
+    const allows = await rights.verdicts(() => all.entries.flatMap(needsOfEntry));
+    const visible = all.entries.filter((entry) => needsOfEntry(entry).every(allows));
     const entries = visible.slice(-LIMIT);
     const omitted = all.omitted + visible.length - entries.length;
     const { sinceMs, warnings } = all;
@@ -32,12 +30,4 @@ export function auditRoute(client: ConsoleClient): Route {
     return json({ entries, omitted, sinceMs, warnings, ...command } satisfies Audit);
   };
   return { method: 'GET', path: '/api/audit', role: 'admin', needs: ONLY_THE_ROLE, handle };
-}
-
-function needsOf({ resource }: { readonly resource: string }): readonly Need[] {
-  const space = resource.indexOf(' ');
-  const resourceType = TYPES[resource.slice(0, space)];
-  return resourceType === undefined
-    ? []
-    : [{ operation: 'DESCRIBE', resourceType, resourceName: resource.slice(space + 1) }];
 }

@@ -34,6 +34,7 @@ import type { Caller } from '../access/caller.ts';
 import { givenBy } from '../access/mutation-client.ts';
 import { withRequester } from '../access/requester.ts';
 import { consultedOn, senderOf, submitFor } from '../access/submit-for.ts';
+import { auditLogFor } from '../audit/entry-needs.ts';
 import type { AccessControl } from './access-control.ts';
 import { EncodedParts, joinedReply, responseTooLarge } from './reply-parts.ts';
 
@@ -82,9 +83,14 @@ export class UnaryMethods {
       ...(Object.fromEntries(ofCommands) as Record<Command['kind'], UnaryHandler>),
       DescribeCluster: (call) => this.#send(call, controllerDescription.encode(description())),
       DescribeElectionHistory: (call) => this.#send(call, electionHistory.encode(history())),
-      DescribeAuditLog: this.#bounded((call) =>
-        this.#reply(call, auditLogDescription.encode(audit(auditFilter.decode(call.request)))),
-      ),
+      DescribeAuditLog: this.#bounded((call) => {
+        auditLogFor(this.#access?.callerOf(call) ?? null, audit, auditFilter.decode(call.request))
+          .then((log) => auditLogDescription.encode(log))
+          .then(
+            (bytes) => this.#reply(call, bytes),
+            (thrown: unknown) => this.#fail(call, failureOf(thrown)),
+          );
+      }),
       DescribeNode: this.#bounded((call) => {
         describeNode(nodeQuery.decode(call.request))
           .then((node) => nodeDescription.encode(node))
