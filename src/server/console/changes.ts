@@ -58,6 +58,10 @@ export async function makeChange(
   const origin = { principal: request.principal, address: request.address };
   // Some changes look at the topic before they run a command, and their errors say whether it exists.
   if ('topic' in change && change.topic !== null) await request.rights.require(onTopic('DESCRIBE', change.topic));
+  // Their dry runs send no command, and must not promise what an ACL on the topic denies.
+  const changedTopic = change.kind === 'elect-leaders' || change.kind === 'move-partition' ? change.topic : null;
+  if (changedTopic !== null && request.rights.caller?.hasJavaAuthorizer !== true)
+    await request.rights.require(onTopic('ALTER', changedTopic));
   const { execute } = asUser(client, request);
   const line: ChangeContext['line'] = (...words) => commandLine(client.node.config, ...words);
   const isPassedOn = !client.leads;
