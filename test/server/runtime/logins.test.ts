@@ -149,7 +149,7 @@ test('checks other passwords while a login waits for a slow handler in Java', as
   const inJava = { ...login, mechanisms: ['PLAIN'], exchange: () => ({ next: () => waiting }) };
   const logins = new Logins();
   const slow = logins.login(inJava, 'dave', 'of dave', () => {});
-  expect(await logins.login(login, 'alice', 'of alice', () => {})).toMatchObject({ name: 'User:alice' });
+  expect(await logins.login(login, 'alice', 'of alice', () => {})).toMatchObject({ caller: { name: 'User:alice' } });
   respond({ kind: 'refused', user: null, why: 'the directory does not know him' });
   expect(await slow).toBeNull();
 });
