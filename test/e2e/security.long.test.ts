@@ -98,9 +98,9 @@ test("a follower's console checks health with its own certificate, and changes n
   const change = { kind: 'transfer-leadership', to: follower, dryRun: true };
   expect((await ask(leaderId, '/api/changes', 'broker', change)).status).toBe(403);
   expect((await ask(leaderId, '/api/changes', 'admin', change)).status).toBe(200);
-  // Controllers do not have the role admin at each other.
-  const passedOn = await ask(follower, '/api/changes', 'admin', change);
-  expect(passedOn).toMatchObject({ status: 403, text: expect.stringContaining(`which is controller ${leaderId}`) });
+  // Controllers do not have the role admin at each other. The leader decides by the role of the console's user.
+  expect((await ask(follower, '/api/changes', 'broker', change)).status).toBe(403);
+  expect((await ask(follower, '/api/changes', 'admin', change)).status).toBe(200);
 });
 
 test('the cluster keeps working while its CA is replaced in steps, and presents the new certificates', async () => {
