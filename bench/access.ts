@@ -20,6 +20,8 @@ type Note = (what: string, value: string, goal?: string) => void;
 
 const ROUNDS = 8;
 const WARM_UP_ROUNDS = 2;
+/** One request with all of them can stall a new leader for longer than its fetch timeout on a small machine. */
+const ACLS_PER_REQUEST = 250;
 const USER = 'service-7';
 const PREFIX = 'orders.';
 const PASSWORD = 'only-for-benchmarks';
@@ -142,7 +144,9 @@ async function createAcls(admin: AdminClient): Promise<void> {
     ...{ resourceType: 'TOPIC', resourceName: PREFIX, patternType: 'PREFIXED' },
     ...{ principal: `User:${USER}`, host: '*', operation: 'ALL', permissionType: 'ALLOW' },
   };
-  for (const acls of [manyAcls(), [own]]) {
+  const all = [...manyAcls(), own];
+  for (let at = 0; at < all.length; at += ACLS_PER_REQUEST) {
+    const acls = all.slice(at, at + ACLS_PER_REQUEST);
     const { results } = await admin.execute({ kind: 'CreateAcls', acls, validateOnly: false });
     for (const { failure } of results) if (failure !== null) throw new Error(failure.message);
   }
