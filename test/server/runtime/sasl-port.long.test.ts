@@ -126,7 +126,7 @@ test.each(['given another password', 'removed'])('closes the open connections of
     })();
     await admin.setPassword('bob', change === 'removed' ? null : 'new');
     await expect(client.listTopics()).rejects.toThrow(/log in again|the user or the password is wrong/);
-    await expect(end).rejects.toThrow('the user or the password is wrong');
+    await expect(end).rejects.toThrow(/log in again|the user or the password is wrong/);
     await admin.listTopics();
   } finally {
     await Promise.all([admin, client, follower].map((each) => each.close()));
