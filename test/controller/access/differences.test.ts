@@ -47,7 +47,13 @@ function expectDifference(title: string, casesOn: (state: AccessState) => readon
     const dice = new Dice(seed);
     const [acls, table] = [randomAcls(dice), new AclTable()];
     for (const acl of acls) table.add({ ...acl, id: dice.uuid() });
-    const facts = { way: 'unary gRPC', aspect: 'error', hasJavaAuthorizer: false, kafkaAllows: () => false } as const;
+    const facts = {
+      way: 'unary gRPC',
+      aspect: 'error',
+      hasJavaAuthorizer: false,
+      plannedTopics: [],
+      kafkaAllows: () => false,
+    } as const;
     for (const each of casesOn({ acls: table, topics: NO_TOPICS, lag: null })) {
       const expectation = expectationFor({ ...each, ...facts, aclDenies: aclDenials(acls, 'alice', OWN_HOST) });
       expect(each.quorate, `seed ${seed}: ${JSON.stringify(each)}`).toBe(expectation.expected);
@@ -68,6 +74,9 @@ test('a controller without a leader shows only the state of the quorum', () => {
     'DescribeQuorum',
     'DescribeElectionHistory',
     'GET /metrics',
+    'GET /api/quorum',
+    'GET /api/elections',
+    'GET /api/events',
     'GET /api/acls',
     'Follow',
   ];

@@ -55,6 +55,7 @@ function compareOutcome(round: Round, outcome: Outcome, at: number): readonly Co
     ...{ way, name, like, aspect, item, kafka: onKafka, quorate, response },
     situation: 'usual',
     hasJavaAuthorizer: round.hasJavaAuthorizer,
+    plannedTopics: name === 'POST rebalance' ? (round.quorate.ofSuperUser[at]?.revealed ?? []) : [],
     kafkaAllows: (request) => kafka.verdictOn(request, WHOLE) === ALLOWED,
     aclDenies,
   });

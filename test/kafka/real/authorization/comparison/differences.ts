@@ -30,6 +30,8 @@ export interface Verdict {
   readonly item: string;
   readonly kafka: string;
   readonly hasJavaAuthorizer: boolean;
+  /** The topics that the request moves without naming them, because the console makes a plan for it. */
+  readonly plannedTopics: readonly string[];
   /** Whether Kafka allows the client a request that needs one right on the cluster. */
   kafkaAllows(request: RequestName): boolean;
   /** `topic` left out: on the cluster. */
@@ -82,7 +84,12 @@ function mayUseRoute(verdict: Verdict): boolean {
   return needsAlter ? verdict.kafkaAllows('UnregisterBroker') : mayDescribeCluster(verdict);
 }
 
-const STATE_OF_QUORUM = ['DescribeCluster', 'DescribeQuorum', 'DescribeElectionHistory', 'GET /metrics'];
+const STATE_OF_QUORUM = [
+  'DescribeCluster',
+  'DescribeQuorum',
+  'DescribeElectionHistory',
+  ...['/metrics', '/api/quorum', '/api/elections', '/api/events'].map((path) => `GET ${path}`),
+];
 
 /** What members of the cluster do. */
 const OF_MEMBERS: Partial<Record<RequestName, AclOperation>> = {
@@ -141,7 +148,9 @@ export const DIFFERENCES: readonly Difference[] = [
     title: 'A Deny on a topic wins over a right on the cluster',
     verdict: (v) => {
       const [operation, topic] = [CLUSTER_WIDE[v.like], topicOf(v)];
-      if (v.hasJavaAuthorizer || topic === undefined) return null;
+      if (v.hasJavaAuthorizer) return null;
+      if (v.aspect === 'error' && v.plannedTopics.some((planned) => v.aclDenies('ALTER', planned))) return DENIED;
+      if (topic === undefined) return null;
       if (v.like === 'ListPartitionReassignments' && v.aspect === 'list')
         return v.aclDenies('DESCRIBE', topic) ? HIDDEN : null;
       return v.aspect === 'error' && v.kafka === ALLOWED && operation && v.aclDenies(operation, topic) ? DENIED : null;
