@@ -14,8 +14,8 @@ import { denyingAcl, hasAclForAnyResource, verdictOn } from '../../metadata/secu
 import type { AclPermissionType } from '../../metadata/security/security-records.ts';
 import type { Command } from '../../schema/commands/commands.ts';
 import { type Need, onCluster, onTopic } from '../../schema/commands/needs.ts';
-import { listsTopics } from './allowed-part.ts';
 import type { AccessState, Client, Denial } from './client.ts';
+import { listsTopics } from './hidden-topics.ts';
 import { notCaughtUp, type Rights } from './rights.ts';
 
 const MEMBER_OPERATIONS: readonly Need['operation'][] = ['CLUSTER_ACTION', 'DESCRIBE', 'DESCRIBE_CONFIGS'];

@@ -5,7 +5,7 @@
 import { assertNever } from '../../base/assert.ts';
 import type { Failure } from '../../base/error.ts';
 import type { Uuid } from '../../base/uuid.ts';
-import type { Command, ConfigResource, Replies, Reply, TopicSelector } from '../../schema/commands/commands.ts';
+import type { Command, ConfigResource, Reply, TopicSelector } from '../../schema/commands/commands.ts';
 import { isContinued } from '../query-steps.ts';
 
 export interface AllowedPart {
@@ -47,49 +47,6 @@ const LISTS = {
 
 type Divisible = Extract<Command, { readonly kind: keyof typeof LISTS }>;
 
-type Filter<K extends Reply['kind']> = (reply: Replies[K], maySee: (topic: string) => boolean) => Replies[K];
-
-function namedTopics<R extends { readonly topics: readonly object[] }>(
-  reply: R,
-  maySee: (topic: string) => boolean,
-): R {
-  return { ...reply, topics: reply.topics.filter((topic) => !('name' in topic) || maySee(String(topic.name))) };
-}
-
-/** The replies that list topics which the client has not named, each with the way to leave hidden ones out. */
-const LISTINGS: { readonly [K in Reply['kind']]?: Filter<K> } = {
-  ListTopics: namedTopics,
-  DescribeTopics: namedTopics,
-  DescribeStopImpact: namedTopics,
-  DescribeLeaderships: namedTopics,
-  ListPartitionReassignments: namedTopics,
-  ListConfigResources: (reply, maySee) => ({
-    ...reply,
-    resources: reply.resources.filter(
-      ({ resourceType, resourceName }) => resourceType !== 'TOPIC' || maySee(resourceName),
-    ),
-  }),
-  DescribeMoveJobs: (reply, maySee) => ({
-    ...reply,
-    jobs: reply.jobs.map((job) => ({
-      ...job,
-      problems: job.problems.filter(({ topic }) => maySee(topic)),
-      movesInProgress: job.movesInProgress.filter(({ topic }) => maySee(topic)),
-    })),
-  }),
-  DescribeRestart: (reply, maySee) => {
-    const { job } = reply;
-    if (job === null) return reply;
-    const terms = { ...job.terms, acceptedTopics: job.terms.acceptedTopics.filter(maySee) };
-    return { ...reply, job: { ...job, terms } };
-  },
-  ElectLeaders: (reply, maySee) => ({ ...reply, partitions: reply.partitions.filter(({ topic }) => maySee(topic)) }),
-};
-
-export function listsTopics(kind: Command['kind']): boolean {
-  return kind in LISTINGS;
-}
-
 /**
  * The command without its topics and resources, and a separate command for each of them; null: it cannot be divided.
  */
@@ -114,12 +71,6 @@ export function codeOf(item: Divisible): Failure['code'] {
   if (!('resources' in item)) return 'TOPIC_AUTHORIZATION_FAILED';
   const type = item.resources[0]?.resourceType;
   return type === 'TOPIC' || type === 'GROUP' ? `${type}_AUTHORIZATION_FAILED` : 'CLUSTER_AUTHORIZATION_FAILED';
-}
-
-/** Removes the topics that the client may not see from a response. */
-export function withoutHidden<R extends Reply>(reply: R, maySee: (topic: string) => boolean): R {
-  const filter = LISTINGS[reply.kind] as Filter<Reply['kind']> | undefined;
-  return (filter?.(reply, maySee) ?? reply) as R;
 }
 
 /** `items`: the parts of the command. `verdicts`: why each is refused; null: it is allowed. */

@@ -5,15 +5,16 @@
  * 1. An item of a command is run only if the client has every need that the command declares for it on this state.
  * 2. A refusal names nothing that the client has not named. Without the right to describe a topic, the refusal is the
  *    same whether or not that topic exists.
- * 3. A reply lists only topics that the client may describe.
+ * 3. A reply names only topics that the client may describe.
  */
 
 import { type Failure, failure } from '../../base/error.ts';
 import { type Command, declarationOf } from '../../schema/commands/commands.ts';
 import { type Need, onCluster, onTopics } from '../../schema/commands/needs.ts';
-import { type AllowedPart, allowedPart, codeOf, divided, wholeOf, withoutHidden } from './allowed-part.ts';
+import { type AllowedPart, allowedPart, codeOf, divided, wholeOf } from './allowed-part.ts';
 import { refusalOfForwarder } from './authorize-request.ts';
 import type { AccessState, Client } from './client.ts';
+import { type Sight, withoutHidden } from './hidden-topics.ts';
 import { denialsOf, denialText, LOGIN_ENDED, type Rights, refuse } from './rights.ts';
 import { rightsOf } from './rights-of.ts';
 import { missingRoleFor, wrongBroker } from './role-rights.ts';
@@ -36,21 +37,31 @@ export function authorizeCommand(client: Client, state: AccessState, command: Co
   const parts = divided(command);
   const deniedAsWhole = deniedOf(parts?.rest ?? command);
   if (deniedAsWhole[0] !== undefined) return refuseFor(deniedAsWhole, deniedAsWhole[0]);
-  if (parts === null) {
-    const maySee = rights.visibleTopics(command.kind);
-    if (rights.retry !== null) return rights.retry;
-    return maySee === null ? wholeOf(command) : { command, completion: () => (reply) => withoutHidden(reply, maySee) };
-  }
+  // A command that names its topics has a verdict on each. An explanation of a broker can also name others.
+  const maySee = parts === null || command.kind === 'Explain' ? rights.visibleTopics(command.kind) : null;
+  const hiding = (part: AllowedPart): AllowedPart =>
+    maySee === null ? part : withHiding(part, { maySee, topics: state.topics });
+  if (parts === null) return rights.retry ?? hiding(wholeOf(command));
 
   const denied = deniedOf(command);
-  if (denied[0] === undefined) return rights.retry ?? wholeOf(command);
+  if (denied[0] === undefined) return rights.retry ?? hiding(wholeOf(command));
   refuseFor(command.kind === 'DeleteTopics' ? deniedInDeletion(command, rights, state) : denied, denied[0]);
   const items = parts.items();
   const verdicts = items.map((item) => {
     const [need] = deniedOf(item);
     return need === undefined ? null : failure(codeOf(item), denialText(client, rights, need));
   });
-  return rights.retry ?? allowedPart(command, items, verdicts);
+  return rights.retry ?? hiding(allowedPart(command, items, verdicts));
+}
+
+function withHiding({ command, completion }: AllowedPart, sight: Sight): AllowedPart {
+  return {
+    command,
+    completion: () => {
+      const complete = completion();
+      return (reply, isLast) => complete(withoutHidden(reply, sight), isLast);
+    },
+  };
 }
 
 /** Why no metadata would let the client run the command, so that it need not wait for its turn; null: some might. */

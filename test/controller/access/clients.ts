@@ -1,6 +1,8 @@
 /** Clients and ACLs for the tests of the gate. */
+
 import { ROLES, type Role } from '../../../src/base/roles.ts';
 import type { Client } from '../../../src/controller/access/client.ts';
+import type { Sight } from '../../../src/controller/access/hidden-topics.ts';
 import type { Acl, AclOperation } from '../../../src/metadata/security/security-records.ts';
 
 interface ClientOptions extends Partial<Omit<Client, 'principal'>> {
@@ -37,4 +39,9 @@ export function allow(operation: AclOperation, topic: string | null, more: Parti
 
 export function deny(operation: AclOperation, topic: string | null, more: Partial<Acl> = {}): Acl {
   return allow(operation, topic, { permissionType: 'DENY', ...more });
+}
+
+/** What a client sees that may describe all topics but these. Every topic exists. */
+export function hiding(...hidden: readonly string[]): Sight {
+  return { maySee: (name) => !hidden.includes(name), topics: { byName: () => ({}) } };
 }

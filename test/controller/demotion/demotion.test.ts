@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { must } from '../../../src/base/assert.ts';
-import { withoutHidden } from '../../../src/controller/access/allowed-part.ts';
+import { withoutHidden } from '../../../src/controller/access/hidden-topics.ts';
 import { demotedBrokerIds, demotionOf } from '../../../src/metadata/demotions.ts';
 import { ELIGIBLE_LEADER_REPLICAS, ELR_FEATURE, METADATA_VERSION } from '../../../src/metadata/features.ts';
 import { defaultMinimums } from '../../../src/metadata/min-isr.ts';
@@ -9,6 +9,7 @@ import { totalOffsetSpan } from '../../../src/metadata/records.ts';
 import { unfinishedMoveWarnings } from '../../../src/migration/kafka-files/unfinished-work.ts';
 import type { DescribeLeadershipsReply } from '../../../src/schema/commands/commands.ts';
 import { countRows, noCounts } from '../../../src/server/metrics/row-counts.ts';
+import { hiding } from '../access/clients.ts';
 import { BROKERS, catchUp, moveWorld, partitionsNamed, successorOf } from '../moves/move-world.ts';
 import { changeSettings, createTopics, demotion, heartbeat, named, startBroker, topic } from '../requests.ts';
 import type { World } from '../world.ts';
@@ -153,6 +154,6 @@ test('names no kept partition of a topic that the client may not describe', () =
   const world = moveWorld();
   create(world, [[1]]);
   const reply = world.run({ kind: 'DescribeLeaderships', brokerIds: [1] }).reply as DescribeLeadershipsReply;
-  expect(withoutHidden(reply, () => true).topics).toHaveLength(1);
-  expect(withoutHidden(reply, () => false)).toMatchObject({ keptPartitions: 1, topics: [] });
+  expect(withoutHidden(reply, hiding()).topics).toHaveLength(1);
+  expect(withoutHidden(reply, hiding('t'))).toMatchObject({ keptPartitions: 1, topics: [] });
 });

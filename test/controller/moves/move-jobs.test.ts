@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
 import { restoredJobText } from '../../../src/cli/unfinished-moves.ts';
-import { withoutHidden } from '../../../src/controller/access/allowed-part.ts';
+import { withoutHidden } from '../../../src/controller/access/hidden-topics.ts';
 import { describeMoveJobs } from '../../../src/controller/moves/describe-move-jobs.ts';
 import { QUORATE_VERSION } from '../../../src/metadata/features.ts';
 import { jobsNewestFirst, runningJob } from '../../../src/metadata/moves/move-tables.ts';
 import { MIN_EPOCH_INCREASE, restoredState } from '../../../src/metadata/partitions/restored-partitions.ts';
 import { unfinishedMoveWarnings } from '../../../src/migration/kafka-files/unfinished-work.ts';
+import { hiding } from '../access/clients.ts';
 import { changeSettings, createTopics, startBroker, topic } from '../requests.ts';
 import { activeWorld, type World } from '../world.ts';
 import { jobOf, moveWorld, partitionsNamed, runToEnd, successorOf } from './move-world.ts';
@@ -109,8 +110,8 @@ test("skips a move if its throttle would make a setting too long for Kafka's bro
 
 test('does not show the moves of a topic that the client may not describe', () => {
   const reply = describeMoveJobs(withThrottledMove().state, null);
-  expect(withoutHidden(reply, () => true).jobs[0]?.movesInProgress).toEqual([MOVE]);
-  expect(withoutHidden(reply, () => false).jobs[0]?.movesInProgress).toEqual([]);
+  expect(withoutHidden(reply, hiding()).jobs[0]?.movesInProgress).toEqual([MOVE]);
+  expect(withoutHidden(reply, hiding('t')).jobs[0]?.movesInProgress).toEqual([]);
 });
 
 test("names each throttle that Kafka's controllers would keep, until the job has ended", () => {

@@ -1,10 +1,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { withoutHidden } from '../../../src/controller/access/allowed-part.ts';
+import { withoutHidden } from '../../../src/controller/access/hidden-topics.ts';
 import { MAX_ERROR_MS } from '../../../src/controller/restart/node-proof.ts';
 import { MAX_SILENCE_MS } from '../../../src/controller/restart/restart-turn.ts';
 import { demotedBrokerIds, demotionOf } from '../../../src/metadata/demotions.ts';
 import type { DescribeRestartReply } from '../../../src/schema/commands/commands.ts';
+import { hiding } from '../access/clients.ts';
 import { partitionsNamed } from '../moves/move-world.ts';
 import { demotion } from '../requests.ts';
 import { IDS, RestartWorld } from './restart-world.ts';
@@ -168,5 +169,5 @@ test('hides the accepted topics that a client may not describe', () => {
   const nodes = new RestartWorld();
   nodes.start({ terms: { acceptsAllTopics: false, acceptedTopics: ['t', 'secret'], assumedMinimum: 0 } });
   const reply = nodes.world.run({ kind: 'DescribeRestart' }).reply as DescribeRestartReply;
-  expect(withoutHidden(reply, (name) => name === 't').job?.terms.acceptedTopics).toEqual(['t']);
+  expect(withoutHidden(reply, hiding('secret')).job?.terms.acceptedTopics).toEqual(['t']);
 });

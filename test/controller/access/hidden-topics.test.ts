@@ -1,0 +1,75 @@
+/** Replies that are about brokers or the cluster, and name topics only as examples. */
+import { expect, test } from 'vitest';
+import { isFailure } from '../../../src/base/error.ts';
+import { authorizeCommand } from '../../../src/controller/access/authorize-command.ts';
+import type {
+  BrokerDescription,
+  CheckHealthReply,
+  Command,
+  DescribeBrokersReply,
+  ExplainReply,
+  Reply,
+} from '../../../src/schema/commands/commands.ts';
+import { startBroker, topic } from '../requests.ts';
+import { activeWorld } from '../world.ts';
+import { allow, client, deny } from './clients.ts';
+
+const HIDDEN = '(a hidden partition)';
+const world = activeWorld();
+startBroker(world, 1);
+world.run({ kind: 'CreateAcls', acls: [allow('ALTER', null), deny('DESCRIBE', 'salaries')], validateOnly: false });
+const topics = ['orders', 'salaries'].map((name) => topic(name, { replicationFactor: 1 }));
+world.run({ kind: 'CreateTopics', topics, validateOnly: false });
+
+function asSeenByAlice<R extends Reply>(command: Command, reply: R): R {
+  const part = authorizeCommand(
+    client('alice'),
+    { acls: world.state.acls, topics: world.state.topics, lag: null },
+    command,
+  );
+  if (isFailure(part)) throw new Error(part.message);
+  return part.completion()(reply);
+}
+
+test("a broker's description names no hidden topic, and keeps its addresses", () => {
+  const command: Command = { kind: 'DescribeBrokers', brokerIds: null };
+  const reply = world.run(command).reply as DescribeBrokersReply;
+  const tailOf = (partition: string): string => `/data/00000000000000000042.${partition}.0a1b2c3d.tail.log`;
+  const broker: BrokerDescription = {
+    ...(reply.brokers[0] as BrokerDescription),
+    rack: 'salaries-1',
+    fencedReason: 'it does not copy salaries-0 and orders-0',
+    strayPartitions: { count: 2, names: ['orders-3', 'salaries-3'] },
+    savedTails: {
+      ...{ fileCount: 2, files: [tailOf('orders-0'), tailOf('salaries-0')] },
+      ...{ unsavedCount: 1, unsaved: [`${tailOf('salaries-0')}, which waits in memory for the disk`] },
+    },
+  };
+  expect(asSeenByAlice(command, { ...reply, brokers: [broker] }).brokers).toEqual([
+    {
+      ...broker,
+      fencedReason: `it does not copy ${HIDDEN} and orders-0`,
+      strayPartitions: { count: 2, names: ['orders-3', HIDDEN] },
+      savedTails: { fileCount: 2, files: [tailOf('orders-0'), HIDDEN], unsavedCount: 1, unsaved: [HIDDEN] },
+    },
+  ]);
+});
+
+test("a broker's explanation names no hidden topic, also beside a partition that is refused", () => {
+  const reply = world.run({ kind: 'Explain', brokerIds: [1], partitions: [] }).reply as ExplainReply;
+  const brokers = reply.brokers.map((broker) => ({ ...broker, reason: 'salaries-0 and orders-0 wait for it' }));
+  for (const partitions of [[], [{ topic: 'salaries', partition: 0 }]]) {
+    const seen = asSeenByAlice({ kind: 'Explain', brokerIds: [1], partitions }, { ...reply, brokers });
+    expect(seen.brokers).toMatchObject([{ reason: `${HIDDEN} and orders-0 wait for it` }]);
+    expect(seen.partitions).toMatchObject(partitions.map(() => ({ code: 'TOPIC_AUTHORIZATION_FAILED' })));
+  }
+});
+
+test('a health check keeps the risks of racks, without their hidden examples', () => {
+  const reply = world.run({ kind: 'CheckHealth' }).reply as CheckHealthReply;
+  const counts = { replicationFactor: 3, racks: ['a'], offlinePartitions: 2, underMinIsrPartitions: 0 };
+  const risk = { ...counts, remedy: 'REBALANCE', examples: ['orders-0', 'salaries-0'] } as const;
+  expect(asSeenByAlice({ kind: 'CheckHealth' }, { ...reply, rackRisks: [risk] }).rackRisks).toEqual([
+    { ...risk, examples: ['orders-0', HIDDEN] },
+  ]);
+});
