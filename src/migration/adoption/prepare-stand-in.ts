@@ -49,7 +49,7 @@ export async function prepareStandIn(
   refuseObstacles(found, node, 'Before the migration,');
   await options.checkStartable(found.clusterId);
   const responses = reason === null ? await askOtherVoters(io, node, found, VOTERS_TIMEOUT_MS) : [];
-  checkResponses(io, responses);
+  checkResponses(io, target, responses);
   const hasBegun = responses.some(({ kind }) => kind === 'quorate');
   const takesOverBecause = reason ?? (hasBegun ? 'the take-over has begun on other nodes' : null);
   if (takesOverBecause === null) refuseObserver(target, found);
@@ -74,10 +74,17 @@ function refuseObserver({ node, broker }: Target, { voters }: KafkaMetadata): vo
 }
 
 /** Throws if a voter rejects this node. One that is down only gets a warning, because the migration may be the cure. */
-function checkResponses(io: AdoptionHost, responses: readonly VoterResponse[]): void {
+function checkResponses(io: AdoptionHost, { node }: Target, responses: readonly VoterResponse[]): void {
   const rejections = responses.filter((response) => response.kind === 'rejected');
   const [first] = rejections;
   if (first !== undefined) throw new QuorateError(first.code, rejections.map(({ message }) => message).join('\n'));
   for (const response of responses)
     if (response.kind === 'unreachable') io.err(`warning: a voter does not respond: ${response.message}\n`);
+  // A stand-in gives no verdict by ACLs before it has heard a leader, and its response does not show that.
+  const isUnsure = (each: VoterResponse): boolean =>
+    each.kind === 'accepted' && each.isStandIn === true && each.leaderId === null;
+  if (node.security.authorizer === 'acls' && responses.some(isUnsure)) {
+    const what = "a stand-in knows no leader, so it cannot say whether the ACLs give this node's login ClusterAction";
+    io.err(`warning: ${what}. A super user needs no ACL. Otherwise, repeat the dry run when there is a leader\n`);
+  }
 }

@@ -111,6 +111,14 @@ describe.each([
     expect(filesOf(node)).toEqual(before);
   });
 
+  test('warns if a stand-in without a leader cannot say whether the ACLs allow this node', async () => {
+    const node = create({ lines: ['authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer'] });
+    const warnings = async (leaderId: number | null): Promise<string> =>
+      (await rolling(node, [{ kind: 'accepted', leaderId, isStandIn: true }], '--dry-run')).err;
+    expect(await warnings(null)).toContain('a stand-in knows no leader, so it cannot say');
+    expect(await warnings(2)).not.toContain('a stand-in knows no leader');
+  });
+
   test('is not changed if a voter rejects it, or Quorate cannot read its metadata', async () => {
     const node = create();
     const before = filesOf(node);

@@ -11,6 +11,7 @@ import { nodeConfig, ownLogin } from '../../../src/config/node-config.ts';
 import { KafkaConnections } from '../../../src/migration/kafka-link.ts';
 import { StandInListener } from '../../../src/migration/listener/stand-in-listener.ts';
 import { ShadowServers } from '../../../src/migration/shadow/shadow-servers.ts';
+import { askVoters } from '../../../src/migration/stand-in/ask-voters.ts';
 import { ChannelTls } from '../../../src/net/channel/channel-tls.ts';
 import { OutgoingConnection } from '../../../src/net/kafka/outgoing-connection.ts';
 import { decodeRequest, encodeResponse, type Request } from '../../../src/net/kafka/wire/frames.ts';
@@ -19,7 +20,7 @@ import { KafkaListener } from '../../../src/server/kafka/listener.ts';
 import type { Interceptor } from '../../../src/server/kafka/serving.ts';
 import { ControllerPorts } from '../../../src/server/runtime/controller-ports.ts';
 import { freePorts } from '../../e2e/cluster.ts';
-import { until } from '../../e2e/until.ts';
+import { TIMEOUT_MS, until } from '../../e2e/until.ts';
 import { CLUSTER_ID, SmallCluster } from '../../engine/driver/small-cluster.ts';
 import { KEYS_TIMEOUT_MS, TestCertificates } from '../../net/tls/test-certificates.ts';
 import { ownNode } from '../../server/kafka/own-node.ts';
@@ -79,7 +80,7 @@ async function openNode(id: number, lines: readonly string[], log: Log, listener
     () => ports.close(),
   );
   await ports.open({ grpc: servers.grpc, http: servers.http, kafka }, servers.metadata);
-  return { port, otherPort, kafka };
+  return { port, otherPort, kafka, config };
 }
 
 /** It has applied all that its leader has committed, so its ACLs count. */
@@ -224,4 +225,17 @@ test('disconnects a client that announces an oversized request, and goes on serv
   await once(socket.resume(), 'close');
   expect(messages).toContainEqual(expect.stringContaining('a request has 16777216 bytes'));
   expect(await heartbeatAt(port)).toBe(0);
+});
+
+test('tells a node that wants to become a stand-in whether its login has CLUSTER_ACTION', async () => {
+  const responseWith = async (superUser: string): Promise<unknown> => {
+    const { port, config } = await start([...WITH_PASSWORDS, `super.users=User:${superUser}`]);
+    const addresses = [{ host: '127.0.0.1', port }];
+    return (await askVoters({ config, clusterId: CLUSTER_ID, addresses, timeoutMs: TIMEOUT_MS }))[0];
+  };
+  expect(await responseWith('node')).toMatchObject({ kind: 'accepted', isStandIn: true });
+  expect(await responseWith('admin')).toMatchObject({
+    kind: 'rejected',
+    message: expect.stringContaining('CLUSTER_ACTION'),
+  });
 });

@@ -73,7 +73,7 @@ function scramLines(user: string, password: string): readonly string[] {
   ];
 }
 
-test('knows the users and ACLs after its snapshot before it has heard a leader', { timeout: TIMEOUT_MS }, async () => {
+test('knows the users after its snapshot before it has heard a leader', { timeout: TIMEOUT_MS }, async () => {
   const ports = await freePorts(3);
   const users = await firstUsers(['SCRAM-SHA-256=[name=two,password=b]', 'SCRAM-SHA-256=[name=guest,password=c]']);
   const acl = {
@@ -103,10 +103,8 @@ test('knows the users and ACLs after its snapshot before it has heard a leader',
     kind: 'rejected',
     message: expect.stringContaining('the login failed'),
   });
-  expect(await responseTo('guest', 'c')).toMatchObject({
-    kind: 'rejected',
-    message: expect.stringContaining('CLUSTER_ACTION'),
-  });
+  // The ACLs on its disk may be old, so it sends every user that has logged in to look for the leader.
+  expect(await responseTo('guest', 'c')).toEqual(await responseTo('two', 'b'));
 });
 
 test('releases its directory if its port is in use', { timeout: TIMEOUT_MS }, async () => {
