@@ -75,9 +75,11 @@ export class AclRights implements Rights {
     const { principal, host } = this.#client;
     const { operation, resourceType, resourceName } = need;
     if (principal.isSuper || (MEMBER_OPERATIONS.includes(operation) && this.isController())) return false;
-    if (resourceName !== null) return this.aclVerdict(need) === 'DENY';
+    // A denial on the cluster takes away what Describe on the cluster would have shown.
+    const isClusterDenied = operation === 'DESCRIBE' && this.aclVerdict(DESCRIBE_CLUSTER) === 'DENY';
+    if (resourceName !== null) return this.aclVerdict(need) === 'DENY' || (isClusterDenied && !this.allows(need));
     const attempt = { principal: principal.name ?? '', host, operation, resourceType };
-    return hasAclForAnyResource(this.#state.acls.index, attempt, 'DENY');
+    return isClusterDenied || hasAclForAnyResource(this.#state.acls.index, attempt, 'DENY');
   }
 
   allowsQuietly(need: Need): boolean {

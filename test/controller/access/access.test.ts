@@ -1,15 +1,17 @@
 /** The rules of the gate that no other suite shows: hidden names, old ACLs, the raft port and long reads. */
+
 import { describe, expect, test } from 'vitest';
 import { must } from '../../../src/base/assert.ts';
 import { isFailure } from '../../../src/base/error.ts';
 import { authorizeCommand } from '../../../src/controller/access/authorize-command.ts';
 import { authorizePeer, type PeerRequest } from '../../../src/controller/access/authorize-peer.ts';
-import { authorizeRequest, FOLLOW, requestWithRole } from '../../../src/controller/access/authorize-request.ts';
+import { authorizeRequest, denies, FOLLOW, requestWithRole } from '../../../src/controller/access/authorize-request.ts';
 import type { AccessState, Client, Lag } from '../../../src/controller/access/client.ts';
 import { GuardedController } from '../../../src/controller/access/guarded-controller.ts';
 import { joinReplies } from '../../../src/controller/query-steps.ts';
 import type { Acl } from '../../../src/metadata/security/security-records.ts';
 import type { Command } from '../../../src/schema/commands/commands.ts';
+import { onTopic } from '../../../src/schema/commands/needs.ts';
 import { startBroker, topic } from '../requests.ts';
 import { activeWorld, type World } from '../world.ts';
 import { allow, client, deny } from './clients.ts';
@@ -58,6 +60,12 @@ describe('a refusal', () => {
     expect(ifMissing).toContain('TOPIC_AUTHORIZATION_FAILED');
     expect(replyTo(worldWith(acls, ['salaries']), ALICE, deletion)).toBe(ifMissing);
   });
+});
+
+test('a denial of Describe on the cluster hides each topic that no ACL shows, as in the audit log', () => {
+  const state = stateWith([allow('ALTER', null), deny('DESCRIBE', null), allow('DESCRIBE', 'orders')]);
+  const hidden = ['orders', 'salaries'].filter((name) => denies(ALICE, state, onTopic('DESCRIBE', name)));
+  expect(hidden).toEqual(['salaries']);
 });
 
 test('a long read hides what was hidden in the state that it shows, although the ACLs change meanwhile', () => {
