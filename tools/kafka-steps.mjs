@@ -31,6 +31,7 @@ export const FETCH_KAFKA = ['fetch Kafka', 'node tools/fetch-kafka.mjs'];
 export const KAFKA_SMOKE = [
   ...SMOKE_TESTS.map((name) => smokeStep(name)),
   smokeStep('authorization/controllers', "-t 'of Kafka 4'"),
+  smokeStep('authorization/comparison/beside-kafka', "-t 'a few sets'"),
   // The other logins need a Kerberos server.
   smokeStep('logins/controllers', '-t OAuth'),
 ];

@@ -52,7 +52,9 @@ function expectDifference(title: string, casesOn: (state: AccessState) => readon
       aspect: 'error',
       hasJavaAuthorizer: false,
       plannedTopics: [],
+      mayDeleteOnCluster: false,
       kafkaAllows: () => false,
+      kafkaLists: () => false,
     } as const;
     for (const each of casesOn({ acls: table, topics: NO_TOPICS, lag: null })) {
       const expectation = expectationFor({ ...each, ...facts, aclDenies: aclDenials(acls, 'alice', OWN_HOST) });

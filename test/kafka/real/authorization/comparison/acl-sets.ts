@@ -68,14 +68,26 @@ export function aclText(acl: Acl): string {
  * distinguish that from a missing ACL.
  */
 export function aclDenials(acls: readonly Acl[], user: string, host: string) {
-  const own = acls.filter(
-    (acl) =>
-      acl.permissionType === 'DENY' &&
-      ['User:*', `User:${user}`].includes(acl.principal) &&
-      ['*', host].includes(acl.host),
-  );
+  const own = aclsOf(acls, user, host).filter((acl) => acl.permissionType === 'DENY');
   return (operation: Acl['operation'], topic?: string): boolean =>
     own.some((acl) => ['ALL', operation].includes(acl.operation) && isAbout(acl, topic));
+}
+
+/** No response of Kafka shows this right by itself. */
+export function allowsDeleteOnCluster(
+  acls: readonly Acl[],
+  user: string,
+  host: string,
+  allowsIfNoAcl: boolean,
+): boolean {
+  const onCluster = acls.filter((acl) => isAbout(acl, undefined));
+  if (onCluster.length === 0) return allowsIfNoAcl;
+  const own = aclsOf(onCluster, user, host).filter(({ operation }) => operation === 'ALL' || operation === 'DELETE');
+  return own.length > 0 && own.every(({ permissionType }) => permissionType === 'ALLOW');
+}
+
+function aclsOf(acls: readonly Acl[], user: string, host: string): readonly Acl[] {
+  return acls.filter((acl) => ['User:*', `User:${user}`].includes(acl.principal) && ['*', host].includes(acl.host));
 }
 
 function isAbout({ resourceType, patternType, resourceName }: Acl, topic: string | undefined): boolean {

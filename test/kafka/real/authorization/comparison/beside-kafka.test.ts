@@ -14,6 +14,7 @@ import { outcomesAt, requestsTo } from './outcomes.ts';
 import { Tally } from './tally.ts';
 
 const STANDARD = 'authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer';
+const OPEN = 'allow.everyone.if.no.acl.found';
 /** They need no right. */
 const OPEN_APIS = [APIS.ApiVersions, APIS.SaslHandshake, APIS.SaslAuthenticate];
 const MIN_VERDICTS = 5_000;
@@ -46,6 +47,7 @@ async function expectSameVerdicts({ lines, seeds, setRules }: Plan): Promise<voi
       const [atKafka, atQuorate] = await Promise.all([outcomesAt(kafka, user), outcomesAt(quorate, user)]);
       const verdicts = compareRound({
         ...{ acls, user, requests, hasJavaAuthorizer: setRules !== undefined },
+        allowsIfNoAcl: lines.includes(`${OPEN}=true`),
         kafka: { ofUser: atKafka, ofSuperUser: superAtKafka },
         quorate: { ofUser: atQuorate, ofSuperUser: superAtQuorate },
       });
@@ -55,7 +57,8 @@ async function expectSameVerdicts({ lines, seeds, setRules }: Plan): Promise<voi
   }
   console.info(tally.summary);
   expect(tally.mistakes).toEqual([]);
-  expect(tally.oneSidedWays).toEqual([]);
+  // No ACL opens the raft port. The super user's requests above have shown that it can say yes.
+  expect(tally.oneSidedWays).toEqual(setRules === undefined ? ['raft port'] : []);
   expect(tally.count).toBeGreaterThanOrEqual(MIN_VERDICTS);
 }
 
@@ -68,7 +71,7 @@ describe.skipIf(kafkaProblem() !== null)("Quorate's verdicts are Kafka's", { tim
     [false, 100],
     [true, 200],
   ])('with many sets of ACLs, and allow.everyone.if.no.acl.found=%s', async (isOpen, offset) => {
-    const lines = [STANDARD, `allow.everyone.if.no.acl.found=${isOpen}`];
+    const lines = [STANDARD, `${OPEN}=${isOpen}`];
     await expectSameVerdicts({ lines, seeds: seedsFrom(offset, 40) });
   });
 

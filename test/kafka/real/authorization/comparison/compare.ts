@@ -6,7 +6,7 @@ import { must } from '../../../../../src/base/assert.ts';
 import type { Acl } from '../../../../../src/metadata/security/security-records.ts';
 import { BY_ID, type KafkaRequest, type RequestName } from '../requests.ts';
 import type { User } from '../staff.ts';
-import { aclDenials, FORWARDED_HOST, OWN_HOST } from './acl-sets.ts';
+import { aclDenials, allowsDeleteOnCluster, FORWARDED_HOST, OWN_HOST } from './acl-sets.ts';
 import { ALLOWED, DENIED, HIDDEN, SHOWN, type Verdict, WHOLE } from './differences.ts';
 import type { Attempt, Outcome } from './outcomes.ts';
 
@@ -21,6 +21,7 @@ export interface Observed {
 export interface Round {
   readonly hasJavaAuthorizer: boolean;
   readonly acls: readonly Acl[];
+  readonly allowsIfNoAcl: boolean;
   readonly user: User;
   readonly requests: Readonly<Record<RequestName, KafkaRequest>>;
   readonly kafka: Observed;
@@ -50,13 +51,17 @@ function compareOutcome(round: Round, outcome: Outcome, at: number): readonly Co
   const { way, name, like, besides } = attempt;
   const kafka = new KafkaVerdicts(round.kafka, attempt);
   const reference = kafka.outcomeOf(like);
-  const aclDenies = aclDenials(round.acls, round.user, way === 'Envelope' ? FORWARDED_HOST : OWN_HOST);
+  const host = way === 'Envelope' ? FORWARDED_HOST : OWN_HOST;
+  const aclDenies = aclDenials(round.acls, round.user, host);
+  const mayDeleteOnCluster = allowsDeleteOnCluster(round.acls, round.user, host, round.allowsIfNoAcl);
   const compared = (aspect: Verdict['aspect'], item: string, onKafka: string, quorate: string): Compared => ({
     ...{ way, name, like, aspect, item, kafka: onKafka, quorate, response },
     situation: 'usual',
     hasJavaAuthorizer: round.hasJavaAuthorizer,
-    plannedTopics: name === 'POST rebalance' ? (round.quorate.ofSuperUser[at]?.revealed ?? []) : [],
-    kafkaAllows: (request) => kafka.verdictOn(request, WHOLE) === ALLOWED,
+    plannedTopics: name === 'POST rebalance' ? revealed : [],
+    kafkaAllows: (request, about = WHOLE) => kafka.verdictOn(request, about) === ALLOWED,
+    kafkaLists: (topic) => kafka.outcomeOf('MetadataOfAll').revealed.includes(topic),
+    mayDeleteOnCluster,
     aclDenies,
   });
   const errors = [...codes.keys()].map((item) => {

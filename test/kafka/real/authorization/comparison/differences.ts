@@ -30,10 +30,13 @@ export interface Verdict {
   readonly item: string;
   readonly kafka: string;
   readonly hasJavaAuthorizer: boolean;
-  /** The topics that the request moves without naming them, because the console makes a plan for it. */
+  /** The topics that the request moves without naming them, as far as its response shows the console's plan. */
   readonly plannedTopics: readonly string[];
-  /** Whether Kafka allows the client a request that needs one right on the cluster. */
-  kafkaAllows(request: RequestName): boolean;
+  readonly mayDeleteOnCluster: boolean;
+  /** Whether Kafka allows the client an item of a request. `item` left out: the whole request. */
+  kafkaAllows(request: RequestName, item?: string): boolean;
+  /** Whether Kafka's list of all topics shows this one to the client. */
+  kafkaLists(topic: string): boolean;
   /** `topic` left out: on the cluster. */
   aclDenies(operation: AclOperation, topic?: string): boolean;
 }
@@ -70,6 +73,10 @@ function topicOf({ like, item }: Verdict): string | undefined {
   return { DeleteTopicById: BY_ID, MetadataById: 'payroll', CreateOneTopic: 'new' }[like as string];
 }
 
+function deletesMissingTopic({ like, item }: Verdict): boolean {
+  return like === 'DeleteTopics' && MISSING.some((topic) => topic === item);
+}
+
 /** What the console does for a client that has only the right on the cluster. */
 const IN_CONSOLE: Partial<Record<RequestName, AclOperation>> = {
   DescribeConfigs: 'DESCRIBE_CONFIGS',
@@ -84,12 +91,37 @@ function mayUseRoute(verdict: Verdict): boolean {
   return needsAlter ? verdict.kafkaAllows('UnregisterBroker') : mayDescribeCluster(verdict);
 }
 
+/** They begin with a look at the cluster, or at the topic that they name. */
+const READS_CLUSTER = [
+  'demote',
+  'promote',
+  'cancel-job',
+  'switch-healing',
+  'decommission',
+  'rebalance',
+  'set-replication-factor',
+];
+const READS_TOPIC = ['elect-leaders', 'move-partition', 'set-replication-factor'];
+
+function isChangeOf(kinds: readonly string[], { name }: Verdict): boolean {
+  return kinds.some((kind) => name === `POST ${kind}`);
+}
+
+function maySeeInConsole(verdict: Verdict, topic: string): boolean {
+  if (verdict.hasJavaAuthorizer) return verdict.kafkaAllows('Metadata', topic);
+  return (
+    verdict.kafkaAllows('Metadata', topic) || (mayDescribeCluster(verdict) && !verdict.aclDenies('DESCRIBE', topic))
+  );
+}
+
 const STATE_OF_QUORUM = [
   'DescribeCluster',
   'DescribeQuorum',
   'DescribeElectionHistory',
   ...['/metrics', '/api/quorum', '/api/elections', '/api/events'].map((path) => `GET ${path}`),
 ];
+
+const ABOUT_REPLICAS = ['DescribeLeaderships', 'DescribeStopImpact'];
 
 /** What members of the cluster do. */
 const OF_MEMBERS: Partial<Record<RequestName, AclOperation>> = {
@@ -128,6 +160,16 @@ export const DIFFERENCES: readonly Difference[] = [
     verdict: (v) => (v.way !== 'HTTP' || mayUseRoute(v) ? null : v.aspect === 'error' ? DENIED : HIDDEN),
   },
   {
+    title: 'The console shows and changes only what its user may see',
+    verdict: (v) => {
+      if (v.name === 'GET /api/moves' && v.aspect === 'list' && v.hasJavaAuthorizer)
+        return v.kafkaLists(v.item) ? null : HIDDEN;
+      if (v.aspect !== 'error') return null;
+      if (isChangeOf(READS_CLUSTER, v) && !mayDescribeCluster(v)) return DENIED;
+      return isChangeOf(READS_TOPIC, v) && !maySeeInConsole(v, v.item) ? DENIED : null;
+    },
+  },
+  {
     title: 'In the console, that right is enough',
     verdict: (v) => {
       const operation = IN_CONSOLE[v.like];
@@ -140,7 +182,7 @@ export const DIFFERENCES: readonly Difference[] = [
     verdict: (v) => {
       if (v.hasJavaAuthorizer || !mayDescribeCluster(v) || v.aclDenies('DESCRIBE', topicOf(v))) return null;
       if (v.aspect === 'name' || v.aspect === 'list') return SHOWN;
-      const learnsOfAbsence = v.like === 'DeleteTopics' && MISSING.some((topic) => topic === v.item);
+      const learnsOfAbsence = deletesMissingTopic(v) && !(v.mayDeleteOnCluster && v.aclDenies('DELETE', v.item));
       return v.aspect === 'error' && (DESCRIBES_TOPICS.includes(v.like) || learnsOfAbsence) ? ALLOWED : null;
     },
   },
@@ -150,11 +192,19 @@ export const DIFFERENCES: readonly Difference[] = [
       const [operation, topic] = [CLUSTER_WIDE[v.like], topicOf(v)];
       if (v.hasJavaAuthorizer) return null;
       if (v.aspect === 'error' && v.plannedTopics.some((planned) => v.aclDenies('ALTER', planned))) return DENIED;
-      if (topic === undefined) return null;
+      // Without Delete on the cluster, Kafka's "no such topic" comes from the right to describe it.
+      if (topic === undefined || (deletesMissingTopic(v) && !v.mayDeleteOnCluster)) return null;
       if (v.like === 'ListPartitionReassignments' && v.aspect === 'list')
         return v.aclDenies('DESCRIBE', topic) ? HIDDEN : null;
       return v.aspect === 'error' && v.kafka === ALLOWED && operation && v.aclDenies(operation, topic) ? DENIED : null;
     },
+  },
+  {
+    title: 'Describe on the cluster shows what a broker holds',
+    verdict: (v) =>
+      v.hasJavaAuthorizer && v.aspect === 'name' && ABOUT_REPLICAS.includes(v.name) && mayDescribeCluster(v)
+        ? SHOWN
+        : null,
   },
   {
     title: 'A denied fetch does not stop a broker',

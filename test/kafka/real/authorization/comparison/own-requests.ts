@@ -111,7 +111,10 @@ function commandsByKind(ids: TopicIds): Commands {
     ListConfigResources: [[{ ...READ_CONFIGS, namesAllTopics: true }, { types: ['TOPIC'] }]],
     ElectLeaders: [
       [{ like: 'ElectLeaders' }, { electionType: 'PREFERRED', partitions }],
-      [CHANGE, { electionType: 'PREFERRED', partitions: null }],
+      [
+        { ...CHANGE, namesAllTopics: true },
+        { electionType: 'PREFERRED', partitions: null },
+      ],
     ],
     AlterPartitionReassignments: [
       [
