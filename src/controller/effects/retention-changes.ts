@@ -1,0 +1,220 @@
+/**
+ * Which topics get another retention or cleanup policy through a change of configs, and from what to what.
+ *
+ * A topic's effective value is the first of: its own, the value for the broker, for all brokers, in the broker's file,
+ * and Kafka's default. Any broker may get a replica, so every broker counts, whether or not it has one now.
+ *
+ * Invariants:
+ * 1. Effective values are compared, not texts. A deleted key changes nothing if the default is the same.
+ * 2. If brokers differ, a change that shortens the retention on one of them is the one that is reported.
+ * 3. A topic that the change does not name is looked at only if a default changes.
+ */
+import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
+import type { ConfigRecord } from '../../metadata/records.ts';
+import type { StateView } from '../../metadata/state-view.ts';
+import { itemsOf } from '../configs/config-types.ts';
+import type { DefaultsInFile, FileDefaults } from '../configs/file-defaults.ts';
+import { TOPIC_CONFIGS } from '../configs/topic-configs.ts';
+import { wholeNumber } from '../configs/topic-conflicts.ts';
+
+/** The configs of topics that decide which messages are deleted. */
+const RETENTION_CONFIGS = ['retention.ms', 'retention.bytes', 'cleanup.policy'] as const;
+export type RetentionConfig = (typeof RETENTION_CONFIGS)[number];
+
+const NAMES = new Set(RETENTION_CONFIGS.flatMap((config) => [config, brokerConfigOf(config)]));
+/** The value of a retention without a limit. */
+export const UNLIMITED = '-1';
+/** How many topics are looked at between two pauses. */
+const TOPICS_PER_STEP = 2_000;
+
+export interface RetentionContext {
+  readonly state: Pick<StateView, 'brokers' | 'configs' | 'topics'>;
+  readonly fileDefaults: FileDefaults | null;
+}
+
+/** A new value of a config; null deletes it. A `ConfigRecord` is one. */
+export interface ConfigWrite extends Omit<ConfigRecord, 'kind'> {
+  /** The old value, if the state may have the new one already. */
+  readonly before?: string | null;
+}
+
+/** A change of one effective value. */
+export interface RetentionChange {
+  readonly config: RetentionConfig;
+  /** Both are normalized: a number without a sign, {@link UNLIMITED}, or the policies in ascending order. */
+  readonly before: string;
+  readonly after: string;
+  /** Always false for cleanup.policy. */
+  readonly isShorter: boolean;
+  /** A broker on which this is the change; null: it is the same on all. */
+  readonly brokerId: number | null;
+  /** The value that is only Kafka's default, because no broker has reported its file; null: both are known. */
+  readonly assumed: 'before' | 'after' | null;
+}
+
+export interface TopicRetentionChange extends RetentionChange {
+  readonly topic: string;
+}
+
+/** null: Kafka's default must be assumed. */
+type Value = string | null;
+type Side = 'before' | 'after';
+
+/** The brokers that have the same default before, and the same after. */
+interface Defaults extends Readonly<Record<Side, Value>> {
+  /** The first of them. */
+  readonly brokerId: number;
+}
+
+/** Whether this config of a topic or a broker can change a retention or a cleanup policy. */
+export function concernsRetention({ resourceType, name }: Pick<ConfigWrite, 'resourceType' | 'name'>): boolean {
+  return NAMES.has(name) && (resourceType === 'TOPIC' || resourceType === 'BROKER');
+}
+
+/** Every change of every topic, for writes that are not applied yet. null: a pause, which a caller may skip. */
+export function* retentionChanges(
+  context: RetentionContext,
+  writes: Iterable<ConfigWrite>,
+): Generator<TopicRetentionChange | null, void, void> {
+  const changes = new RetentionChanges(context, writes);
+  let seen = 0;
+  for (const topic of changes.candidates()) {
+    if (++seen % TOPICS_PER_STEP === 0) yield null;
+    for (const change of changes.ofTopic(topic)) yield { ...change, topic };
+  }
+}
+
+/** The same for single topics. The time for one topic does not depend on the number of topics. */
+export class RetentionChanges {
+  /** The topics whose own retention or cleanup policy is written. */
+  readonly namedTopics = new Set<string>();
+  readonly #context: RetentionContext;
+  readonly #writes = new Map<string, ConfigWrite>();
+  /** A broker that is not registered now may come back. */
+  readonly #namedBrokers = new Set<number>();
+  readonly #defaults = new Map<RetentionConfig, readonly Defaults[]>();
+
+  constructor(context: RetentionContext, writes: Iterable<ConfigWrite>) {
+    this.#context = context;
+    for (const write of writes) {
+      if (!concernsRetention(write)) continue;
+      const { resourceType, resourceName, name } = write;
+      this.#writes.set(`${resourceType}/${resourceName}/${name}`, write);
+      if (resourceType === 'TOPIC') this.namedTopics.add(resourceName);
+      else if (resourceName !== DEFAULT_BROKER_RESOURCE) this.#namedBrokers.add(Number(resourceName));
+    }
+  }
+
+  /** The topics that may change (invariant 3). */
+  *candidates(): Generator<string, void, void> {
+    if (this.ofDefaults().length === 0) yield* this.namedTopics;
+    else for (const { name } of this.#context.state.topics.all()) yield name;
+  }
+
+  /** The changes for a topic without configs of its own. */
+  ofDefaults(): readonly RetentionChange[] {
+    // No topic has an empty name.
+    return this.ofTopic('');
+  }
+
+  /** At most one change for each config. */
+  ofTopic(topic: string): readonly RetentionChange[] {
+    if (this.#writes.size === 0) return [];
+    return RETENTION_CONFIGS.flatMap((config) => this.#changeOf(topic, config) ?? []);
+  }
+
+  /** Whether the topic has its own value afterwards, or had one before. */
+  hasOwn(topic: string, config: RetentionConfig): boolean {
+    return (this.#stored('before', 'TOPIC', topic, config) ?? this.#stored('after', 'TOPIC', topic, config)) !== null;
+  }
+
+  /** Whether a broker may apply the topic's retention afterwards. It ignores that of a topic that is only compacted. */
+  appliesRetention(topic: string): boolean {
+    const own = this.#stored('after', 'TOPIC', topic, 'cleanup.policy');
+    const policies = own === null ? this.#defaultsOf('cleanup.policy').map(({ after }) => after) : [own];
+    return policies.some((policy) => policy === null || itemsOf(policy).includes('delete'));
+  }
+
+  #changeOf(topic: string, config: RetentionConfig): RetentionChange | null {
+    const before = this.#stored('before', 'TOPIC', topic, config);
+    const after = this.#stored('after', 'TOPIC', topic, config);
+    if (before !== null && after !== null) return compared(config, before, after);
+    const defaults = this.#defaultsOf(config);
+    const changes = defaults.map((each) => compared(config, before ?? each.before, after ?? each.after));
+    const shorter = changes.findIndex((change) => change?.isShorter === true); // invariant 2
+    const at = shorter >= 0 ? shorter : changes.findIndex((change) => change !== null);
+    const change = changes[at] ?? null;
+    if (change === null) return null;
+    const isOnAll = changes.every((other) => other?.before === change.before && other.after === change.after);
+    return isOnAll ? change : { ...change, brokerId: defaults[at]?.brokerId ?? null };
+  }
+
+  #stored(side: Side, resourceType: 'TOPIC' | 'BROKER', resourceName: string, name: string): string | null {
+    const write = this.#writes.get(`${resourceType}/${resourceName}/${name}`);
+    const written = side === 'after' ? write?.value : write?.before;
+    return written === undefined ? this.#context.state.configs.valueOf(resourceType, resourceName, name) : written;
+  }
+
+  #defaultsOf(config: RetentionConfig): readonly Defaults[] {
+    const known = this.#defaults.get(config);
+    if (known !== undefined) return known;
+    const name = brokerConfigOf(config);
+    const distinct = new Map<string, Defaults>();
+    for (const [brokerId, file] of this.#files()) {
+      const inFile = file === null ? null : (file.get(name) ?? kafkaDefaultOf(config));
+      const on = (side: Side): Value =>
+        this.#stored(side, 'BROKER', String(brokerId), name) ??
+        this.#stored(side, 'BROKER', DEFAULT_BROKER_RESOURCE, name) ??
+        inFile;
+      const defaults = { brokerId, before: on('before'), after: on('after') };
+      const key = `${defaults.before}/${defaults.after}`;
+      if (!distinct.has(key)) distinct.set(key, defaults);
+    }
+    const all = [...distinct.values()];
+    this.#defaults.set(config, all);
+    return all;
+  }
+
+  /** By broker id. A broker that has not reported its file is taken to have that of another; null: none has. */
+  #files(): ReadonlyMap<number, DefaultsInFile | null> {
+    const { state, fileDefaults } = this.#context;
+    const reported = new Map<number, DefaultsInFile>();
+    const ids: number[] = [];
+    for (const broker of state.brokers.all()) {
+      ids.push(broker.brokerId);
+      const file = fileDefaults?.get(broker);
+      if (typeof file === 'object') reported.set(broker.brokerId, file);
+    }
+    // Only Kafka's brokers have such files.
+    const [other = state.brokers.clusterKind() === 'kafka' ? null : new Map<string, string>()] = reported.values();
+    // Without brokers, the defaults are those of one that has yet to register.
+    const all = [...(ids.length === 0 ? [-1] : ids), ...this.#namedBrokers];
+    return new Map(all.map((brokerId) => [brokerId, reported.get(brokerId) ?? other]));
+  }
+}
+
+/** null: nothing changes (invariant 1). An assumed value may differ from the other one, even if it looks the same. */
+function compared(config: RetentionConfig, old: Value, wanted: Value): RetentionChange | null {
+  if (old === wanted) return null;
+  const assumed = old === null ? 'before' : wanted === null ? 'after' : null;
+  const before = normalized(config, old ?? kafkaDefaultOf(config));
+  const after = normalized(config, wanted ?? kafkaDefaultOf(config));
+  if (before === after && assumed === null) return null;
+  const isShorter =
+    config !== 'cleanup.policy' && after !== UNLIMITED && (before === UNLIMITED || BigInt(after) < BigInt(before));
+  return { config, before, after, isShorter, brokerId: null, assumed };
+}
+
+function normalized(config: RetentionConfig, text: string): string {
+  if (config === 'cleanup.policy') return [...new Set(itemsOf(text))].sort().join(',');
+  const number = wholeNumber(text, -1n);
+  return number < 0n ? UNLIMITED : String(number);
+}
+
+function brokerConfigOf(config: RetentionConfig): string {
+  return TOPIC_CONFIGS.get(config)?.brokerConfig ?? config;
+}
+
+function kafkaDefaultOf(config: RetentionConfig): string {
+  return TOPIC_CONFIGS.get(config)?.defaultValue ?? '';
+}
