@@ -65,8 +65,8 @@ export const ERROR_NUMBERS = {
   /** The request contradicts itself, or the state of the cluster. To do: correct it as the message says. */
   INVALID_REQUEST: 42,
   /**
-   * The request breaks a rule in `policies` of the controllers' configuration, or creates too many partitions at once.
-   * To do: follow the rule in the message, or split the request.
+   * The request breaks a rule in `policies` of the controllers' configuration, creates too many partitions at once, or
+   * would harm the cluster. To do: follow the rule in the message, or take the way out that it names.
    */
   POLICY_VIOLATION: 44,
   /**

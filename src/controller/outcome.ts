@@ -2,7 +2,7 @@
  * The result of a decision. The records of a unit are atomic: they are one batch, or a metadata transaction if they do
  * not fit into one batch or finding them takes longer than one step.
  */
-import type { Failure } from '../base/error.ts';
+import { type Failure, isFailure } from '../base/error.ts';
 import type { MetadataRecord } from '../metadata/records.ts';
 import type { Reply } from '../schema/commands/commands.ts';
 import { BatchBuilder, type BatchLimits } from './batch-builder.ts';
@@ -43,7 +43,7 @@ export interface TransactionOutcome<R> {
 }
 
 /** The result of a command. */
-export type Outcome = RecordsOutcome<Reply> | FailedOutcome | TransactionOutcome<Reply>;
+export type Outcome = RecordsOutcome<Reply> | FailedOutcome | TransactionOutcome<Reply | Failure>;
 /** A unit of periodic work, without a reply. */
 export type TickOutcome = RecordsOutcome<null> | TransactionOutcome<null>;
 
@@ -75,6 +75,14 @@ export function unit<R>(name: string, steps: Steps, reply: () => R): RecordsOutc
     if (step.value.length > 0) batches.push(step.value);
   }
   return { kind: 'transaction', name, steps: goOn(batches, steps), reply };
+}
+
+/** A unit that needs several steps to find out whether it fails as a whole. If it does, it must have no records. */
+export function checkedUnit(name: string, steps: Steps, result: () => Reply | Failure): Outcome {
+  const outcome = unit(name, steps, result);
+  if (outcome.kind === 'transaction') return outcome;
+  const { records, reply } = outcome;
+  return isFailure(reply) ? failed(reply) : { kind: 'records', records, reply };
 }
 
 function* goOn(begun: readonly (readonly MetadataRecord[])[], rest: Steps): Steps {

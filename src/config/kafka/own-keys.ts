@@ -5,6 +5,7 @@
 
 import { DISK_RESERVE } from '../../base/disk-reserve.ts';
 import { LOSSLESS_TOPICS } from '../../base/lossless-topics.ts';
+import { ACCEPTED_RISKS } from '../../base/settings/accepted-risks.ts';
 import { closestName } from '../../base/text/closest-name.ts';
 import { UNCHECKED_LISTENERS } from '../../base/unchecked-listeners.ts';
 import { variableName } from '../environment/environment-names.ts';
@@ -70,6 +71,7 @@ function hintFor(key: string, variable: string | null): string {
   if (key === DISK_RESERVE) return `; run \`quorate configs alter --broker-defaults --add-config ${key}=PERCENT\``;
   if (key === LOSSLESS_TOPICS) return `; run \`quorate configs alter --broker-defaults --add-config ${key}=TOPIC\``;
   if (key === UNCHECKED_LISTENERS) return `; run \`quorate configs alter --broker-defaults --add-config ${key}=NAME\``;
+  if (key === ACCEPTED_RISKS) return `; run \`quorate configs alter --broker-defaults --add-config ${key}=RISK\``;
   const typed = key.slice(OWN_PREFIX.length);
   const paths = KNOWN_KEYS.map((known) => known.slice(OWN_PREFIX.length));
   const path = closestName(typed, paths) ?? paths.find((each) => each.endsWith(`.${typed.split('.').at(-1)}`));

@@ -6,11 +6,11 @@
  * 1. A change gets its verdict on the state on which it is decided.
  * 2. A read gets its verdict on the state that it shows, also if the ACLs change while its parts are made.
  */
-import { isFailure } from '../../base/error.ts';
+import { type Failure, isFailure } from '../../base/error.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { AclIndex, type ReadonlyAclIndex } from '../../metadata/security/acl-index.ts';
 import type { StateView } from '../../metadata/state-view.ts';
-import type { Command, ReadCommand } from '../../schema/commands/commands.ts';
+import type { Command, ReadCommand, Reply } from '../../schema/commands/commands.ts';
 import type { ControllerCore } from '../controller.ts';
 import { failed, type Now, type Outcome } from '../outcome.ts';
 import { inOnePart, isContinued, type QuerySteps, type ReadReply } from '../query-steps.ts';
@@ -52,7 +52,11 @@ export class GuardedController {
     if (isWhole(part) || outcome.kind === 'failed') return outcome;
     const complete = part.completion();
     if (outcome.kind === 'records') return { ...outcome, reply: complete(outcome.reply) };
-    return { ...outcome, reply: () => complete(outcome.reply()) };
+    const reply = (): Reply | Failure => {
+      const result = outcome.reply();
+      return isFailure(result) ? result : complete(result);
+    };
+    return { ...outcome, reply };
   }
 
   /** Answers a query in steps. `frozen`: the newest state, frozen just now, if the steps are not taken at once. */

@@ -34,7 +34,7 @@ import { clearFilledElrs } from '../partitions/filled-elrs.ts';
 import { lastBatch } from '../partitions/row-scan.ts';
 import { repeatedIn } from '../repeated.ts';
 import { configPolicy } from '../topics/policies.ts';
-import { brokerConfigProblem } from './broker-configs.ts';
+import { brokerConfigProblem, otherNamesOf } from './broker-configs.ts';
 import { brokerConfigConflict } from './broker-conflicts.ts';
 import { CONFIG_DEFINITIONS, defaultListOf, RESOURCE_NAMES, resourceProblem } from './config-resources.ts';
 import { type ConfigDefinitions, itemsOf } from './config-types.ts';
@@ -191,7 +191,8 @@ class ConfigAlteration {
         (isLeftOut === true || isKept ? null : this.#valueProblem(resource, name, value)) ??
         this.#minIsrProblem(resource, name, value);
       if (problem !== null) return problem;
-      const fixed = isChanged ? configPolicy(this.#decision.options.policies, name) : null;
+      const otherNames = resourceType === 'BROKER' ? otherNamesOf(name) : [];
+      const fixed = isChanged ? configPolicy(this.#decision.options.policies, name, otherNames) : null;
       if (fixed !== null) return fixed;
       if (isChanged || (resourceType === 'BROKER' && value !== null))
         records.push({ kind: 'Config', resourceType, resourceName, name, value });

@@ -3,10 +3,12 @@
  * checks values that are also defaults for topics, because the controller uses some of them. For Kafka's brokers, it
  * checks all known configs.
  */
+
 import { DISK_RESERVE, MAX_RESERVE_PERCENT, NO_DISK_CHECKS } from '../../base/disk-reserve.ts';
 import { type Failure, failure } from '../../base/error.ts';
 import { isTopicPattern, LOSSLESS_TOPICS } from '../../base/lossless-topics.ts';
 import { isSecretConfig } from '../../base/secret-configs.ts';
+import { ACCEPTED_RISKS, RISKS } from '../../base/settings/accepted-risks.ts';
 import { sortedByKey } from '../../base/text/text-order.ts';
 import { isListenerPattern, UNCHECKED_LISTENERS } from '../../base/unchecked-listeners.ts';
 import type { BrokerKind } from '../../schema/commands/commands.ts';
@@ -27,6 +29,7 @@ import {
   missingValue,
   valueProblem,
 } from './config-types.ts';
+import { GROUP_CONFIGS } from './other-configs.ts';
 import { KAFKA_SEGMENT_BYTES, TOPIC_CONFIGS } from './topic-configs.ts';
 
 /** The defaults for topics without a config of their own. */
@@ -56,6 +59,7 @@ const LISTENER_PATTERNS: ConfigValues = {
 
 /** Quorate's own configs, which are for the whole cluster. */
 const CLUSTER_CONFIGS: ReadonlyMap<string, ConfigValues> = new Map([
+  [ACCEPTED_RISKS, listOf(...RISKS)],
   [HEALING_ENABLED, BOOLEAN],
   [HEALING_PAUSED, BOOLEAN],
   [DISK_RESERVE, int(NO_DISK_CHECKS, MAX_RESERVE_PERCENT)],
@@ -86,6 +90,17 @@ const KAFKA_VALUES: ReadonlyMap<string, ConfigValues> = new Map([
   ],
   ['log.segment.bytes', int(KAFKA_SEGMENT_BYTES)],
 ]);
+
+/** The names of a config at other places, where this config of brokers is its default or overrides it. */
+export function otherNamesOf(name: string): readonly string[] {
+  const ofTopics = [...TOPIC_CONFIGS].flatMap(([own, { brokerConfig }]) => (brokerConfig === name ? own : []));
+  const ofGroups = /^group\.(.+)$/.exec(name)?.[1] ?? '';
+  return [
+    ...ofTopics,
+    ...(GROUP_CONFIGS.has(ofGroups) ? [ofGroups] : []),
+    ...(LISTENER_CONFIG.exec(name)?.slice(1) ?? []),
+  ];
+}
 
 /**
  * Returns why this value cannot be stored for brokers of this kind, or null. `isForAll`: it is set for all brokers at

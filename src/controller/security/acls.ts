@@ -19,7 +19,7 @@ import type {
   DescribeAclsCommand,
 } from '../../schema/commands/commands.ts';
 import type { Decision } from '../context.ts';
-import { inBatches, type Outcome, type Records, unit } from '../outcome.ts';
+import { checkedUnit, inBatches, type Outcome, type Records, unit } from '../outcome.ts';
 import { inParts, type QuerySteps, type ReadContext } from '../query-steps.ts';
 import { listed } from '../values-in-order.ts';
 
@@ -29,6 +29,12 @@ const ACLS_PER_STEP = 1_000;
 const MAX_LETTERS = 10_000;
 /** How many comparisons with a filter one step makes. */
 const COMPARISONS_PER_STEP = 50_000;
+/** As in Kafka. A filter that matches more is probably wider than it was meant to be. */
+const MAX_REMOVED = 10_000;
+const TOO_MANY_REMOVED = failure(
+  'INVALID_REQUEST',
+  `one request may remove at most ${MAX_REMOVED} ACLs, and this one matches more, so none was removed; remove them in several requests, such as one for each principal or resource`,
+);
 
 /** One record for each new ACL. An error in one does not affect the others. */
 export function createAcls({ state, options, random }: Decision, { acls, validateOnly }: CreateAclsCommand): Outcome {
@@ -78,16 +84,21 @@ function addressesProblem(host: string, metadataVersion: number): Failure | null
   return failure('UNSUPPORTED_VERSION', `${what}; name single addresses, or *`);
 }
 
-/** Removes each ACL that matches any of the filters, once. */
+/** Removes each ACL that matches any of the filters, once. It finds them all before it removes the first. */
 export function deleteAcls({ state, options }: Decision, { filters, validateOnly }: DeleteAclsCommand): Outcome {
   const results: DeleteAclsReply['results'][number][] = [];
+  let problem: Failure | null = null;
   function* records(): Records {
     const removed = new Set<Uuid>();
-    // A copy, because earlier records of this command may be applied before a later step.
     const all = [...state.acls.values()];
     let compared = 0;
     for (const filter of filters) {
       const intended = all.filter((acl) => matchesFilter(filter, acl));
+      for (const { id } of intended) removed.add(id);
+      if (removed.size > MAX_REMOVED) {
+        problem = TOO_MANY_REMOVED;
+        return;
+      }
       const inOrder = sortedByKey(intended.map(({ id: _, ...acl }) => [sortKey(acl), acl] as const));
       results.push({ acls: inOrder.map(([, acl]) => acl) });
       compared += all.length;
@@ -95,14 +106,14 @@ export function deleteAcls({ state, options }: Decision, { filters, validateOnly
         compared = 0;
         yield null;
       }
-      for (const { id } of validateOnly ? [] : intended) {
-        if (removed.has(id)) continue;
-        removed.add(id);
-        yield { kind: 'RemoveAccessControlEntry', id };
-      }
     }
+    for (const id of validateOnly ? [] : removed) yield { kind: 'RemoveAccessControlEntry', id };
   }
-  return unit('removal of ACLs', inBatches(options, records()), () => ({ kind: 'DeleteAcls', results }));
+  return checkedUnit(
+    'removal of ACLs',
+    inBatches(options, records()),
+    () => problem ?? { kind: 'DeleteAcls', results },
+  );
 }
 
 export function describeAcls(context: ReadContext, { filter }: DescribeAclsCommand): QuerySteps {

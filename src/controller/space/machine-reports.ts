@@ -1,9 +1,9 @@
-/** The stray partitions, saved tails and near limits that each broker's node has last reported. This is soft state. */
+/** The stray partitions, saved tails and limits that each broker's node has last reported. This is soft state. */
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import type { ReportNodeCommand } from '../../schema/commands/node-reports.ts';
 import { MAX_TAIL_NAMES, type SavedTails } from '../../schema/commands/saved-tails.ts';
 import { MAX_STRAY_NAMES, type StrayPartitions } from '../../schema/commands/stray-partitions.ts';
-import { nearLimitsOf } from '../../schema/machine-limits.ts';
+import { type LimitUse, nearLimitsOf } from '../../schema/machine-limits.ts';
 import { ByRegistration } from '../brokers/by-registration.ts';
 
 /** The limit of file systems for the name of a folder. */
@@ -14,8 +14,10 @@ type MachineReport = Pick<ReportNodeCommand, 'strayPartitions' | 'savedTails' | 
 
 export class MachineReports {
   readonly #entries = new ByRegistration<MachineReport>();
+  readonly #files = new ByRegistration<LimitUse | null>();
 
-  note(broker: BrokerRegistration, { strayPartitions, savedTails, nearLimits }: MachineReport): void {
+  note(broker: BrokerRegistration, { strayPartitions, savedTails, nearLimits, brokerFiles }: ReportNodeCommand): void {
+    this.#files.set(broker, brokerFiles ?? null);
     const report = {
       ...(strayPartitions && { strayPartitions: shortened(strayPartitions) }),
       ...(savedTails && { savedTails: shortenedTails(savedTails) }),
@@ -27,6 +29,11 @@ export class MachineReports {
   /** null: nothing was reported since the broker registered. */
   of(broker: BrokerRegistration): MachineReport | null {
     return this.#entries.get(broker) ?? null;
+  }
+
+  /** The open files of the broker; null: they are not known. */
+  filesOf(broker: BrokerRegistration): LimitUse | null {
+    return this.#files.get(broker) ?? null;
   }
 }
 

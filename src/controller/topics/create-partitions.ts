@@ -7,11 +7,13 @@ import type { Decision } from '../context.ts';
 import { failed, type Outcome, type Steps, unit } from '../outcome.ts';
 import { lastBatch } from '../partitions/row-scan.ts';
 import { repeatedIn } from '../repeated.ts';
+import { isAccepted, refusal } from '../risks.ts';
 import { PlacementBrokers } from '../space/placement-brokers.ts';
+import { FileBudget } from './file-budget.ts';
 import { assignmentProblem } from './manual-assignment.ts';
 import { type Allowance, allowanceOf, throttled } from './mutation-quotas.ts';
 import { NewReplicas, newPartitionSteps, type PartitionRun } from './new-partitions.ts';
-import { partitionsPolicy } from './policies.ts';
+import { isTopicOfBrokers, partitionsPolicy } from './policies.ts';
 import { requestSizeProblem } from './request-size.ts';
 import { placementProblem, StripedReplicaPlacer } from './striped-replica-placer.ts';
 import { usableBrokers } from './usable-brokers.ts';
@@ -44,12 +46,14 @@ class TopicGrowth {
   readonly #decision: Decision;
   readonly #command: CreatePartitionsCommand;
   readonly #brokers: PlacementBrokers;
+  readonly #files: FileBudget;
   readonly #repeated: ReadonlySet<string>;
 
   constructor(decision: Decision, command: CreatePartitionsCommand) {
     this.#decision = decision;
     this.#command = command;
     this.#brokers = new PlacementBrokers(decision);
+    this.#files = new FileBudget(decision);
     this.allowance = allowanceOf(decision, command);
     this.#repeated = repeatedIn(command.topics.map(({ name }) => name));
   }
@@ -79,11 +83,21 @@ class TopicGrowth {
       );
     }
     const added = count - topic.partitionCount;
-    const tooMany = partitionsPolicy(this.#decision.options.policies, count);
+    const tooMany = partitionsPolicy(this.#decision.options.policies, count) ?? this.#internalTopicProblem(name);
     if (tooMany !== null) return tooMany;
     const run =
       growth.assignments === null ? this.#placed(topic, added) : this.#assigned(topic, added, growth.assignments);
-    return isFailure(run) ? run : (this.allowance.take(added) ?? run);
+    if (isFailure(run)) return run;
+    const replicasOf = this.#files.take(run);
+    return typeof replicasOf === 'function' ? (this.allowance.take(added) ?? { ...run, replicasOf }) : replicasOf;
+  }
+
+  /** Kafka's controllers allow this. The harm shows only when a broker starts again and counts the partitions. */
+  #internalTopicProblem(name: string): Failure | null {
+    if (!isTopicOfBrokers(name) || isAccepted(this.#decision.state, 'internal-partitions')) return null;
+    const why = 'brokers find their records in it by the number of its partitions';
+    const harm = "so they would lose what it stores, such as the groups' offsets";
+    return refusal('internal-partitions', `topic '${name}' cannot get more partitions: ${why}, ${harm}`);
   }
 
   #placed(topic: Topic, count: number): PartitionRun | Failure {

@@ -13,6 +13,7 @@ import type { Decision } from '../context.ts';
 import { type Outcome, type Steps, unit } from '../outcome.ts';
 import { lastBatch } from '../partitions/row-scan.ts';
 import { PlacementBrokers } from '../space/placement-brokers.ts';
+import { FileBudget } from './file-budget.ts';
 import { assignmentProblem, orderAssignments } from './manual-assignment.ts';
 import { type Allowance, allowanceOf, throttled } from './mutation-quotas.ts';
 import { NewReplicas, newPartitionSteps, type ReplicaSource } from './new-partitions.ts';
@@ -58,6 +59,7 @@ class TopicCreation {
   readonly #decision: Decision;
   readonly #command: CreateTopicsCommand;
   readonly #brokers: PlacementBrokers;
+  readonly #files: FileBudget;
   readonly #named = new Map<string, number>();
   /** Names that this request will create, by collision key. */
   readonly #created = new Map<string, string>();
@@ -68,6 +70,7 @@ class TopicCreation {
     this.#decision = decision;
     this.#command = command;
     this.#brokers = new PlacementBrokers(decision);
+    this.#files = new FileBudget(decision);
     this.#definitions = topicConfigsFor(decision.state.brokers);
     this.#namePolicy = topicNamePolicy(decision.options.policies);
     this.allowance = allowanceOf(decision, command);
@@ -118,9 +121,13 @@ class TopicCreation {
     if (problem !== null) return problem;
     const plan = topic.assignments === null ? this.#placed(topic) : this.#assigned(topic, topic.assignments);
     if (isFailure(plan)) return plan;
-    return (
-      this.#policyProblem(topic, plan) ?? this.#verdictOn(topic, plan) ?? this.allowance.take(plan.partitions) ?? plan
-    );
+    const { partitions: count, replicationFactor } = plan;
+    const replicasOf =
+      this.#policyProblem(topic, plan) ??
+      this.#verdictOn(topic, plan) ??
+      this.#files.take({ count, replicationFactor, replicasOf: plan.replicasOf });
+    if (typeof replicasOf !== 'function') return replicasOf;
+    return this.allowance.take(count) ?? { partitions: count, replicationFactor, replicasOf };
   }
 
   /** As in Kafka, the policy for configs checks those of a new topic too. */

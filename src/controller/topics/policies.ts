@@ -61,10 +61,16 @@ export function replicationPolicy({ minReplicationFactor: min }: Policies, repli
   return violation(what, 'minReplicationFactor', 'ask for more');
 }
 
-/** Returns why a client must not change this config, or null. */
-export function configPolicy({ fixedSettings }: Policies, name: string): Failure | null {
-  if (!fixedSettings.includes(name)) return null;
-  return violation(`'${name}' cannot be changed`, 'fixedSettings', 'leave it as it is');
+/** Returns why a client must not change this config, or null. `otherNames`: the configs that it changes too. */
+export function configPolicy(
+  { fixedSettings }: Policies,
+  name: string,
+  otherNames: readonly string[] = [],
+): Failure | null {
+  const fixed = [name, ...otherNames].find((each) => fixedSettings.includes(each));
+  if (fixed === undefined) return null;
+  const why = fixed === name ? '' : `, because it sets '${fixed}'`;
+  return violation(`'${name}' cannot be changed${why}`, 'fixedSettings', 'leave it as it is');
 }
 
 function violation(what: string, rule: keyof Policies, wayOut: string): Failure {

@@ -58,7 +58,7 @@ interface RunningTransaction {
 /** The client that waits for a transaction. */
 interface Caller {
   readonly deadlineMs: number;
-  readonly reply: () => Reply;
+  readonly reply: () => Reply | Failure;
   readonly done: Done;
   /** The command timed out, and the client got the error. */
   hasReplied: boolean;
@@ -465,7 +465,8 @@ export class ActiveController {
     if (caller === null) {
       if (refused !== null) this.#periodicWorkRefused(name, refused);
     } else if (!caller.hasReplied) {
-      const result: CommandResult = refused === null ? { kind: 'reply', reply: caller.reply() } : failed(refused);
+      const reply = refused ?? caller.reply();
+      const result: CommandResult = isFailure(reply) ? failed(reply) : { kind: 'reply', reply };
       const { deadlineMs, done } = caller;
       // The commit of the end or abort marker proves the response.
       const waits = { endOffset: this.#context.raft.logEndOffset, readRound: 0, wrote: refused === null, deadlineMs };

@@ -225,6 +225,7 @@ export class NodeWatch {
       ...(this.#strays.found && { strayPartitions: this.#strays.found }),
       ...(this.#tails.found && { savedTails: this.#tails.found }),
       ...(this.#options.limits.near && { nearLimits: this.#options.limits.near }),
+      brokerFiles: this.#options.limits.measured.find(({ name }) => name === 'broker-files'),
       disks: this.#disks
         .map((disk) => disk.sighting(nowMs))
         .map((one) => (one.path === this.#options.broker?.metadataOnlyDir ? { ...one, hasOnlyMetadata: true } : one)),

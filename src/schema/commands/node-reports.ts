@@ -2,7 +2,7 @@
 
 import type { BrokerListener } from '../../metadata/records.ts';
 import { absentAs, bool, enumOf, nodeId, optional, repeated, string, uint32, uint64, wrappedList } from '../fields.ts';
-import { type LimitUse, limitUses } from '../machine-limits.ts';
+import { type LimitUse, limitUse, limitUses } from '../machine-limits.ts';
 import { message } from '../message.ts';
 import { listener } from './broker-listener.ts';
 import { change } from './declared.ts';
@@ -79,6 +79,8 @@ export interface ReportNodeCommand {
   readonly savedTails?: SavedTails;
   /** The limits of its machine that the node is near. Left out: none is known. */
   readonly nearLimits?: readonly LimitUse[];
+  /** The open files of its broker, also far from the limit. Left out: not known, or the node runs 0.5 or older. */
+  readonly brokerFiles?: LimitUse | undefined;
   /** Left out: the node runs release 0.4 or older. */
   readonly listeners?: ListenerReport | undefined;
   /** At the other listeners. */
@@ -213,6 +215,7 @@ export const reportNode = change<ReportNodeCommand, ReportNodeReply>('ReportNode
     strayPartitions: [10, absentAs(undefined, strayPartitions)],
     savedTails: [20, absentAs(undefined, savedTails)],
     nearLimits: [11, limitUses],
+    brokerFiles: [18, absentAs(undefined, limitUse)],
     listeners: [30, absentAs(undefined, listenerReport)],
     clientPorts: [6, absentAs(undefined, wrappedList(brokerSighting))],
     idempotentTopics: [7, absentAs(undefined, wrappedList(string))],

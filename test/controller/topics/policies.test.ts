@@ -102,3 +102,19 @@ test('clients cannot set, delete or omit a locked config, but can change the oth
     /^POLICY_VIOLATION/,
   );
 });
+
+test.each([
+  ['retention.bytes', 'log.retention.bytes', '1'],
+  ['cleanup.policy', 'log.cleanup.policy', 'compact'],
+  ['max.message.bytes', 'message.max.bytes', '1000'],
+  ['consumer.assignment.interval.ms', 'group.consumer.assignment.interval.ms', '1'],
+  ['max.connections', 'listener.name.clients.max.connections', '1'],
+])("clients cannot change the locked config %s under the brokers' name %s", (fixed, name, value) => {
+  const world = worldWith({ ...POLICIES, fixedSettings: [fixed] });
+  for (const resourceName of ['', '1']) {
+    const resources = [{ resourceType: 'BROKER', resourceName, configs: [{ name, value }] }] as const;
+    expect(outcome(world, { kind: 'AlterConfigs', resources, validateOnly: false })).toContain(
+      `POLICY_VIOLATION: '${name}' cannot be changed, because it sets '${fixed}'`,
+    );
+  }
+});

@@ -204,4 +204,5 @@ test('reports a limit that the process of its broker is near', async () => {
   const { controllers, tick } = await watching();
   await tick(2);
   expect(controllers.reports.at(-1)?.nearLimits).toEqual([{ name: 'broker-files', used: 90, limit: 100 }]);
+  expect(controllers.reports.at(-1)?.brokerFiles).toEqual({ name: 'broker-files', used: 90, limit: 100 });
 });
