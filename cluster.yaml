@@ -42,6 +42,8 @@ defaults:
   replicationFactor: 3 # [default.replication.factor] default 1
   minInsyncReplicas: 2 # in-sync replicas that a partition needs to accept writes [min.insync.replicas]; default 1
   # A partition without in-sync replicas may elect a leader that lacks records. [unclean.leader.election.enable]
+  # Topics that no client can delete or empty. A name may end with *. Default: none.
+  # protectedTopics: [__consumer_offsets, 'payments-*']
   uncleanLeaderElection: false # default; a topic's own setting wins
   deleteTopicEnable: true # default; false: topics cannot be deleted [delete.topic.enable]
   # Topics may set remote.storage.enable. For Kafka brokers with tiered storage. [remote.log.storage.system.enable]

@@ -1,4 +1,4 @@
-# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: 3a6a6f7b1f490856
+# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: cf5cbbe2225fa0be
 # Three nodes that are broker and controller in one. Clients use quorate-node.NAMESPACE.svc:9092.
 # The cluster id is in a Secret that you create once, so that no upgrade can change it:
 #
@@ -174,6 +174,8 @@ spec:
               value: broker,controller
             - name: QUORATE_HTTP_LISTENER
               value: :9190
+            - name: QUORATE_POLICIES_PROTECTED_TOPICS
+              value: __consumer_offsets,__remote_log_metadata,__share_group_state,__transaction_state
             - name: QUORATE_TIMERS_LEADER_RETURN_DELAY_MS
               value: '60000'
           resources: { limits: { memory: 4Gi }, requests: { cpu: '1', memory: 2Gi } }

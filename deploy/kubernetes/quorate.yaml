@@ -1,4 +1,4 @@
-# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: 9ed38026490a0079
+# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: 2b30201a1e127b50
 # Three controllers without brokers. Brokers and clients use quorate.NAMESPACE.svc:9093.
 # The cluster id is in a Secret that you create once, so that no upgrade can change it:
 #
@@ -147,6 +147,8 @@ spec:
               value: controller
             - name: QUORATE_HTTP_LISTENER
               value: :9190
+            - name: QUORATE_POLICIES_PROTECTED_TOPICS
+              value: __consumer_offsets,__remote_log_metadata,__share_group_state,__transaction_state
             - name: QUORATE_TIMERS_LEADER_RETURN_DELAY_MS
               value: '60000'
           resources: { limits: { memory: 1Gi }, requests: { cpu: 250m, memory: 256Mi } }

@@ -1,4 +1,4 @@
-# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: cb1e98bc8fd926c0
+# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: c6a0d9252acdcb9e
 # For clusters with the Prometheus operator.
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor

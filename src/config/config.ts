@@ -31,6 +31,8 @@ export interface Sections {
     readonly topicNamePattern: string | null;
     /** Names of settings that no client may change. */
     readonly fixedSettings: readonly string[];
+    /** Names of topics that no client may delete or empty. Each may end with a star. */
+    readonly protectedTopics: readonly string[];
   };
   /** Whether and when the controller moves replicas by itself. */
   readonly healing: Values<'healing'>;

@@ -5,6 +5,7 @@
 
 import { z } from 'zod';
 import { LOG_LEVELS } from '../base/log.ts';
+import { isTopicPattern } from '../base/lossless-topics.ts';
 import type { Role } from '../base/roles.ts';
 import { SASL_MECHANISMS } from '../base/sasl.ts';
 import { didYouMean } from '../base/text/closest-name.ts';
@@ -179,6 +180,7 @@ const principalRule = section({
 });
 
 const PATTERN_ALLOWED = 'a regular expression for names of topics, such as [a-z]+(-[a-z0-9]+)*';
+const TOPICS_ALLOWED = 'a list of topic names, each of which may end with *';
 const SETTING_NAMES_ALLOWED = 'a list of names of settings, such as min.insync.replicas';
 
 function isRegExp(source: string): boolean {
@@ -228,6 +230,7 @@ function clusterFile(kind: FileKind) {
       ...declared('policies'),
       topicNamePattern: text(PATTERN_ALLOWED).refine(isRegExp, PATTERN_ALLOWED).nullable().default(null),
       fixedSettings: z.array(text(SETTING_NAMES_ALLOWED), SETTING_NAMES_ALLOWED).default([]),
+      protectedTopics: z.array(text(TOPICS_ALLOWED).refine(isTopicPattern, TOPICS_ALLOWED), TOPICS_ALLOWED).default([]),
     }),
     healing: optionalSection(declared('healing')),
     sickBrokers: optionalSection(declared('sickBrokers')),

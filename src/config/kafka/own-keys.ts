@@ -6,6 +6,7 @@
 import { DISK_RESERVE } from '../../base/disk-reserve.ts';
 import { LOSSLESS_TOPICS } from '../../base/lossless-topics.ts';
 import { ACCEPTED_RISKS } from '../../base/settings/accepted-risks.ts';
+import { PROTECTED_TOPICS, UNPROTECTED_TOPICS } from '../../base/settings/protected-topics.ts';
 import { closestName } from '../../base/text/closest-name.ts';
 import { UNCHECKED_LISTENERS } from '../../base/unchecked-listeners.ts';
 import { variableName } from '../environment/environment-names.ts';
@@ -69,7 +70,8 @@ export function warnOfUnusedOwnKeys(file: KafkaFile, hasController: boolean): vo
 function hintFor(key: string, variable: string | null): string {
   if (key === HEALING_PAUSED) return '; run `quorate healing off`';
   if (key === DISK_RESERVE) return `; run \`quorate configs alter --broker-defaults --add-config ${key}=PERCENT\``;
-  if (key === LOSSLESS_TOPICS) return `; run \`quorate configs alter --broker-defaults --add-config ${key}=TOPIC\``;
+  if ([LOSSLESS_TOPICS, PROTECTED_TOPICS, UNPROTECTED_TOPICS].includes(key))
+    return `; run \`quorate configs alter --broker-defaults --add-config ${key}=TOPIC\``;
   if (key === UNCHECKED_LISTENERS) return `; run \`quorate configs alter --broker-defaults --add-config ${key}=NAME\``;
   if (key === ACCEPTED_RISKS) return `; run \`quorate configs alter --broker-defaults --add-config ${key}=RISK\``;
   const typed = key.slice(OWN_PREFIX.length);

@@ -34,6 +34,7 @@ import { clearFilledElrs } from '../partitions/filled-elrs.ts';
 import { lastBatch } from '../partitions/row-scan.ts';
 import { repeatedIn } from '../repeated.ts';
 import { configPolicy } from '../topics/policies.ts';
+import { droppedProtection, TopicProtection } from '../topics/topic-protection.ts';
 import { brokerConfigProblem, otherNamesOf } from './broker-configs.ts';
 import { brokerConfigConflict } from './broker-conflicts.ts';
 import { CONFIG_DEFINITIONS, defaultListOf, RESOURCE_NAMES, resourceProblem } from './config-resources.ts';
@@ -79,12 +80,14 @@ class ConfigAlteration {
   /** The new values by {@link configKey}, because the records of the unit are not applied yet. */
   readonly #written = new Map<string, string | null>();
   readonly #topicDefinitions: ConfigDefinitions;
+  readonly #protection: TopicProtection;
   #changesMinIsr = false;
 
   constructor(decision: Decision, command: Alteration) {
     this.#decision = decision;
     this.#command = command;
     this.#builder = new BatchBuilder(decision.options);
+    this.#protection = new TopicProtection(decision);
     this.#topicDefinitions = topicConfigsFor(decision.state.brokers);
   }
 
@@ -92,7 +95,8 @@ class ConfigAlteration {
     yield* this.#each(resources, (resource) => {
       const named = new Set(resource.configs.map(({ name }) => name));
       const missing = [...this.#configsOf(resource).keys()].filter((name) => !named.has(name));
-      return [...resource.configs, ...missing.map((name) => ({ name, value: null, isLeftOut: true }))];
+      const leftOut = missing.map((name) => ({ name, value: null, isLeftOut: true }));
+      return droppedProtection(resource, missing) ?? [...resource.configs, ...leftOut];
     });
   }
 
@@ -197,7 +201,12 @@ class ConfigAlteration {
       if (isChanged || (resourceType === 'BROKER' && value !== null))
         records.push({ kind: 'Config', resourceType, resourceName, name, value });
     }
-    return this.#conflict(resource, before, records) ?? this.#verdictOn(resource, wanted) ?? records;
+    return (
+      this.#conflict(resource, before, records) ??
+      this.#verdictOn(resource, wanted) ??
+      this.#protection.admit(resource, records) ??
+      records
+    );
   }
 
   /** Kafka's policy sees neither what AlterConfigs leaves out, nor unchanged values, except those of brokers. */

@@ -8,6 +8,7 @@ import { findTopic } from '../lookups.ts';
 import { failed, type Outcome, type Steps, unit } from '../outcome.ts';
 import { lastBatch } from '../partitions/row-scan.ts';
 import { type Allowance, allowanceOf, throttled } from './mutation-quotas.ts';
+import { TopicProtection } from './topic-protection.ts';
 
 type Deletion = DeleteTopicsReply['topics'][number];
 
@@ -27,6 +28,7 @@ export function deleteTopics(decision: Decision, command: DeleteTopicsCommand): 
 
 function* steps(decision: Decision, command: DeleteTopicsCommand, results: Deletion[], allowance: Allowance): Steps {
   const builder = new BatchBuilder(decision.options);
+  const protection = new TopicProtection(decision);
   const found = command.topics.map((selector) => findTopic(decision.state, selector));
   const times = new Map<Topic, number>();
   for (const topic of found) if (!isFailure(topic)) times.set(topic, (times.get(topic) ?? 0) + 1);
@@ -35,6 +37,11 @@ function* steps(decision: Decision, command: DeleteTopicsCommand, results: Delet
     if (selector === undefined) continue;
     if (isFailure(topic)) {
       results.push(refused(selector, topic));
+      continue;
+    }
+    const problem = protection.deletionProblem(topic.name, selector);
+    if (problem !== null) {
+      results.push(refused(selector, problem));
     } else if ((times.get(topic) ?? 0) > 1) {
       results.push(refused(selector, failure('INVALID_REQUEST', `the request names topic '${topic.name}' twice`)));
     } else {

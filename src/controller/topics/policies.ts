@@ -3,6 +3,7 @@
  * `create.topic.policy.class.name` and `alter.config.policy.class.name`.
  */
 import { type Failure, failure } from '../../base/error.ts';
+import { TOPICS_OF_BROKERS } from '../../base/settings/protected-topics.ts';
 
 export interface Policies {
   /** The fewest replicas that a partition of a new topic may have. */
@@ -13,6 +14,8 @@ export interface Policies {
   readonly topicNamePattern: string | null;
   /** Names of configs that no client may change. */
   readonly fixedSettings: readonly string[];
+  /** Names of topics that no client may delete or empty. Each may end with a star. */
+  readonly protectedTopics: readonly string[];
 }
 
 export const NO_POLICIES: Policies = {
@@ -20,16 +23,10 @@ export const NO_POLICIES: Policies = {
   maxPartitionsPerTopic: Number.POSITIVE_INFINITY,
   topicNamePattern: null,
   fixedSettings: [],
+  protectedTopics: [],
 };
 
-/** Topics that Kafka's brokers create for themselves. Brokers need them, so the rules for new topics do not apply. */
-const TOPICS_OF_BROKERS: readonly string[] = [
-  '__consumer_offsets',
-  '__remote_log_metadata',
-  '__share_group_state',
-  '__transaction_state',
-];
-
+/** Brokers need these topics, so the rules for new topics do not apply. */
 export function isTopicOfBrokers(name: string): boolean {
   return TOPICS_OF_BROKERS.includes(name);
 }

@@ -11,6 +11,7 @@ const POLICIES: Policies = {
   maxPartitionsPerTopic: 10,
   topicNamePattern: 'team-[a-z]+|other',
   fixedSettings: ['min.insync.replicas', 'log.retention.ms'],
+  protectedTopics: [],
 };
 
 function worldWith(policies: Policies): World {

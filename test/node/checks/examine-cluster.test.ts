@@ -23,6 +23,7 @@ interface Change {
   /** The host of each voter. */
   readonly hosts?: readonly string[];
   readonly outdatedNodes?: readonly OutdatedNode[];
+  readonly clusterConfigs?: Readonly<Record<string, string>>;
   readonly gaps?: readonly string[];
 }
 
@@ -33,6 +34,7 @@ async function factsWith({
   topic,
   hosts = ['a', 'b', 'c'],
   gaps = [],
+  clusterConfigs = {},
   outdatedNodes = [],
 }: Change): Promise<ClusterFacts> {
   const fileOf = (id: number): string =>
@@ -67,6 +69,11 @@ async function factsWith({
     },
     brokers,
     gaps,
+    clusterConfigs: Object.entries(clusterConfigs).map(([name, value]) => ({
+      name,
+      value,
+      source: 'DYNAMIC_DEFAULT_BROKER_CONFIG',
+    })),
     nodes: await Promise.all(IDS.map(async (id) => ({ ...(await described(fileOf(id))), ...(id === 2 && node) }))),
     brokerConfigs: IDS.map((nodeId) => ({
       nodeId,
@@ -99,6 +106,18 @@ test('is silent on the cluster of the manual', async () => {
   expect([await examine({}), notesOn(await factsWith({}))]).toEqual([[], []]);
 });
 
+test("advises to protect Kafka's own topics, and keeps the topics that are protected already", async () => {
+  const advice = async (list: string): Promise<readonly string[]> => {
+    const line = 'quorate.policies.protectedTopics=__consumer_offsets,__remote*,__share*';
+    const found = await examine({ line, clusterConfigs: { 'quorate.protected.topics': list } });
+    return found.filter((finding) => finding.startsWith('warning protection'));
+  };
+  expect(await advice('orders')).toEqual([
+    expect.stringMatching(/node 2: .* topic __transaction_state; .*topics=\[orders,__transaction_state\]'$/),
+  ]);
+  expect(await advice('orders,__transaction_state')).toEqual([]);
+});
+
 test.each<readonly [string, Change]>([
   ['problem unchecked node 3 is silent', { gaps: ['node 3 is silent'] }],
   ['problem voters a quorum of 2 voters', { hosts: ['a', 'b'] }],
@@ -118,6 +137,11 @@ test.each<readonly [string, Change]>([
   ['problem logins node 2: listener REPLICAS', { line: 'listener.name.replicas.ssl.client.auth=requested' }],
   ['warning logins node 2', { node: { ports: [{ listener: 'C', isEncrypted: false, needsLogin: true }] } }],
   ['warning acls node 2: every client', { line: 'authorizer.class.name=\nsuper.users=' }],
+  [
+    'warning protection quorate.accepted.risks is open-files',
+    { clusterConfigs: { 'quorate.accepted.risks': 'open-files' } },
+  ],
+  ['warning protection quorate.unprotected.topics is a*', { clusterConfigs: { 'quorate.unprotected.topics': 'a*' } }],
   ['warning backups node 2: no backups', { line: 'quorate.backup.dir=' }],
   ['warning backups node 2: /var/lib/quorate/data/b is in', { line: 'quorate.backup.dir=/var/lib/quorate/data/b' }],
   ['warning metrics node 2', { line: 'quorate.http.listener=' }],

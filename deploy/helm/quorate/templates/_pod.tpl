@@ -35,6 +35,9 @@
 {{- if and $pool.hasController $values.dnsCacheSeconds }}
 {{- $_ := set $settings "quorate.timers.leaderReturnDelayMs" (mul $values.dnsCacheSeconds 1000) }}
 {{- end }}
+{{- if and $pool.hasController (not $values.existing.configSecret) }}
+{{- $_ := set $settings "quorate.policies.protectedTopics" "__consumer_offsets,__remote_log_metadata,__share_group_state,__transaction_state" }}
+{{- end }}
 {{- if and $pool.hasController $values.backup.claim }}{{ $_ := set $settings "quorate.backup.dir" "/var/backups/quorate" }}{{ end }}
 {{- range $key, $value := $values.config }}{{ $_ := set $settings $key $value }}{{ end }}
 {{- range $key, $value := $settings }}

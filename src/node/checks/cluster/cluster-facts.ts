@@ -20,6 +20,8 @@ export interface ClusterFacts {
   /** The Kafka brokers that have responded. */
   readonly brokerConfigs: readonly BrokerConfigs[];
   readonly topics: readonly TopicSummary[];
+  /** The configs that are stored for all brokers; null: they could not be read. */
+  readonly clusterConfigs: BrokerConfigs['configs'] | null;
   /** What could not be read, each with the reason and a way out. */
   readonly gaps: readonly string[];
 }

@@ -8,6 +8,7 @@ import type { ConfigsOf } from '../../../client/health/internal-topics.ts';
 import { orWhy, refusedCaller, type SurveyedController, surveyControllers } from '../../../client/health/survey.ts';
 import { comingReplicas } from '../../../client/partitions/described-partitions.ts';
 import { brokerKindOf } from '../../../metadata/brokers.ts';
+import { DEFAULT_BROKER_RESOURCE } from '../../../metadata/configs.ts';
 import type {
   BrokerDescription,
   ConfigDescription,
@@ -46,11 +47,13 @@ export async function collectFacts(sources: FactSources, includeLog: boolean): P
     (await admin.execute({ kind: 'DescribeBrokers', brokerIds: null, ...query })).brokers.map(succeeded),
   );
   const topics = await listOf('topics', () => summarizeTopics(admin, query));
+  const [clusterConfigs = null] = await listOf('configs of the cluster', () => readClusterConfigs(admin, query));
   const reported = await readBrokerConfigs(brokers, configsOf);
   return {
     health,
     brokers,
     topics,
+    clusterConfigs,
     nodes: nodes.filter((node) => typeof node !== 'string'),
     brokerConfigs: reported.brokerConfigs,
     gaps: [...gaps, ...reported.gaps],
@@ -101,6 +104,12 @@ async function readBrokerConfigs(
     return `the configs of ${listed('broker', ids)} were not checked: ${group[0].why}; correct that, and run the command again`;
   });
   return { brokerConfigs: results.filter((result) => 'configs' in result), gaps };
+}
+
+async function readClusterConfigs(admin: Admin, query: Query): Promise<readonly BrokerConfigs['configs'][]> {
+  const resources = [{ resourceType: 'BROKER', resourceName: DEFAULT_BROKER_RESOURCE, names: null }] as const;
+  const reply = await admin.execute({ kind: 'DescribeConfigs', resources, ...query });
+  return reply.resources.map(({ result }) => succeeded(result).configs.map(shownConfig));
 }
 
 /** Kafka hides passwords and unknown keys, but not a login in a URL. */

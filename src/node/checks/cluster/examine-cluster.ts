@@ -10,6 +10,7 @@ import { type ClusterFacts, groupedBy, listed } from './cluster-facts.ts';
 import { differingFiles } from './differing-files.ts';
 import { loginFindings } from './login-findings.ts';
 import { machineFindings } from './machine-findings.ts';
+import { protectionFindings } from './protection-findings.ts';
 import { replicaFindings } from './replica-findings.ts';
 
 const MIN_VOTERS = 3;
@@ -27,6 +28,7 @@ export function examineCluster(facts: ClusterFacts): readonly Finding[] {
     ...quorumFindings(facts),
     ...replicaFindings(facts),
     ...loginFindings(facts),
+    ...protectionFindings(facts),
     ...machineFindings(facts),
     ...differingFiles(facts),
   ];

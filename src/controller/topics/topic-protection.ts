@@ -1,0 +1,134 @@
+/**
+ * Refuses what would delete a protected topic, shorten its retention or change its cleanup policy.
+ *
+ * Invariants:
+ * 1. The patterns from before a request count, so no request both lifts a protection and uses that.
+ * 2. The resources of a request count together. Two changes that are harmless alone may shorten a retention.
+ * 3. A change that may be harmful is refused, if a default in the brokers' files is not known.
+ * 4. A refusal names only a topic that the client has named.
+ */
+import { type Failure, failure } from '../../base/error.ts';
+import {
+  isProtected,
+  PROTECTED_TOPICS,
+  type Protection,
+  UNPROTECTED_TOPICS,
+} from '../../base/settings/protected-topics.ts';
+import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
+import type { ConfigRecord } from '../../metadata/records.ts';
+import type { ConfigResource, TopicSelector } from '../../schema/commands/commands.ts';
+import { itemsOf } from '../configs/config-types.ts';
+import type { ControllerContext } from '../context.ts';
+import {
+  type ConfigWrite,
+  concernsRetention,
+  type RetentionChange,
+  RetentionChanges,
+  UNLIMITED,
+} from '../effects/retention-changes.ts';
+import { wayOut } from '../risks.ts';
+
+type Context = Pick<ControllerContext, 'state' | 'options' | 'fileDefaults'>;
+
+const TIERED = 'remote.storage.enable';
+
+/** The protection during one request. */
+export class TopicProtection {
+  readonly #context: Context;
+  readonly #protection: Protection;
+  /** What the request has changed so far (invariant 2). */
+  readonly #ofBrokers: ConfigWrite[] = [];
+  readonly #ofTopics: ConfigWrite[] = [];
+
+  constructor(context: Context) {
+    const { state, options } = context;
+    const listOf = (name: string): readonly string[] =>
+      itemsOf(state.configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, name) ?? '');
+    this.#context = context;
+    this.#protection = {
+      patterns: [...options.policies.protectedTopics, ...listOf(PROTECTED_TOPICS)],
+      exceptions: listOf(UNPROTECTED_TOPICS),
+    };
+  }
+
+  /** Why the topic with this name must not be deleted, or null. */
+  deletionProblem(name: string, selector: TopicSelector): Failure | null {
+    if (!isProtected(this.#protection, name)) return null;
+    return 'name' in selector
+      ? violation(`topic '${name}' is protected, and cannot be deleted`, name)
+      : violation('the topic with this id is protected, and cannot be deleted', 'NAME');
+  }
+
+  /** Returns why the records of a resource must not be written. Otherwise they count for the next resources. */
+  admit({ resourceType, resourceName }: ConfigResource, records: readonly ConfigRecord[]): Failure | null {
+    if (this.#protection.patterns.length === 0) return null;
+    const isOfTopic = resourceType === 'TOPIC';
+    if (isOfTopic && !isProtected(this.#protection, resourceName)) return null;
+    const { configs } = this.#context.state;
+    const all = records.map((record) => ({
+      ...record,
+      before: configs.valueOf(resourceType, resourceName, record.name),
+    }));
+    if (isOfTopic && all.some(endsTiering))
+      return violation(
+        `topic '${resourceName}' is protected, and ${TIERED}=false would delete its remote data`,
+        resourceName,
+      );
+    const writes = all.filter(concernsRetention);
+    if (writes.length === 0) return null;
+    const problem = isOfTopic ? this.#topicProblem(resourceName, writes) : this.#defaultsProblem(writes);
+    if (problem === null) (isOfTopic ? this.#ofTopics : this.#ofBrokers).push(...writes);
+    return problem;
+  }
+
+  #topicProblem(topic: string, writes: readonly ConfigWrite[]): Failure | null {
+    const harm = harmTo(topic, new RetentionChanges(this.#context, [...this.#ofBrokers, ...writes]));
+    return harm === null ? null : violation(`topic '${topic}' is protected, and ${harmText(harm)}`, topic);
+  }
+
+  #defaultsProblem(writes: readonly ConfigWrite[]): Failure | null {
+    const changes = new RetentionChanges(this.#context, [...this.#ofBrokers, ...this.#ofTopics, ...writes]);
+    for (const topic of changes.ofDefaults().some(mayHarm) ? changes.candidates() : changes.namedTopics) {
+      const harm = isProtected(this.#protection, topic) ? harmTo(topic, changes) : null;
+      if (harm === null) continue;
+      const cure = `First give each protected topic its own ${harm.config}`;
+      return violation(`a protected topic uses this default, and ${harmText(harm)}. ${cure}`, "'*'");
+    }
+    return null;
+  }
+}
+
+/** AlterConfigs deletes every config that it leaves out, and brokers hide this one from the tools that send it. */
+export function droppedProtection({ resourceType }: ConfigResource, leftOut: readonly string[]): Failure | null {
+  if (resourceType !== 'BROKER' || !leftOut.includes(PROTECTED_TOPICS)) return null;
+  const what = `the request replaces all defaults of the brokers, and would delete ${PROTECTED_TOPICS}`;
+  const cure = 'name that config too, or change single configs with quorate configs alter or IncrementalAlterConfigs';
+  return failure('POLICY_VIOLATION', `${what}; ${cure}`);
+}
+
+function endsTiering({ name, before, value }: ConfigWrite): boolean {
+  const isOn = (text: string | null | undefined): boolean => text?.trim().toLowerCase() === 'true';
+  return name === TIERED && isOn(before) && !isOn(value);
+}
+
+function harmTo(topic: string, changes: RetentionChanges): RetentionChange | null {
+  const counts = ({ config }: RetentionChange): boolean =>
+    config === 'cleanup.policy' || changes.appliesRetention(topic);
+  return changes.ofTopic(topic).find((change) => mayHarm(change) && counts(change)) ?? null;
+}
+
+function mayHarm({ config, isShorter, assumed, after }: RetentionChange): boolean {
+  if (config === 'cleanup.policy' || isShorter) return true;
+  return assumed === 'after' || (assumed === 'before' && after !== UNLIMITED); // invariant 3
+}
+
+function harmText({ config, before, after, assumed, brokerId }: RetentionChange): string {
+  if (assumed !== null) return `no broker has reported the default in its file, so its ${config} cannot be compared`;
+  const verb = config === 'cleanup.policy' ? 'change' : 'fall';
+  const old = before === UNLIMITED ? 'unlimited' : before;
+  return `its ${config} cannot ${verb} from ${old} to ${after}${brokerId === null ? '' : ` on broker ${brokerId}`}`;
+}
+
+function violation(what: string, exception: string): Failure {
+  return failure('POLICY_VIOLATION', `${what}. ${wayOut(UNPROTECTED_TOPICS, exception)}`);
+}
