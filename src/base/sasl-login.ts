@@ -8,10 +8,21 @@ export interface BuiltPrincipal {
   readonly bytes: string;
 }
 
+/** A SCRAM password in the metadata, with which a client has logged in. It has no secret. */
+export interface StoredPassword {
+  /** Without `User:`. */
+  readonly user: string;
+  readonly mechanism: string;
+  /** Whether it has been replaced or removed since the login. */
+  readonly isOld: () => boolean;
+}
+
 export interface SaslLogin {
   readonly mechanism: string;
   /** The client has used a delegation token. */
   readonly isByToken?: boolean;
   /** Left out: the login did not run in Java. */
   readonly principal?: BuiltPrincipal;
+  /** Left out: the login does not depend on a password in the metadata. */
+  readonly password?: StoredPassword;
 }

@@ -3,6 +3,8 @@
 import type { Random } from '../base/random.ts';
 import type { Uuid } from '../base/uuid.ts';
 import type { ReadonlyState } from '../metadata/readonly-state.ts';
+import type { Client } from './access/client.ts';
+import type { BrokerClients } from './brokers/broker-clients.ts';
 import type { BrokerReturns } from './brokers/broker-returns.ts';
 import type { BrokerSessions } from './brokers/broker-sessions.ts';
 import type { CrashDetector } from './brokers/crash-detector.ts';
@@ -33,6 +35,8 @@ export interface LastingContext {
   readonly crashes: CrashDetector;
   /** The node reports them rarely, and a new active controller needs them at once. */
   readonly busyTopics: BusyTopics;
+  /** A broker keeps its connections while the leadership goes and returns. */
+  readonly brokerClients: BrokerClients;
   /** A cache that depends only on the state. */
   readonly tokenHmacs: TokenHmacs;
   /** A client's reassignments go on after a fail-over. */
@@ -87,4 +91,6 @@ export interface Decision extends ControllerContext {
   readonly now: Now;
   /** The offset of the first record of this decision. */
   readonly nextOffset: number;
+  /** The client that has sent the command; null: there is none, or everybody may do everything on its listener. */
+  readonly author: Client | null;
 }

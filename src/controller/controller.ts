@@ -29,8 +29,10 @@ import {
 } from '../schema/commands/commands.ts';
 import type { DiskSpace } from '../schema/commands/disk-space.ts';
 import type { ListenerVerdict } from '../schema/commands/listener-checks.ts';
+import type { Client } from './access/client.ts';
 import { allocateProducerIds } from './brokers/allocate-producer-ids.ts';
 import { assignReplicasToDirs } from './brokers/assign-replicas-to-dirs.ts';
+import { BrokerClients } from './brokers/broker-clients.ts';
 import { brokerHeartbeat } from './brokers/broker-heartbeat.ts';
 import type { FencingDecision } from './brokers/broker-sessions.ts';
 import { CrashDetector } from './brokers/crash-detector.ts';
@@ -90,6 +92,15 @@ import { describeTopics, listTopics } from './topics/describe-topics.ts';
 
 type Decide<C> = (decision: Decision, command: C) => Outcome;
 
+/** A client whose command for a broker is accepted is that broker. */
+function notingClient<C extends { readonly brokerId: number }>(handle: Decide<C>): Decide<C> {
+  return (decision, command) => {
+    const outcome = handle(decision, command);
+    if (outcome.kind !== 'failed') decision.brokerClients.note(command.brokerId, decision.author);
+    return outcome;
+  };
+}
+
 /** The function for each command that may write. */
 const DECIDERS: { readonly [C in WriteCommand as C['kind']]: Decide<C> } = {
   AllocateProducerIds: allocateProducerIds,
@@ -99,7 +110,7 @@ const DECIDERS: { readonly [C in WriteCommand as C['kind']]: Decide<C> } = {
   AlterPartitionReassignments: alterPartitionReassignments,
   AlterUserScramCredentials: alterScramCredentials,
   AssignReplicasToDirs: assignReplicasToDirs,
-  BrokerHeartbeat: brokerHeartbeat,
+  BrokerHeartbeat: notingClient(brokerHeartbeat),
   CancelMoveJob: cancelMoveJob,
   CancelRestart: cancelRestart,
   CheckHealth: checkHealth,
@@ -115,7 +126,7 @@ const DECIDERS: { readonly [C in WriteCommand as C['kind']]: Decide<C> } = {
   IncrementalAlterConfigs: alterConfigs,
   PromoteBrokers: promoteBrokers,
   RecommissionBroker: recommissionBroker,
-  RegisterBroker: registerBroker,
+  RegisterBroker: notingClient(registerBroker),
   RenewDelegationToken: renewDelegationToken,
   ReportNode: reportNode,
   StartMoveJob: startMoveJob,
@@ -148,6 +159,7 @@ export class ControllerCore {
       random,
       crashes,
       busyTopics: new BusyTopics(state, options),
+      brokerClients: new BrokerClients(state),
       tokenHmacs: new TokenHmacs(),
       otherMovers: new OtherMovers(options.healing.delayMs),
       fileMinimums,
@@ -156,6 +168,10 @@ export class ControllerCore {
       isController,
     };
     this.#standbyContext = newContext(this.#lasting, 0);
+  }
+
+  get brokerClients(): Pick<BrokerClients, 'needsOldPassword'> {
+    return this.#lasting.brokerClients;
   }
 
   get #context(): ControllerContext {
@@ -223,7 +239,7 @@ export class ControllerCore {
    * Decides one command with the newest state. `nextOffset` is the offset of its first record, which is the begin
    * marker if the outcome is a transaction. It does no harm if the result is not written.
    */
-  execute(command: Command, now: Now, nextOffset: number): Outcome {
+  execute(command: Command, now: Now, nextOffset: number, author: Client | null = null): Outcome {
     if (isRead(command)) {
       const reply = this.read(command, now);
       return isFailure(reply) ? failed(reply) : replyOnly(reply);
@@ -231,7 +247,7 @@ export class ControllerCore {
     const term = must(this.#term, 'only the active controller decides commands');
     term.work.noteCommand(command, now.monotonicMs);
     const decide = DECIDERS[command.kind] as Decide<WriteCommand>;
-    return decide(term.decision(now, nextOffset), command);
+    return decide(term.decision(now, nextOffset, author), command);
   }
 
   /** Answers a query from the current state in one step, on any controller. */

@@ -2,6 +2,7 @@
  * One term of office of the active controller: its soft state and its periodic work. It is made at the activation and
  * dropped with the leadership, so nothing has to be reset.
  */
+import type { Client } from './access/client.ts';
 import { BrokerReturns } from './brokers/broker-returns.ts';
 import { BrokerSessions } from './brokers/broker-sessions.ts';
 import { resumeDepartures } from './brokers/departures.ts';
@@ -60,11 +61,11 @@ export class Term {
     resumeDepartures(context, nowMs);
     this.context = context;
     this.work = new PeriodicWork(context, nowMs);
-    this.#decisionTemplate = { now, nextOffset: 0, ...context };
+    this.#decisionTemplate = { now, nextOffset: 0, author: null, ...context };
   }
 
-  decision(now: Now, nextOffset: number): Decision {
-    return { ...this.#decisionTemplate, now, nextOffset };
+  decision(now: Now, nextOffset: number, author: Client | null = null): Decision {
+    return { ...this.#decisionTemplate, now, nextOffset, author };
   }
 
   tick(now: Now, nextOffset: number): TickOutcome | null {

@@ -1,6 +1,7 @@
 /** A controller with its state, a clock, and a log that only counts offsets. It takes the place of the driver. */
 
 import { SeededRandom } from '../../src/base/random.ts';
+import type { Client } from '../../src/controller/access/client.ts';
 import { CrashDetector } from '../../src/controller/brokers/crash-detector.ts';
 import type { FileMinimums } from '../../src/controller/configs/file-minimums.ts';
 import type { OtherController } from '../../src/controller/context.ts';
@@ -70,8 +71,8 @@ export class World {
     return batches;
   }
 
-  run(command: Command): Done {
-    const outcome = this.controller.execute(command, this.now, this.endOffset);
+  run(command: Command, author: Client | null = null): Done {
+    const outcome = this.controller.execute(command, this.now, this.endOffset, author);
     if (outcome.kind === 'failed') return { outcome, batches: [], reply: outcome.failure };
     return this.#perform(outcome);
   }

@@ -2,6 +2,6 @@
 export const ACCEPTED_RISKS = 'quorate.accepted.risks';
 
 /** Each stands for one refusal. */
-export const RISKS = ['internal-partitions', 'open-files'] as const;
+export const RISKS = ['internal-partitions', 'lock-out', 'open-files'] as const;
 
 export type Risk = (typeof RISKS)[number];

@@ -48,7 +48,7 @@ export class GuardedController {
     if (client === null) return this.#controller.execute(command, now, nextOffset);
     const part = authorizeCommand(client, this.accessState(), command);
     if (isFailure(part)) return failed(part);
-    const outcome = this.#controller.execute(part.command, now, nextOffset);
+    const outcome = this.#controller.execute(part.command, now, nextOffset, client);
     if (isWhole(part) || outcome.kind === 'failed') return outcome;
     const complete = part.completion();
     if (outcome.kind === 'records') return { ...outcome, reply: complete(outcome.reply) };

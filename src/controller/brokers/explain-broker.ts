@@ -19,6 +19,7 @@ export const REMEDIES = {
   recover:
     'It serves once it has loaded its logs, which can take long after a crash. Do not restart it: its log shows the progress.',
   wait: 'Its process is running. Read its log before you restart it: it may be starting.',
+  login: 'Put a valid password into its file, and restart it.',
   ask: 'Ask the active controller.',
   askKafka: "Check that its process is running. Its log, and that of Kafka's active controller, have the cause.",
 } as const;
@@ -37,6 +38,15 @@ export interface Fencing {
 
 /** null: the broker is not fenced. Only the active controller gets heartbeats, so only it knows why. */
 export function fencingOf(context: QueryContext, broker: BrokerRegistration): Fencing | null {
+  const fencing = causeOfFencing(context, broker);
+  const old = context.isActive ? context.brokerClients.oldPasswordOf(broker.brokerId) : null;
+  // Other parts recognize a clean stop by its reason.
+  if (fencing === null || old === null || fencing.why === WAS_SHUT_DOWN) return fencing;
+  const why = `${fencing.why}; it had logged in as ${old.user}, whose password has been changed or removed since`;
+  return { why, remedy: REMEDIES.login };
+}
+
+function causeOfFencing(context: QueryContext, broker: BrokerRegistration): Fencing | null {
   if (!broker.fenced) return null;
   if (context.options.followsKafka)
     return { why: "only Kafka's active controller gets its heartbeats, and knows why", remedy: REMEDIES.askKafka };

@@ -19,7 +19,8 @@ import type {
   DescribeAclsCommand,
 } from '../../schema/commands/commands.ts';
 import type { Decision } from '../context.ts';
-import { checkedUnit, inBatches, type Outcome, type Records, unit } from '../outcome.ts';
+import { aclLockOut, isOnCluster } from '../effects/lock-outs.ts';
+import { checkedUnit, failed, inBatches, type Outcome, type Records, unit } from '../outcome.ts';
 import { inParts, type QuerySteps, type ReadContext } from '../query-steps.ts';
 import { listed } from '../values-in-order.ts';
 
@@ -36,8 +37,16 @@ const TOO_MANY_REMOVED = failure(
   `one request may remove at most ${MAX_REMOVED} ACLs, and this one matches more, so none was removed; remove them in several requests, such as one for each principal or resource`,
 );
 
-/** One record for each new ACL. An error in one does not affect the others. */
-export function createAcls({ state, options, random }: Decision, { acls, validateOnly }: CreateAclsCommand): Outcome {
+/** One record for each new ACL. An error in one does not affect the others, but a lock-out fails them all. */
+export function createAcls(decision: Decision, { acls, validateOnly }: CreateAclsCommand): Outcome {
+  const { state, options, random } = decision;
+  const onCluster = acls
+    .filter(isOnCluster)
+    .map((acl) => ({ ...acl, host: canonicalHost(acl.host) }))
+    .filter((acl) => aclProblem(acl, state.features.metadataVersion) === null);
+  const lockOut =
+    onCluster.length === 0 ? null : aclLockOut(decision, [...state.acls.values(), ...onCluster].filter(isOnCluster));
+  if (lockOut !== null) return failed(lockOut);
   const results: CreateAclsReply['results'][number][] = [];
   function* records(): Records {
     const added = new Set<string>();
@@ -85,7 +94,8 @@ function addressesProblem(host: string, metadataVersion: number): Failure | null
 }
 
 /** Removes each ACL that matches any of the filters, once. It finds them all before it removes the first. */
-export function deleteAcls({ state, options }: Decision, { filters, validateOnly }: DeleteAclsCommand): Outcome {
+export function deleteAcls(decision: Decision, { filters, validateOnly }: DeleteAclsCommand): Outcome {
+  const { state, options } = decision;
   const results: DeleteAclsReply['results'][number][] = [];
   let problem: Failure | null = null;
   function* records(): Records {
@@ -107,7 +117,11 @@ export function deleteAcls({ state, options }: Decision, { filters, validateOnly
         yield null;
       }
     }
-    for (const id of validateOnly ? [] : removed) yield { kind: 'RemoveAccessControlEntry', id };
+    const before = all.filter(isOnCluster);
+    const after = before.filter(({ id }) => !removed.has(id));
+    problem = after.length === before.length ? null : aclLockOut(decision, after);
+    if (problem !== null || validateOnly) return;
+    for (const id of removed) yield { kind: 'RemoveAccessControlEntry', id };
   }
   return checkedUnit(
     'removal of ACLs',

@@ -7,6 +7,7 @@ import { credentialKey } from '../../metadata/entity-tables.ts';
 import type { ScramCredential, ScramMechanism } from '../../metadata/security/security-records.ts';
 import type { AlterUserScramCredentialsCommand } from '../../schema/commands/commands.ts';
 import type { Decision } from '../context.ts';
+import { passwordLockOut } from '../effects/lock-outs.ts';
 import { inBatches, type Outcome, unit } from '../outcome.ts';
 
 export const MIN_ITERATIONS = 4_096;
@@ -31,7 +32,7 @@ export function alterScramCredentials(decision: Decision, command: AlterUserScra
 
 /** The first problem of each named user; null: there is none. */
 function problemsOf(
-  { state }: Decision,
+  decision: Decision,
   { deletions, upsertions }: AlterUserScramCredentialsCommand,
 ): ReadonlyMap<string, Failure | null> {
   const problems = new Map<string, Failure | null>();
@@ -46,12 +47,23 @@ function problemsOf(
     problems.set(name, problems.get(name) ?? twice ?? nameProblem(name) ?? problem);
   };
   for (const { name, mechanism } of deletions) {
-    const isThere = state.scramCredentials.of(name, mechanism) !== null;
+    const isThere = decision.state.scramCredentials.of(name, mechanism) !== null;
     const problem = isThere ? null : failure('RESOURCE_NOT_FOUND', `${name} has no password for ${mechanism}`);
     note({ name, mechanism }, problem);
   }
   for (const credential of upsertions) note(credential, credentialProblem(credential));
+  const added = mechanismsByUser(upsertions);
+  for (const [user, removed] of mechanismsByUser(deletions))
+    problems.set(user, problems.get(user) ?? passwordLockOut(decision, user, removed, added.get(user) ?? []));
   return problems;
+}
+
+function mechanismsByUser(
+  credentials: readonly Pick<ScramCredential, 'name' | 'mechanism'>[],
+): ReadonlyMap<string, readonly ScramMechanism[]> {
+  const byUser = new Map<string, readonly ScramMechanism[]>();
+  for (const { name, mechanism } of credentials) byUser.set(name, [...new Set(byUser.get(name)).add(mechanism)]);
+  return byUser;
 }
 
 function unacceptable(message: string): Failure {

@@ -221,6 +221,11 @@ export class Driver implements ControllerService {
     return this.#catchUp.lag;
   }
 
+  /** Whether a registered broker has logged in as this user before the password changed. */
+  needsOldPassword(user: string, mechanism: string): boolean {
+    return this.#machine.controller.brokerClients.needsOldPassword(user, mechanism);
+  }
+
   follow(request: LocalFollowRequest, sink: FollowSink): FollowHandle {
     if (this.#turns.isStopped) {
       this.#ports.scheduler.defer(() => sink.failed(STOPPING));

@@ -1,5 +1,5 @@
 /** The messages between client and server during a login: one exchange for each mechanism. */
-import type { BuiltPrincipal } from '../../base/sasl-login.ts';
+import type { BuiltPrincipal, StoredPassword } from '../../base/sasl-login.ts';
 
 /** The server's result for a client's message. */
 export type SaslStep =
@@ -21,6 +21,8 @@ export interface Identity {
    * Whether the password is still valid: the user was not removed and has no new password. If left out, it stays valid.
    */
   readonly isCurrent?: () => boolean;
+  /** Only for a password in the metadata. */
+  readonly password?: StoredPassword;
   /** Only for a login that Java has checked. */
   readonly java?: {
     readonly principal: BuiltPrincipal;

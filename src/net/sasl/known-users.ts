@@ -5,6 +5,9 @@
  * The user for connections between controllers is in the configuration for SCRAM too, and takes precedence over the
  * metadata: there is no metadata until the controllers have logged in, and nobody may break the quorum by changing that
  * password.
+ *
+ * A login ends when its password changes. But a broker has the old password until it is restarted, so the connections
+ * of its user stay until then, as they do on Kafka. New logins always need the new password.
  */
 import type { NamedPassword, SaslMechanism } from '../../base/sasl.ts';
 import type { ScramCredential, ScramMechanism } from '../../metadata/security/security-records.ts';
@@ -18,12 +21,16 @@ export interface CredentialSource {
   readonly scramCredentials: { of(name: string, mechanism: ScramMechanism): ScramCredential | null };
 }
 
+/** Whether a registered broker has logged in as this user before the password changed. */
+export type NeedsOldPassword = (user: string, mechanism: ScramMechanism) => boolean;
+
 export class KnownUsers {
   /** A name is there twice if its password has two readings. */
   readonly #plain: readonly NamedPassword[];
   readonly #controller: NamedPassword | null;
   readonly #source: () => CredentialSource;
   readonly #tokens: KnownTokens | null;
+  readonly #needsOldPassword: NeedsOldPassword;
   readonly #ofController = new Map<ScramMechanism, ScramSecret>();
 
   constructor(
@@ -31,7 +38,9 @@ export class KnownUsers {
     controller: NamedPassword | null,
     source: () => CredentialSource,
     tokens: KnownTokens | null = null,
+    needsOldPassword: NeedsOldPassword = () => false,
   ) {
+    this.#needsOldPassword = needsOldPassword;
     this.#tokens = tokens;
     this.#plain = controller === null ? users : [...users, controller];
     this.#controller = controller;
@@ -52,11 +61,13 @@ export class KnownUsers {
       return { ...own, secret: this.#secretOfController(this.#controller.password, mechanism) };
     const secret = this.#source().scramCredentials.of(name, mechanism);
     if (secret === null) return null;
-    const isCurrent = (): boolean => {
-      const now = this.#source().scramCredentials.of(name, mechanism);
-      return now !== null && Buffer.compare(now.storedKey, secret.storedKey) === 0;
+    const stored = (): ScramCredential | null => this.#source().scramCredentials.of(name, mechanism);
+    const isOld = (): boolean => {
+      const now = stored();
+      return now === null || Buffer.compare(now.storedKey, secret.storedKey) !== 0;
     };
-    return { ...own, secret, isCurrent };
+    const isCurrent = (): boolean => !isOld() || (stored() !== null && this.#needsOldPassword(name, mechanism));
+    return { ...own, secret, isCurrent, password: { user: name, mechanism, isOld } };
   }
 
   #secretOfController(password: string, mechanism: ScramMechanism): ScramSecret {

@@ -21,7 +21,7 @@ import { PrincipalCaller } from './principal-caller.ts';
 import { type AccessRules, Principals } from './principals.ts';
 
 /** The connection of a caller, which is the same for all principals that a broker names on it. */
-type Connection = Required<Pick<Connected, 'peer' | 'isCurrent'>>;
+type Connection = Required<Pick<Connected, 'peer' | 'isCurrent'>> & Pick<Client, 'password'>;
 
 /** Number of refusals that are remembered as logged. */
 const MAX_LOGGED = 1000;
@@ -69,13 +69,14 @@ export class Authorizer {
     const usual = this.#withoutPlugins(connected);
     const { plugins = null } = this.#options;
     if (plugins === null || !usual.isKnown) return usual;
-    const { peer, isCurrent = () => true } = connected;
+    const { peer, isCurrent = () => true, login } = connected;
+    const connection = { peer, isCurrent, password: login?.password };
     const options: PluginCallerOptions = {
       plugins,
       connected,
-      builtIn: (name, host) => this.#known({ peer, isCurrent }, host, this.#built(name)),
+      builtIn: (name, host) => this.#known(connection, host, this.#built(name)),
       withVerdicts: (name, host, verdicts) =>
-        this.#known({ peer, isCurrent }, host, withoutRoles(name), false, { kind: 'plugin', verdicts }),
+        this.#known(connection, host, withoutRoles(name), false, { kind: 'plugin', verdicts }),
       inTrial: (check) => this.#inTrial(check),
       refuse: (name, what, message) => this.#refuse(peer, name === null ? null : { name, subject: '' }, what, message),
     };
@@ -98,7 +99,7 @@ export class Authorizer {
     login,
     isCurrent = () => true,
   }: Connected): Caller {
-    const connection = { peer, isCurrent };
+    const connection = { peer, isCurrent, password: login?.password };
     const host = hostOf(peer);
     const { anonymous } = this.#options;
     if (user !== null)
@@ -133,6 +134,7 @@ export class Authorizer {
       rules,
       isOnOpenListener: this.#options.anonymous !== null,
       isCurrent: connection.isCurrent,
+      password: connection.password,
       onRefusal: ({ request, message, denials }) => {
         if (this.#isInTrial) return;
         for (const denial of denials) logDenial(this.#log, denial);

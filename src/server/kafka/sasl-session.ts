@@ -260,8 +260,13 @@ export class SaslSession {
   }
 }
 
-export function loginOf(mechanism: string, { byToken, java }: Identity): SaslLogin {
-  return { mechanism, isByToken: byToken === true, ...(java && { principal: java.principal }) };
+export function loginOf(mechanism: string, { byToken, java, password }: Identity): SaslLogin {
+  return {
+    mechanism,
+    isByToken: byToken === true,
+    ...(java && { principal: java.principal }),
+    ...(password && { password }),
+  };
 }
 
 function principalOf({ user, java }: Identity): string {

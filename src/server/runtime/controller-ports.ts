@@ -18,7 +18,7 @@ import { ConnectionBudget } from '../../net/budget/connection-budget.ts';
 import { budgetLimits } from '../../net/budget/process-limits.ts';
 import { type Arrival, type ConnectionHandler, type ConnectionHandlers, clientOf, Port } from '../../net/port/port.ts';
 import type { TokenSource } from '../../net/sasl/known-tokens.ts';
-import type { CredentialSource } from '../../net/sasl/known-users.ts';
+import type { CredentialSource, NeedsOldPassword } from '../../net/sasl/known-users.ts';
 import { TlsSource } from '../../net/tls/tls-source.ts';
 import { Authorizer } from '../access/authorizer.ts';
 import type { Caller } from '../access/caller.ts';
@@ -50,6 +50,8 @@ export interface NodeMetadata {
   readonly state: () => Pick<ReadonlyState, 'acls' | 'brokers' | 'configs' | 'topics'> & CredentialSource & TokenSource;
   /** Why the node has not caught up since its start; null: it has. */
   readonly lag: () => Lag | null;
+  /** Left out: the node serves no brokers. */
+  readonly needsOldPassword?: NeedsOldPassword;
 }
 
 /** The servers that take the connections. */
@@ -120,6 +122,7 @@ export class ControllerPorts {
     this.#address ??= await this.#bindAll({
       state: () => this.#current.metadata.state(),
       lag: () => this.#current.metadata.lag(),
+      needsOldPassword: (user, mechanism) => this.#current.metadata.needsOldPassword?.(user, mechanism) ?? false,
     });
     return this.#address;
   }
@@ -183,7 +186,14 @@ export class ControllerPorts {
   /** `toGrpc` takes clients that have logged in by Kafka's protocol and continue with gRPC. */
   #kafkaHandler(listener: Listener, toGrpc: ConnectionHandler, metadata: NodeMetadata): ConnectionHandler {
     const authorizer = this.authorizerOf(listener, metadata);
-    const login = loginOptionsOf(listener.port, this.#config, authorizer, metadata.state, this.javaLogins);
+    const login = loginOptionsOf(
+      listener.port,
+      this.#config,
+      authorizer,
+      metadata.state,
+      this.javaLogins,
+      metadata.needsOldPassword,
+    );
     const via = listener.port.names.find((name) => name !== QUORATE) ?? QUORATE;
     const inGrpc = (socket: Socket, user: UserInGrpc): void => toGrpc({ socket, certificateProblem: null, ...user });
     return (arrival) => {
@@ -195,7 +205,14 @@ export class ControllerPorts {
   /** Takes browsers, Prometheus and probes, with the protection of the first port. */
   #httpHandler(metadata: NodeMetadata): ConnectionHandler {
     const authorizer = this.authorizerOf(this.first, metadata);
-    const login = loginOptionsOf(this.first.port, this.#config, authorizer, metadata.state, this.javaLogins);
+    const login = loginOptionsOf(
+      this.first.port,
+      this.#config,
+      authorizer,
+      metadata.state,
+      this.javaLogins,
+      metadata.needsOldPassword,
+    );
     const failures = new RefusalLog((peer, message) => this.#log('warn', 'authentication-failed', { peer, message }));
     const logins = new Logins();
     return (arrival) => {

@@ -9,7 +9,7 @@ import { authenticate } from '../../net/sasl/client-exchange.ts';
 import type { Identity, SaslOutcome } from '../../net/sasl/exchange.ts';
 import type { LoginClient } from '../../net/sasl/java-exchange.ts';
 import { KnownTokens, type TokenSource } from '../../net/sasl/known-tokens.ts';
-import { type CredentialSource, KnownUsers } from '../../net/sasl/known-users.ts';
+import { type CredentialSource, KnownUsers, type NeedsOldPassword } from '../../net/sasl/known-users.ts';
 import { tokenSigner } from '../../net/sasl/token-signer.ts';
 import { tlsSessionOf } from '../../net/tls/tls-session.ts';
 import type { Authorizer } from '../access/authorizer.ts';
@@ -27,6 +27,7 @@ export function loginOptionsOf(
   authorizer: Authorizer | null,
   state: () => CredentialSource & TokenSource,
   java: Pick<JavaLogins, 'exchange'>,
+  needsOldPassword?: NeedsOldPassword,
 ): ((arrival: Arrival) => LoginOptions) | null {
   const { sasl } = port.security;
   if (sasl === null || authorizer === null) return null;
@@ -37,6 +38,7 @@ export function loginOptionsOf(
     sasl.java?.mechanisms.includes(sasl.controller?.mechanism ?? '') ? null : sasl.controller,
     state,
     tokens,
+    needsOldPassword,
   );
   const mechanisms = [...sasl.mechanisms, ...(sasl.java?.mechanisms ?? [])];
   return ({ socket, certificateProblem }) => {

@@ -224,7 +224,11 @@ export async function startHoldingController(
   const random = new SeededRandom(randomBytes(6).readUIntBE(0, 6), config.nodeId);
   const disk = new NodeDisk(config.dir, (ms) => measures.flush.observe(ms));
   const state = (): ReadonlyState => driver.state;
-  const metadata = { state, lag: () => driver.lag };
+  const metadata = {
+    state,
+    lag: () => driver.lag,
+    needsOldPassword: (user: string, mechanism: string) => driver.needsOldPassword(user, mechanism),
+  };
   const { stopped } = ending;
   const brokers = new BrokerAccess({ config, restorePoint: readRestorePoint(disk), state, log, stopped });
   const fileMinimums = new FileMinimums();

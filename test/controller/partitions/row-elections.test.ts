@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../../src/base/random.ts';
 import { BatchBuilder } from '../../../src/controller/batch-builder.ts';
+import { BrokerClients } from '../../../src/controller/brokers/broker-clients.ts';
 import { departureSteps } from '../../../src/controller/brokers/broker-moves.ts';
 import { CrashDetector } from '../../../src/controller/brokers/crash-detector.ts';
 import { OtherMovers } from '../../../src/controller/healing/other-movers.ts';
@@ -137,6 +138,7 @@ function contextOf({ state, options }: World) {
     random: new SeededRandom(1),
     otherControllers: () => [],
     isController: () => false,
+    brokerClients: new BrokerClients(state),
     tokenHmacs: new TokenHmacs(),
     otherMovers: new OtherMovers(0),
     fileMinimums: null,

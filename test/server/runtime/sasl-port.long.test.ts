@@ -1,6 +1,6 @@
 /** Which gRPC clients can connect to a port that accepts certificates, passwords, or both. */
 import { rmSync } from 'node:fs';
-import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { QuorateError } from '../../../src/base/error.ts';
 import type { SaslUser } from '../../../src/base/sasl.ts';
 import { AdminClient, type AdminClientOptions } from '../../../src/client/admin-client.ts';
@@ -35,7 +35,12 @@ async function start(protocol: 'plaintext' | 'tls' | 'mtls'): Promise<number> {
   const files = protocol === 'plaintext' ? {} : await certificates.files('controller-1');
   const sasl = { mechanisms: ['PLAIN', 'SCRAM-SHA-512'], controller: CONTROLLER, users: [{ ...ALICE }] };
   for (const user of sasl.users) Reflect.deleteProperty(user, 'mechanism');
-  const roles = { controller: ['User:controller', 'User:controller-1'], admin: ['User:alice'], readOnly: ['User:bob'] };
+  const roles = {
+    controller: ['User:controller', 'User:controller-1'],
+    broker: ['User:broker'],
+    admin: ['User:alice'],
+    readOnly: ['User:bob'],
+  };
   const security = { listeners: { QUORATE: { protocol, ...files, sasl } }, roles };
   const node = formattedNode([port], { yaml: `security: ${JSON.stringify(security)}\n` });
   dir = node.dir;
@@ -90,6 +95,32 @@ test('a broker with a wrong password reports a failed login, not an outage', asy
     broker.start().catch(() => {});
   });
   expect(problem).toMatch(/^CLUSTER_AUTHORIZATION_FAILED controller at 127\.0\.0\.1:\d+: login refused: the user or/);
+});
+
+test("keeps the connections of a broker's user after a new password, until the broker has logged in with it", async () => {
+  const port = await start('plaintext');
+  const bootstrap = [`127.0.0.1:${port}`];
+  const login = (password: string): SaslUser => ({ mechanism: 'SCRAM-SHA-512', name: 'broker', password });
+  const listeners = [{ name: 'PLAINTEXT', host: 'localhost', port: 1, securityProtocol: 'PLAINTEXT' }] as const;
+  const admin = AdminClient.connect({ bootstrap, sasl: ALICE });
+  const sameUser = AdminClient.connect({ bootstrap, sasl: login('first'), unreachableAfterMs: 2_000 });
+  const before = new BrokerClient({ brokerId: 1, bootstrap, listeners, sasl: login('first') });
+  const after = new BrokerClient({ brokerId: 1, bootstrap, listeners, sasl: login('second') });
+  onTestFinished(async () => void (await Promise.all([admin, sameUser, before, after].map((each) => each.close()))));
+  await admin.setPassword('broker', 'first');
+  await before.start();
+  await before.ready();
+  await sameUser.listTopics();
+
+  await expect(admin.setPassword('broker', null)).rejects.toThrow('broker 1 logs in as broker');
+  await admin.setPassword('broker', 'second');
+  await sameUser.listTopics();
+  expect(await comesIn(port, { sasl: login('first') })).toContain('password is wrong');
+  // A clean stop needs heartbeats that are accepted.
+  expect(await before.shutdown()).toEqual({ clean: true });
+
+  await after.start();
+  await expect(sameUser.listTopics()).rejects.toThrow(/log in again|the user or the password is wrong/);
 });
 
 test('a TLS port does not accept a certificate in place of a password', async () => {

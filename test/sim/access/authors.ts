@@ -29,8 +29,8 @@ function authorOf(request: object): Author {
 export function watchAuthors(oracle: WriteOracle, run: () => void): void {
   const { execute } = ControllerCore.prototype;
   const { changeVoters } = Raft.prototype;
-  ControllerCore.prototype.execute = function (command, now, nextOffset) {
-    const outcome = execute.call(this, command, now, nextOffset);
+  ControllerCore.prototype.execute = function (command, now, nextOffset, client) {
+    const outcome = execute.call(this, command, now, nextOffset, client);
     const { call, epoch } = authorOf(command);
     oracle.decided(call, epoch(), nextOffset, outcome);
     return outcome;

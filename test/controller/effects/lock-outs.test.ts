@@ -1,0 +1,141 @@
+/** Changes of ACLs and passwords that would lock out a broker or their author. */
+import { expect, test } from 'vitest';
+import { ACCEPTED_RISKS } from '../../../src/base/settings/accepted-risks.ts';
+import type { Client } from '../../../src/controller/access/client.ts';
+import { GuardedController } from '../../../src/controller/access/guarded-controller.ts';
+import type { Acl, ScramCredential, ScramMechanism } from '../../../src/metadata/security/security-records.ts';
+import type { AlterUserScramCredentialsReply, Command } from '../../../src/schema/commands/commands.ts';
+import { allow, client, deny } from '../access/clients.ts';
+import { changeSettings, heartbeat, worldOf } from '../requests.ts';
+import type { World } from '../world.ts';
+
+const EVERYONE = { rules: { kind: 'acls', allowsIfNoAcl: true } } as const;
+const ROOT = client('root', { isSuper: true });
+const OF_BROKER = allow('CLUSTER_ACTION', null, { principal: 'User:broker' });
+const OF_ALICE = allow('ALTER', null);
+const OF_PROMETHEUS = allow('DESCRIBE', null, { principal: 'User:prometheus' });
+const SHA_256 = 'SCRAM-SHA-256';
+const SHA_512 = 'SCRAM-SHA-512';
+
+const add = (...acls: Acl[]) => ({ kind: 'CreateAcls', acls, validateOnly: false }) as const;
+const remove = (...filters: Acl[]) => ({ kind: 'DeleteAcls', filters, validateOnly: false }) as const;
+
+/** Broker 1 sends its heartbeats as this client. */
+function cluster(broker: Client, ...acls: Acl[]): World {
+  const world = worldOf('native');
+  world.run(add(...acls));
+  world.run(heartbeat(world, 1), broker);
+  return world;
+}
+
+/** Decides the command as the driver does, and writes nothing. */
+function verdict(world: World, author: Client, command: Command): string {
+  const outcome = new GuardedController(world.controller, world.state, () => null).execute(
+    author,
+    command,
+    world.now,
+    0,
+  );
+  return outcome.kind === 'failed' ? `${outcome.failure.code}: ${outcome.failure.message}` : 'done';
+}
+
+function acceptRisk(world: World): void {
+  changeSettings(world, { resourceType: 'BROKER', resourceName: '' }, { [ACCEPTED_RISKS]: 'lock-out' });
+}
+
+test('refuses the first ACL on the cluster, unless the request allows the brokers and its author too', () => {
+  const [broker, alice] = [client('broker', EVERYONE), client('alice', EVERYONE)];
+  const world = cluster(broker);
+  const refused = verdict(world, alice, add(OF_PROMETHEUS));
+  expect(refused).toMatch(
+    /^POLICY_VIOLATION: .*broker 1 \(User:broker at 10.0.0.1\) would lose ClusterAction, and you /,
+  );
+  expect(verdict(world, alice, { ...add(OF_PROMETHEUS), validateOnly: true })).toBe(refused);
+  expect(verdict(world, alice, add(OF_PROMETHEUS, OF_BROKER))).toContain('because you (User:alice at');
+  expect(verdict(world, alice, add(OF_PROMETHEUS, OF_BROKER, OF_ALICE))).toBe('done');
+  expect(verdict(world, alice, add(allow('READ', 'orders')))).toBe('done');
+  // An invalid ACL is not stored, so it allows nothing.
+  expect(verdict(world, ROOT, add(OF_PROMETHEUS, { ...OF_BROKER, resourceName: '*' }))).toContain('broker 1');
+});
+
+test.each<readonly [string, Client, Command]>([
+  ["the removal of a broker's ACL", ROOT, remove(OF_BROKER)],
+  ["a denial for a broker's address", ROOT, add(deny('ALL', null, { principal: 'User:*', host: '10.0.0.1' }))],
+  ["the removal of the author's ACL", client('alice'), remove(OF_ALICE)],
+  ['a denial for the author', client('alice'), add(deny('ALTER', null))],
+])('refuses %s until the risk is accepted', (_, author, command) => {
+  const world = cluster(client('broker'), OF_BROKER, OF_ALICE);
+  expect(verdict(world, author, command)).toMatch(/^POLICY_VIOLATION: .* would lose .*risks=lock-out/);
+  expect(world.run(command, author).batches).toEqual([]);
+  acceptRisk(world);
+  expect(verdict(world, author, command)).toBe('done');
+});
+
+test.each<readonly [string, Client, Command]>([
+  ['another admin', client('broker'), remove(OF_ALICE)],
+  ['another address', client('broker'), add(deny('ALL', null, { principal: 'User:*', host: '10.0.0.2' }))],
+  ['a broker that is a super user', client('broker', { isSuper: true }), remove(OF_BROKER)],
+  ['a broker that has its role', client('broker', { roles: ['broker'] }), remove(OF_BROKER)],
+  ['a broker on a listener without ACLs', client('broker', { rules: { kind: 'roles' } }), remove(OF_BROKER)],
+])('revokes a right of %s', (_, broker, command) => {
+  expect(verdict(cluster(broker, OF_BROKER, OF_ALICE), ROOT, command)).toBe('done');
+});
+
+test('revokes the right of a broker that is unregistered, and is not misled by a rejected heartbeat', () => {
+  const world = cluster(client('broker'), OF_BROKER);
+  world.run({ ...heartbeat(world, 1), brokerEpoch: 999 }, ROOT);
+  expect(verdict(world, ROOT, remove(OF_BROKER))).toContain('broker 1');
+  world.run({ kind: 'UnregisterBroker', brokerId: 1 });
+  expect(verdict(world, ROOT, remove(OF_BROKER))).toBe('done');
+});
+
+function credential(name: string, mechanism: ScramMechanism): ScramCredential {
+  const key = new Uint8Array(mechanism === SHA_256 ? 32 : 64);
+  return { name, mechanism, salt: key, storedKey: key, serverKey: key, iterations: 4096 };
+}
+
+function byPassword(user: string, isOld = false): Client {
+  return client(user, { isSuper: true, password: { user, mechanism: SHA_512, isOld: () => isOld } });
+}
+
+function withUsers(): World {
+  const world = cluster(byPassword('broker'));
+  const upsertions = ['broker', 'alice'].flatMap((name) => [credential(name, SHA_256), credential(name, SHA_512)]);
+  world.run({ kind: 'AlterUserScramCredentials', upsertions, deletions: [] });
+  return world;
+}
+
+function removePasswords(world: World, author: Client, name: string, ...mechanisms: ScramMechanism[]): string {
+  const deletions = mechanisms.map((mechanism) => ({ name, mechanism }));
+  const { reply } = world.run({ kind: 'AlterUserScramCredentials', upsertions: [], deletions }, author);
+  return (reply as AlterUserScramCredentialsReply).results[0]?.failure?.message ?? 'done';
+}
+
+test('removes the password with which a broker logs in only if the risk is accepted', () => {
+  const world = withUsers();
+  expect(removePasswords(world, ROOT, 'broker', SHA_512)).toMatch(/^broker 1 logs in as broker, .*risks=lock-out/);
+  expect(world.state.scramCredentials.of('broker', SHA_512)).not.toBeNull();
+  expect(removePasswords(world, ROOT, 'broker', SHA_256)).toBe('done');
+  acceptRisk(world);
+  expect(removePasswords(world, ROOT, 'broker', SHA_512)).toBe('done');
+});
+
+test("keeps the author's last password, unless the author has logged in without it", () => {
+  const world = withUsers();
+  const broker = byPassword('broker');
+  const forwarded = client('alice', { forwardedBy: broker, password: broker.password });
+  expect(removePasswords(world, byPassword('alice'), 'alice', SHA_256, SHA_512)).toContain('your last password');
+  expect(removePasswords(world, forwarded, 'alice', SHA_512)).toBe('done');
+  expect(removePasswords(world, forwarded, 'alice', SHA_256)).toContain('your last password');
+  expect(removePasswords(world, client('alice', { isAtConsole: true }), 'alice', SHA_256)).toContain('your last');
+  expect(removePasswords(world, client('alice'), 'alice', SHA_256)).toBe('done');
+});
+
+test('names the login of a fenced broker whose password has changed', () => {
+  const world = cluster(byPassword('broker', true));
+  world.nowMs += 60_000;
+  while (world.tick() !== null);
+  expect(world.controller.read({ kind: 'DescribeBrokers', brokerIds: [1] }, world.now)).toMatchObject({
+    brokers: [{ fencedReason: expect.stringContaining('logged in as broker, whose password has been changed') }],
+  });
+});
