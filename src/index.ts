@@ -47,7 +47,7 @@ export type {
   ScramMechanism,
 } from './metadata/security/security-records.ts';
 export type { Endpoint } from './raft/membership/voters.ts';
-export type { AuditEntry, AuditFilter, AuditLogDescription } from './schema/audit.ts';
+export type { AuditEffects, AuditEntry, AuditFilter, AuditLogDescription, ValueChange } from './schema/audit.ts';
 export type {
   AclFilter,
   AlteredPartition,

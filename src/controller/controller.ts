@@ -46,6 +46,8 @@ import { canRequestLogEnds } from './configs/replication-rules.ts';
 import type { ControllerContext, Decision, LastingContext, QueryContext } from './context.ts';
 import { demoteBrokers, promoteBrokers } from './demotion/demote-brokers.ts';
 import { describeLeaderships } from './demotion/describe-leaderships.ts';
+import { previewChange } from './effects/preview-change.ts';
+import { isWatched } from './effects/value-changes.ts';
 import type { ControllerEffect } from './effects.ts';
 import { explain } from './explain.ts';
 import { commonMinimum, describeFeatures, updateFeatures } from './features/update-features.ts';
@@ -124,6 +126,7 @@ const DECIDERS: { readonly [C in WriteCommand as C['kind']]: Decide<C> } = {
   ElectLeaders: electLeaders,
   ExpireDelegationToken: expireDelegationToken,
   IncrementalAlterConfigs: alterConfigs,
+  PreviewChange: (decision, command) => previewChange(decision, command, (change) => decide(decision, change)),
   PromoteBrokers: promoteBrokers,
   RecommissionBroker: recommissionBroker,
   RegisterBroker: notingClient(registerBroker),
@@ -135,6 +138,10 @@ const DECIDERS: { readonly [C in WriteCommand as C['kind']]: Decide<C> } = {
   UnregisterBroker: unregisterBroker,
   UpdateFeatures: updateFeatures,
 };
+
+function decide(decision: Decision, command: WriteCommand): Outcome {
+  return (DECIDERS[command.kind] as Decide<WriteCommand>)(decision, command);
+}
 
 /** Decides what the active controller writes and replies. */
 export class ControllerCore {
@@ -246,8 +253,9 @@ export class ControllerCore {
     }
     const term = must(this.#term, 'only the active controller decides commands');
     term.work.noteCommand(command, now.monotonicMs);
-    const decide = DECIDERS[command.kind] as Decide<WriteCommand>;
-    return decide(term.decision(now, nextOffset, author), command);
+    const decision = term.decision(now, nextOffset, author);
+    const outcome = decide(decision, command);
+    return isWatched(command) ? command.valueChanges.watch(decision, command, outcome) : outcome;
   }
 
   /** Answers a query from the current state in one step, on any controller. */

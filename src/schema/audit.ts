@@ -1,6 +1,29 @@
 /** The audit log of a controller: who changed what, and when. */
-import { absentAs, bool, nodeId, optional, repeated, string, uint32, uint64 } from './fields.ts';
+import { absentAs, bool, nodeId, optional, repeated, repeatedMessage, string, uint32, uint64 } from './fields.ts';
 import { message } from './message.ts';
+
+/** A config, quota, level or count that has changed. A value is null if it is not set, and `(hidden)` if secret. */
+export interface ValueChange {
+  readonly name: string;
+  readonly before: string | null;
+  readonly after: string | null;
+}
+
+/** What a change did to the values of a resource. */
+export interface AuditEffects {
+  /** At most 50. Very long values are cut. */
+  readonly values: readonly ValueChange[];
+  /** What it destroyed, such as "retention of orders: 30 days to 43 minutes". */
+  readonly losses: readonly string[];
+  /** The command that restores the old values, quoted for a shell; null: there is none. */
+  readonly revert: string | null;
+}
+
+const auditEffects = message<AuditEffects>({
+  values: [1, repeatedMessage({ name: [1, string], before: [2, optional(string)], after: [3, optional(string)] })],
+  losses: [2, repeated(string)],
+  revert: [3, optional(string)],
+});
 
 /** A change that a client made to one resource. */
 export interface AuditEntry {
@@ -14,12 +37,14 @@ export interface AuditEntry {
   readonly command: string;
   /** Its type and name, such as `topic orders` or `broker 3`. */
   readonly resource: string;
-  /** More about the change, for people. It never contains a password or the value of a setting. */
+  /** More about the change, for people. It never contains a password or the value of a config. */
   readonly detail: string | null;
   /** The request timed out or the controller lost its leadership, so the change may not have been made. */
   readonly isUncertain: boolean;
   /** The user of the operating system, if the client named one. It is a hint: nothing checks it. */
   readonly systemUser?: string;
+  /** Left out: none are known, or the client may not describe the resource's configs. */
+  readonly effects?: AuditEffects;
 }
 
 const auditEntry = message<AuditEntry>({
@@ -31,6 +56,7 @@ const auditEntry = message<AuditEntry>({
   detail: [6, optional(string)],
   isUncertain: [7, bool],
   systemUser: [8, absentAs(undefined, string)],
+  effects: [9, absentAs(undefined, auditEffects)],
 });
 
 /** Selects the entries that match all of its conditions. */

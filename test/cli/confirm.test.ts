@@ -28,7 +28,7 @@ test('topics delete asks for confirmation of a pattern at a terminal', async () 
   const admin = cluster();
   const openAdmin = async () => admin;
   const refused = await run(args, { openAdmin, inputs: '' });
-  expect(refused.err).toContain("--topic 'a1|b' matches 2 topic(s): a1, b. They will be deleted");
+  expect(refused.err).toContain("--topic 'a1|b' matches 2 topic(s)\nTopics a1, b will be deleted");
   expect(admin.asked.map(({ kind }) => kind)).toEqual(['ListTopics']);
   expect(refused.exitCode).not.toBe(0);
   expect((await run(args, { openAdmin, inputs: 'y' })).exitCode).toBe(0);

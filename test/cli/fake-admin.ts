@@ -1,7 +1,7 @@
 /** A fake cluster that returns prepared replies and records its requests. */
 
 import { expect } from 'vitest';
-import { QuorateError } from '../../src/base/error.ts';
+import { errorOf, failure, QuorateError } from '../../src/base/error.ts';
 import type { Epoch } from '../../src/base/ids.ts';
 import { offset } from '../../src/base/ids.ts';
 import type { Uuid } from '../../src/base/uuid.ts';
@@ -10,6 +10,7 @@ import type { FollowedRecord } from '../../src/client/follow-records.ts';
 import type { MetadataSnapshot } from '../../src/client/metadata-snapshot.ts';
 import type { VoterChange } from '../../src/raft/membership/voter-changes.ts';
 import type { AuditFilter, AuditLogDescription } from '../../src/schema/audit.ts';
+import { withUpgradeAdvice } from '../../src/schema/command-frames.ts';
 import type {
   Command,
   PartitionDescription,
@@ -41,6 +42,7 @@ export interface FakeNode {
   readonly changes: readonly RoleChange[];
 }
 
+const UNKNOWN_COMMAND = failure('INVALID_REQUEST', 'the command has no request that this release knows');
 const NODE_1: FakeNode = { id: 1, leader: null, changes: [] };
 
 export class FakeAdmin implements Admin {
@@ -55,6 +57,9 @@ export class FakeAdmin implements Admin {
   }
 
   async execute<C extends Command>(command: C): Promise<Replies[C['kind']]> {
+    // Unless the test has a reply, it is like a controller of release 0.5.0, which cannot even read the request.
+    if (command.kind === 'PreviewChange' && this.replies.PreviewChange === undefined)
+      throw errorOf(withUpgradeAdvice(command.kind, UNKNOWN_COMMAND));
     this.asked.push(command);
     const reply = this.replies[command.kind] as ((command: C) => Replies[C['kind']]) | undefined;
     if (reply === undefined) throw new Error(`the test has no reply to ${command.kind}`);

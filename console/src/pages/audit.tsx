@@ -1,5 +1,6 @@
 /** Who changed what, and when. */
 import type { JSX } from 'preact';
+import { effectLines } from '../../../src/base/text/effect-lines.ts';
 import type { Audit } from '../../../src/server/console/api.ts';
 import { address } from '../address.ts';
 import { Summary, Time } from '../look/bits.tsx';
@@ -18,8 +19,30 @@ const COLUMNS: readonly Column<Entry>[] = [
   { head: 'Address', look: 'minor', cell: (entry) => entry.address },
   { head: 'Command', cell: ({ command, isUncertain }) => (isUncertain ? `${command} (outcome unknown)` : command) },
   { head: 'Resource', look: 'long', cell: ({ resource }) => <Summary text={resource} /> },
-  { head: 'Detail', look: 'long', cell: ({ detail }) => <Summary text={detail ?? ''} /> },
+  { head: 'Detail', look: 'long', cell: (entry) => <Detail entry={entry} /> },
 ];
+
+function Detail({ entry: { detail, effects } }: { readonly entry: Entry }): JSX.Element {
+  return (
+    <>
+      <Summary text={detail ?? ''} />
+      {effects !== undefined &&
+        effectLines(effects).map((line) => (
+          <div key={line}>
+            <Summary text={line} />
+          </div>
+        ))}
+      {effects?.revert && (
+        <details>
+          <summary>Revert</summary>
+          <p class="command">
+            <code>{effects.revert}</code>
+          </p>
+        </details>
+      )}
+    </>
+  );
+}
 
 export function AuditPage(): JSX.Element {
   const topic = address.value.query.get('text')?.trim() ?? '';

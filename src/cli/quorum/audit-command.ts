@@ -2,6 +2,7 @@
 import { InvalidArgumentError } from '@commander-js/extra-typings';
 import { QuorateError } from '../../base/error.ts';
 import { MAX_INT32 } from '../../base/ids.ts';
+import { effectLines } from '../../base/text/effect-lines.ts';
 import { textTable } from '../../base/text/text-table.ts';
 import { timeText } from '../../base/text/time-text.ts';
 import { collectAudit, type MergedAudit } from '../../client/collect-audit.ts';
@@ -52,7 +53,7 @@ function entryLines({ entries, warnings }: MergedAudit): string[] {
   if (entries.length === 0)
     return [`No changes found${warnings.length > 0 ? ' on the controllers that returned their log' : ''}.`];
   const hasHints = entries.some(({ systemUser }) => systemUser !== undefined);
-  return textTable(entries, {
+  const [head = '', ...rows] = textTable(entries, {
     Time: (entry) => timeText(entry.wallMs),
     User: (entry) => printable(entry.principal),
     ...(hasHints && { SystemUser: (entry: AuditEntry) => printable(entry.systemUser ?? null) }),
@@ -61,6 +62,13 @@ function entryLines({ entries, warnings }: MergedAudit): string[] {
     Resource: (entry) => printable(entry.resource),
     Detail: (entry) => printable(entry.detail),
   });
+  return [head, ...entries.flatMap((entry, at) => [rows[at] ?? '', ...linesBelow(entry)])];
+}
+
+function linesBelow({ effects }: AuditEntry): string[] {
+  if (effects === undefined) return [];
+  const revert = effects.revert === null ? [] : [`to revert: ${effects.revert}`];
+  return [...effectLines(effects), ...revert].map((line) => `    ${printable(line)}`);
 }
 
 function noteLines({ omitted }: MergedAudit, sinceMs: number): string[] {

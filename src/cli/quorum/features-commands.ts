@@ -9,10 +9,11 @@ import { ELR_FEATURE, levelsOfRelease, METADATA_VERSION } from '../../metadata/f
 import type { FeatureDescription, FeatureUpgradeType } from '../../schema/commands/features.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, group, type OptionsOf } from '../command.ts';
-import { confirm, YES } from '../confirm.ts';
+import { YES } from '../confirm.ts';
 import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
 import { ask, CONSISTENCY, type ReadOptions } from '../connection/consistency.ts';
+import { confirmLosses, printLosses } from '../losses.ts';
 import { gather, option, wholeNumber } from '../options.ts';
 
 const LEVELS = [
@@ -22,6 +23,7 @@ const LEVELS = [
 ] as const;
 const UPGRADE = [
   ...LEVELS,
+  YES,
   option(
     '--min-insync-replicas <n>',
     `min.insync.replicas for all brokers, when this turns on ${ELR_FEATURE} (default: the value that they use)`,
@@ -67,18 +69,17 @@ async function update(
   const levels = [...wantedLevels(options, upgradeType)].sort(([a], [b]) => (a < b ? -1 : 1));
   const updates = levels.map(([feature, maxVersionLevel]) => ({ feature, maxVersionLevel, upgradeType }));
   const validateOnly = options.dryRun === true;
-  if (upgradeType === 'UNSAFE_DOWNGRADE' && !validateOnly) {
-    const named = levels.map(([feature, level]) => `${feature}=${level}`).join(', ');
-    await confirm(io, options, `metadata that the lower levels cannot hold is deleted (${named})`);
-  }
   const requested = options.minInsyncReplicas ?? null;
   const update = { kind: 'UpdateFeatures', updates, validateOnly } as const;
   if (requested !== null && !mayTurnOnElr(update))
     throw usageError(`--min-insync-replicas only works together with turning on ${ELR_FEATURE}`);
   const warn = (text: string): void => io.err(`warning: ${text}\n`);
-  const minimum = await withAdmin(io, options, (admin) =>
-    updateFeatures({ admin, io, options, warn }, update, requested),
-  );
+  const minimum = await withAdmin(io, options, async (admin) => {
+    if (!validateOnly) await confirmLosses(io, admin, options, update);
+    const common = await updateFeatures({ admin, io, options, warn }, update, requested);
+    if (validateOnly) await printLosses(io, admin, update);
+    return common;
+  });
   const data = {
     features: Object.fromEntries(levels),
     ...(minimum === null ? {} : { minInsyncReplicas: minimum }),

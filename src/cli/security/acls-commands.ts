@@ -5,12 +5,13 @@ import { throwFailure } from '../../base/error.ts';
 import type { Admin } from '../../client/admin.ts';
 import type { Acl } from '../../metadata/security/security-records.ts';
 import type { AclFilter } from '../../schema/commands/acls.ts';
+import { removedAcls } from '../../schema/loss-text.ts';
 import type { CliContext } from '../cli-context.ts';
-import type { CliIo } from '../cli-io.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
 import { askOn, CONSISTENCY } from '../connection/consistency.ts';
+import { lossLines } from '../losses.ts';
 import { DRY_RUN, gather, option } from '../options.ts';
 import { aclsOf, ENTRY, filtersOf, RESOURCE, removalsOf } from './acl-options.ts';
 
@@ -72,20 +73,11 @@ async function remove({ io, print }: CliContext, options: RemoveOptions): Promis
   const acls = await withAdmin(io, options, async (admin) => {
     const intended = await removed(admin, filters, true);
     if (dryRun || intended.length === 0) return intended;
-    await ask(io, options, intended);
+    await confirm(io, options.force === true ? { yes: true } : options, lossLines(removedAcls(intended)));
     return removed(admin, filters, false);
   });
   const title = dryRun ? 'Would remove ACLs' : 'Removed ACLs';
   print({ acls, dryRun }, () => (acls.length === 0 ? ['There are no such ACLs.'] : aclLines(title, acls)));
-}
-
-async function ask(io: CliIo, options: RemoveOptions, acls: readonly Acl[]): Promise<void> {
-  const named = acls.map(
-    ({ principal, permissionType, operation, resourceType, patternType, resourceName }) =>
-      `${permissionType} ${principal} ${operation} on ${patternType} ${resourceType} '${resourceName}'`,
-  );
-  const what = `${acls.length} ACL(s) will be removed: ${named.join('; ')}`;
-  await confirm(io, options.force === true ? { yes: true } : options, what);
 }
 
 async function removed(admin: Admin, filters: readonly AclFilter[], validateOnly: boolean): Promise<readonly Acl[]> {

@@ -8,13 +8,16 @@ import { usageError } from '../../base/common-errors.ts';
 import { isFailure, QuorateError, throwFailure } from '../../base/error.ts';
 import { textTable } from '../../base/text/text-table.ts';
 import type { Admin } from '../../client/admin.ts';
+import { previewLosses } from '../../client/preview-losses.ts';
 import { SCRAM_MECHANISMS, type ScramMechanism } from '../../metadata/security/security-records.ts';
 import { newCredential } from '../../net/sasl/scram-keys.ts';
+import { possibleLosses } from '../../schema/loss-text.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
 import { execute, withAdmin } from '../connection/cluster-access.ts';
 import { ask, CONSISTENCY, type ReadOptions } from '../connection/consistency.ts';
+import { lossLines } from '../losses.ts';
 import { argument, option, wholeNumber } from '../options.ts';
 
 const MECHANISMS = Object.keys(SCRAM_MECHANISMS) as ScramMechanism[];
@@ -79,15 +82,24 @@ async function add({ io, print }: CliContext, options: OptionsOf<typeof ADD>, us
 
 async function remove({ io, print }: CliContext, options: OptionsOf<typeof REMOVE>, user: string): Promise<void> {
   const { mechanism } = options;
+  const removal = {
+    kind: 'AlterUserScramCredentials',
+    deletions: [{ name: user, mechanism }],
+    upsertions: [],
+  } as const;
   if (options.dryRun === true) {
-    const has = await withAdmin(io, options, (admin) => hasPassword(admin, user, mechanism));
-    if (!has) throw new QuorateError('RESOURCE_NOT_FOUND', `${user} has no password for ${mechanism}`);
+    await withAdmin(io, options, async (admin) => {
+      if (!(await hasPassword(admin, user, mechanism)))
+        throw new QuorateError('RESOURCE_NOT_FOUND', `${user} has no password for ${mechanism}`);
+      const { losses, refusals } = await previewLosses(admin, removal);
+      throwFailure(refusals[0]);
+      io.err(`${lossLines(losses)}\n`);
+    });
     print({ user, mechanism, dryRun: true }, () => [`The password of user ${user} for ${mechanism} can be removed.`]);
     return;
   }
-  await confirm(io, options, `User ${user} cannot log in with ${mechanism} any more`);
-  const deletions = [{ name: user, mechanism }];
-  const { results } = await execute(io, options, { kind: 'AlterUserScramCredentials', deletions, upsertions: [] });
+  await confirm(io, options, lossLines(possibleLosses(removal)));
+  const { results } = await execute(io, options, removal);
   throwFailure(results[0]?.failure);
   print({ user, mechanism }, () => [`User ${user} has no password for ${mechanism} any more.`]);
 }

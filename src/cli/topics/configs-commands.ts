@@ -11,9 +11,11 @@ import type { Query } from '../../schema/commands/query.ts';
 import { queryOptionsOf } from '../../schema/commands/query.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, group, type OptionsOf } from '../command.ts';
+import { YES } from '../confirm.ts';
 import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
-import { execute, withAdmin } from '../connection/cluster-access.ts';
+import { withAdmin } from '../connection/cluster-access.ts';
 import { CONSISTENCY, printReadFrom } from '../connection/consistency.ts';
+import { confirmLosses, printLosses } from '../losses.ts';
 import { DRY_RUN, gather, option } from '../options.ts';
 import { withBrokerValues } from './broker-values.ts';
 import { readConfigs } from './config-list.ts';
@@ -47,6 +49,7 @@ const ALTER = [
   option('--add-config <k=v,k=[v,v],…>', 'settings to change; put lists in brackets', gather),
   option('--add-config-file <file>', 'a .properties file with settings to change'),
   option('--delete-config <k,k,…>', 'settings to reset to their defaults', gather),
+  YES,
   DRY_RUN,
 ] as const;
 
@@ -103,8 +106,13 @@ async function alter({ io, print }: CliContext, options: OptionsOf<typeof ALTER>
     ...deleted.map((each) => ({ name: each, operation: 'DELETE' as const, value: null })),
   ];
   const resources = [{ ...resource, configs }];
-  const reply = await execute(io, options, { kind: 'IncrementalAlterConfigs', resources, validateOnly: dryRun });
-  throwFailure(reply.resources[0]?.failure);
+  const request = { kind: 'IncrementalAlterConfigs', resources, validateOnly: dryRun } as const;
+  await withAdmin(io, options, async (admin) => {
+    if (!dryRun) await confirmLosses(io, admin, options, request);
+    const [result] = (await admin.execute(request)).resources;
+    throwFailure(result?.failure);
+    if (dryRun) await printLosses(io, admin, request);
+  });
   const whose =
     name === '' ? 'default config for brokers in the cluster' : `config for ${ENTITY_TYPES[type].singular} ${name}`;
   const done = dryRun ? `The ${whose} can be updated.` : `Completed updating ${whose}.`;

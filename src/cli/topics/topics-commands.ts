@@ -1,13 +1,15 @@
 /** `quorate topics …`, with the flags and text of Kafka's topics tool. */
 
 import { usageError } from '../../base/common-errors.ts';
-import { errorOf, type Failure, isFailure, QuorateError, succeeded } from '../../base/error.ts';
+import { errorOf, type Failure, isFailure, QuorateError, succeeded, throwFailure } from '../../base/error.ts';
 import { MAX_INT32 } from '../../base/ids.ts';
 import { parseUuid, uuidProblem } from '../../base/uuid.ts';
 import type { Admin } from '../../client/admin.ts';
 import { defaultsRequests } from '../../client/broker-requests.ts';
 import { findMinIsr } from '../../client/minimums/partition-minimums.ts';
+import { previewLosses } from '../../client/preview-losses.ts';
 import type { NewTopic, TopicDescription, TopicSelector } from '../../schema/commands/commands.ts';
+import { possibleLosses } from '../../schema/loss-text.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import { command, group, type OptionsOf } from '../command.ts';
@@ -15,6 +17,7 @@ import { confirm, YES } from '../confirm.ts';
 import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
 import { ask, askOn, CONSISTENCY } from '../connection/consistency.ts';
+import { confirmLosses, lossLines, printLosses } from '../losses.ts';
 import { JOB_OPTIONS } from '../moves/job-options.ts';
 import { changeReplicationFactor } from '../moves/move-commands.ts';
 import { DRY_RUN, gather, option, storedAs, wholeNumber } from '../options.ts';
@@ -200,16 +203,23 @@ async function remove({ io, print }: CliContext, options: OptionsOf<typeof REMOV
     const names = await matchingOrNone(admin, options);
     // A name typed in full needs no confirmation. Matches of a regular expression do, because they may be unexpected.
     const isPattern = names.some((name) => name !== options.topic);
-    const matched = `--topic '${options.topic}' matches ${names.length} topic(s): ${names.join(', ')}`;
+    const matched = `--topic '${options.topic}' matches ${names.length} topic(s)`;
+    const command = { kind: 'DeleteTopics', topics: names.map((name) => ({ name })) } as const;
     if (options.dryRun === true) {
+      const { losses, refusals } = await previewLosses(admin, command);
+      throwFailure(refusals.find(({ code }) => code !== 'UNKNOWN_TOPIC_OR_PARTITION'));
       if (isPattern) io.err(`${matched}\n`);
+      if (losses.length > 0) io.err(`${lossLines(losses)}\n`);
       print({ deleted: [], wouldBeDeleted: names }, () => []);
       return;
     }
-    const named = `Topic ${names[0]}${options.ifExists === true ? ', if it exists,' : ''}`;
-    const what = isPattern ? `${matched}. They will be` : `${named} will be`;
-    if (names.length > 0) await confirm(io, options, `${what} deleted with all messages`, !isPattern);
-    const command = { kind: 'DeleteTopics', topics: names.map((name) => ({ name })) } as const;
+    if (names.length > 0 && options.yes !== true) {
+      const { losses } = await previewLosses(admin, command);
+      // A topic that is missing or refused now may be deleted by the time of the command.
+      const what = lossLines(losses.length > 0 ? losses : possibleLosses(command));
+      const named = options.ifExists === true ? `${what}, if it exists` : what;
+      await confirm(io, options, isPattern ? `${matched}\n${what}` : named, !isPattern);
+    }
     const topics = names.length === 0 ? [] : (await admin.execute(command)).topics;
     const { done, error } = sortOut(names, topics, options, 'deleted');
     if (isPattern && error === null) io.err(`deleted ${done.length} topic(s): ${done.join(', ')}\n`);
@@ -256,7 +266,7 @@ async function addPartitions({ io, print }: CliContext, options: AlterOptions, c
     }
     const dryRun = options.dryRun === true;
     const existing = lists === null ? new Map<string, number>() : await partitionCounts(admin);
-    const { topics } = await admin.execute({
+    const command = {
       kind: 'CreatePartitions',
       topics: names.map((name) => ({
         name,
@@ -264,8 +274,12 @@ async function addPartitions({ io, print }: CliContext, options: AlterOptions, c
         assignments: lists?.slice(existing.get(name) ?? 0) ?? null,
       })),
       validateOnly: dryRun,
-    });
+    } as const;
+    const isNamed = names.every((name) => name === options.topic);
+    if (!dryRun) await confirmLosses(io, admin, options, command, isNamed);
+    const { topics } = await admin.execute(command);
     const { done, error } = sortOut(names, topics, options, dryRun ? 'could be altered' : 'altered');
+    if (dryRun && error === null) await printLosses(io, admin, command);
     const data = done.map((topic) => ({ topic, partitions: count, dryRun }));
     if (done.length > 0 || error === null) print(data, () => []);
     if (error !== null) throw error;

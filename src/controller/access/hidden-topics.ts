@@ -50,6 +50,10 @@ const LISTINGS: { readonly [K in Reply['kind']]?: Filter<K> } = {
     const terms = { ...job.terms, acceptedTopics: job.terms.acceptedTopics.filter(maySee) };
     return { ...reply, job: { ...job, terms } };
   },
+  PreviewChange: (reply, { maySee }) => ({
+    ...reply,
+    losses: reply.losses.map((loss) => ({ ...loss, topics: loss.topics.filter(maySee) })),
+  }),
   ElectLeaders: (reply, { maySee }) => ({
     ...reply,
     partitions: reply.partitions.filter(({ topic }) => maySee(topic)),

@@ -58,7 +58,7 @@ export class PluginRights implements Rights {
   }
 
   visibleTopics(kind: Command['kind']): ((topic: string) => boolean) | null {
-    if (kind !== 'ListTopics' && kind !== 'DescribeTopics') return null;
+    if (kind !== 'ListTopics' && kind !== 'DescribeTopics' && kind !== 'PreviewChange') return null;
     const names = Array.from(this.#state.topics.all(), ({ name }) => name);
     const visible = new Set(names.filter((name) => this.allowsQuietly(onTopic('DESCRIBE', name))));
     return (name) => visible.has(name);

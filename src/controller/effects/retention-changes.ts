@@ -12,6 +12,7 @@
 import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
 import type { ConfigRecord } from '../../metadata/records.ts';
 import type { StateView } from '../../metadata/state-view.ts';
+import { isRetentionConfig } from '../../schema/loss-text.ts';
 import { itemsOf } from '../configs/config-types.ts';
 import type { DefaultsInFile, FileDefaults } from '../configs/file-defaults.ts';
 import { TOPIC_CONFIGS } from '../configs/topic-configs.ts';
@@ -21,7 +22,6 @@ import { wholeNumber } from '../configs/topic-conflicts.ts';
 const RETENTION_CONFIGS = ['retention.ms', 'retention.bytes', 'cleanup.policy'] as const;
 export type RetentionConfig = (typeof RETENTION_CONFIGS)[number];
 
-const NAMES = new Set(RETENTION_CONFIGS.flatMap((config) => [config, brokerConfigOf(config)]));
 /** The value of a retention without a limit. */
 export const UNLIMITED = '-1';
 /** How many topics are looked at between two pauses. */
@@ -68,7 +68,7 @@ interface Defaults extends Readonly<Record<Side, Value>> {
 
 /** Whether this config of a topic or a broker can change a retention or a cleanup policy. */
 export function concernsRetention({ resourceType, name }: Pick<ConfigWrite, 'resourceType' | 'name'>): boolean {
-  return NAMES.has(name) && (resourceType === 'TOPIC' || resourceType === 'BROKER');
+  return isRetentionConfig(name) && (resourceType === 'TOPIC' || resourceType === 'BROKER');
 }
 
 /** Every change of every topic, for writes that are not applied yet. null: a pause, which a caller may skip. */

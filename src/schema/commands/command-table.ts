@@ -100,6 +100,7 @@ import {
   type ListPartitionReassignmentsReply,
   listPartitionReassignments,
 } from './partitions.ts';
+import { type PreviewChangeCommand, type PreviewChangeReply, previewChange } from './previews.ts';
 import {
   type AlterClientQuotasCommand,
   type AlterClientQuotasReply,
@@ -170,6 +171,7 @@ export type * from './listener-checks.ts';
 export type * from './move-jobs.ts';
 export type * from './node-reports.ts';
 export type * from './partitions.ts';
+export type * from './previews.ts';
 export type * from './quotas.ts';
 export type * from './restarts.ts';
 export type * from './stop-impact.ts';
@@ -215,6 +217,7 @@ export type WriteCommand =
   | ReportNodeCommand
   | AlterPartitionReassignmentsCommand
   | ElectLeadersCommand
+  | PreviewChangeCommand
   | AlterClientQuotasCommand
   | CancelRestartCommand
   | StartRestartCommand
@@ -268,6 +271,7 @@ export interface Replies {
   readonly AssignReplicasToDirs: AssignReplicasToDirsReply;
   readonly ElectLeaders: ElectLeadersReply;
   readonly ListPartitionReassignments: ListPartitionReassignmentsReply;
+  readonly PreviewChange: PreviewChangeReply;
   readonly AlterClientQuotas: AlterClientQuotasReply;
   readonly DescribeClientQuotas: DescribeClientQuotasReply;
   readonly CancelRestart: CancelRestartReply;
@@ -320,6 +324,7 @@ export const COMMANDS = {
   AssignReplicasToDirs: assignReplicasToDirs,
   ElectLeaders: electLeaders,
   ListPartitionReassignments: listPartitionReassignments,
+  PreviewChange: previewChange,
   AlterClientQuotas: alterClientQuotas,
   DescribeClientQuotas: describeClientQuotas,
   CancelRestart: cancelRestart,

@@ -25,6 +25,13 @@ const ENTRY = z.object({
   detail: TEXT,
   isUncertain: z.boolean(),
   systemUser: z.string().exactOptional(),
+  effects: z
+    .object({
+      values: z.array(z.object({ name: z.string(), before: TEXT, after: TEXT })),
+      losses: z.array(z.string()),
+      revert: TEXT,
+    })
+    .exactOptional(),
 });
 
 export type AuditHeader = z.infer<typeof HEADER>;
@@ -80,15 +87,15 @@ export class AuditFile {
     return this.#unwritten.length === 0;
   }
 
-  /** false: the file is full. */
-  tryAdd(entry: AuditEntry): boolean {
+  /** Returns the size of the entry in bytes; null: the file is full. */
+  tryAdd(entry: AuditEntry): number | null {
     const line = `${JSON.stringify(entry)}\n`;
-    const bytes = this.#bytes + Buffer.byteLength(line);
-    if (this.entries.length >= MAX_FILE_ENTRIES || bytes > MAX_FILE_BYTES) return false;
+    const bytes = Buffer.byteLength(line);
+    if (this.entries.length >= MAX_FILE_ENTRIES || this.#bytes + bytes > MAX_FILE_BYTES) return null;
     this.entries.push(entry);
     this.#unwritten.push(line);
-    this.#bytes = bytes;
-    return true;
+    this.#bytes += bytes;
+    return bytes;
   }
 
   /** Appends the new lines, one call at a time. After a failure, the next call writes the same lines again. */

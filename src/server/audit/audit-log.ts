@@ -7,14 +7,16 @@
  * 2. Only one write runs at a time. If it fails, this is logged once, the entries stay in memory, and the write is
  *    repeated.
  * 3. The time that `describe` reports is never earlier than an entry that was dropped or found damaged.
+ * 4. One request fills about half a file at most, so it never pushes all older entries out. One last entry counts the
+ *    resources that it leaves out.
  */
 import { messageOf } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
 import type { Disk } from '../../engine/storage/disk.ts';
 import { auditPath, CORRUPT_SUFFIX } from '../../engine/storage/layout.ts';
-import type { AuditEntry, AuditLogDescription, AuditQuery } from '../../schema/audit.ts';
+import type { AuditEffects, AuditEntry, AuditLogDescription, AuditQuery } from '../../schema/audit.ts';
 import type { Origin } from '../../schema/descriptions.ts';
-import { AuditFile } from './audit-file.ts';
+import { AuditFile, MAX_FILE_BYTES, MAX_FILE_ENTRIES } from './audit-file.ts';
 import { type ChangedResource, topicResource } from './changed-resources.ts';
 
 const ENTRIES_PER_STEP = 500;
@@ -23,6 +25,11 @@ const WRITE_PAUSE_MS = 50;
 const RETRY_MS = 5_000;
 /** Longer texts are cut. The longest name of a topic fits. */
 const MAX_TEXT_LENGTH = 400;
+const MAX_VALUES = 50;
+const MAX_REQUEST_ENTRIES = MAX_FILE_ENTRIES / 2;
+const MAX_REQUEST_BYTES = MAX_FILE_BYTES / 2;
+/** Any topic may be among those that a request has left out. */
+const OTHER_TOPICS = topicResource('(others)');
 
 interface Queued {
   readonly wallMs: number;
@@ -30,6 +37,12 @@ interface Queued {
   readonly resources: Iterator<ChangedResource>;
   readonly origin: Origin | undefined;
   readonly isUncertain: boolean;
+  /** What the request has added to the log so far. */
+  entries: number;
+  bytes: number;
+  /** The resources beyond its limit. */
+  leftOut: number;
+  hasLeftOutTopics: boolean;
 }
 
 export interface AuditLogOptions {
@@ -83,7 +96,8 @@ export class AuditLog {
   ): void {
     if (this.#closed !== null) return;
     const resources = changed[Symbol.iterator]();
-    this.#queue.push({ wallMs: this.#options.wallMs(), command, resources, origin, isUncertain });
+    const counts = { entries: 0, bytes: 0, leftOut: 0, hasLeftOutTopics: false };
+    this.#queue.push({ wallMs: this.#options.wallMs(), command, resources, origin, isUncertain, ...counts });
     this.#scheduleStep();
   }
 
@@ -93,7 +107,7 @@ export class AuditLog {
     const matching = [...(this.#previous?.entries ?? []), ...this.#current.entries].filter(
       (entry) =>
         entry.wallMs >= sinceMs &&
-        (resource === null || entry.resource === resource) &&
+        (resource === null || entry.resource === resource || entry.resource === OTHER_TOPICS) &&
         (principal === null || isBy(entry, principal)),
     );
     const entries = limit === 0 ? matching : matching.slice(-limit);
@@ -132,23 +146,38 @@ export class AuditLog {
 
   #takeQueued(limit: number): void {
     let [taken, finished] = [0, 0];
-    for (const { wallMs, command, resources, origin, isUncertain } of this.#queue) {
-      const [principal, address] = [cut(origin?.principal ?? null), cut(origin?.address ?? null)];
-      const hint = origin?.systemUser === undefined ? {} : { systemUser: origin.systemUser };
+    for (const request of this.#queue) {
       for (; taken < limit; taken++) {
-        const next = resources.next();
+        const next = request.resources.next();
         if (next.done === true) break;
-        const [resource, detail] = [cut(next.value.resource), cut(next.value.detail)];
-        this.#append({ wallMs, principal, address, command, resource, detail, isUncertain, ...hint });
+        this.#take(request, next.value);
       }
       if (taken >= limit) break;
+      if (request.leftOut > 0) {
+        const detail = `${request.leftOut} more changes of this request are not listed`;
+        this.#append(entryOf(request, { resource: request.hasLeftOutTopics ? OTHER_TOPICS : 'cluster', detail }));
+      }
       finished++;
     }
     this.#queue.splice(0, finished);
   }
 
-  #append(entry: AuditEntry): void {
-    while (!this.#current.tryAdd(entry)) {
+  /** Invariant 4. */
+  #take(request: Queued, changed: ChangedResource): void {
+    if (request.entries < MAX_REQUEST_ENTRIES && request.bytes < MAX_REQUEST_BYTES) {
+      request.entries++;
+      request.bytes += this.#append(entryOf(request, changed));
+    } else {
+      request.leftOut++;
+      request.hasLeftOutTopics ||= changed.resource.startsWith(topicResource(''));
+    }
+  }
+
+  /** Returns the size of the entry in bytes. */
+  #append(entry: AuditEntry): number {
+    for (;;) {
+      const bytes = this.#current.tryAdd(entry);
+      if (bytes !== null) return bytes;
       this.#previous = this.#current;
       // Entries of the same millisecond may be in the full file, which is dropped first (invariant 3).
       const sinceMs = entry.wallMs + 1;
@@ -202,6 +231,21 @@ export class AuditLog {
   #warn(file: string, reason: string): void {
     this.#options.log('warn', 'audit-log-failed', { file, reason });
   }
+}
+
+function entryOf({ wallMs, command, origin, isUncertain }: Queued, changed: ChangedResource): AuditEntry {
+  const [principal, address] = [cut(origin?.principal ?? null), cut(origin?.address ?? null)];
+  const [resource, detail] = [cut(changed.resource), cut(changed.detail)];
+  const hint = origin?.systemUser === undefined ? {} : { systemUser: origin.systemUser };
+  const effects = changed.effects === undefined ? {} : { effects: cutEffects(changed.effects) };
+  return { wallMs, principal, address, command, resource, detail, isUncertain, ...hint, ...effects };
+}
+
+function cutEffects({ values, losses, revert }: AuditEffects): AuditEffects {
+  const kept = values
+    .slice(0, MAX_VALUES)
+    .map(({ name, before, after }) => ({ name: cut(name), before: cut(before), after: cut(after) }));
+  return { values: kept, losses, revert };
 }
 
 function isBy({ principal, systemUser }: AuditEntry, wanted: string): boolean {

@@ -1,6 +1,7 @@
 /** Adds the changes that clients make to the audit log. */
 import { isFailure } from '../../base/error.ts';
 import type { Uuid } from '../../base/uuid.ts';
+import { changesValues, ValueChanges, type WatchedCommand } from '../../controller/effects/value-changes.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
 import { type Command, declarationOf } from '../../schema/commands/commands.ts';
 import type { CommandResult } from '../../schema/descriptions.ts';
@@ -20,13 +21,18 @@ export function withAudit(
 ): ControllerService {
   return {
     submit(command, done, origin, parts) {
+      if (!isAudited(command)) return service.submit(command, done, origin, parts);
+      const watched: WatchedCommand | null = changesValues(command)
+        ? { ...command, valueChanges: new ValueChanges() }
+        : null;
       const addAndFinish = (result: CommandResult): void => {
-        if (result.kind === 'reply') audit.add(command.kind, changedResources(command, result.reply), origin);
+        if (result.kind === 'reply')
+          audit.add(command.kind, changedResources(command, result.reply, watched?.valueChanges), origin);
         else if (result.failure.code === 'OUTCOME_UNKNOWN')
           audit.add(command.kind, requestedResources(command, nameOf), origin, { isUncertain: true });
         done(result);
       };
-      service.submit(command, isAudited(command) ? addAndFinish : done, origin, parts);
+      service.submit(watched ?? command, addAndFinish, origin, parts);
     },
     changeVoters(change, dryRun, done, origin) {
       const addAndFinish: typeof done = (problem) => {

@@ -1,17 +1,23 @@
-/** Names the resources that a command changed. It never reads credentials, or the values of settings. */
+/** Names the resources that a command changed. It never reads credentials, and gets values without secrets. */
 import { type Failure, isFailure } from '../../base/error.ts';
 import type { Uuid } from '../../base/uuid.ts';
+import type { ResourceChange, ValueChanges } from '../../controller/effects/value-changes.ts';
 import type { Acl } from '../../metadata/security/security-records.ts';
+import type { AuditEffects } from '../../schema/audit.ts';
 import { type Command, declarationOf, type Replies, type Reply } from '../../schema/commands/commands.ts';
+import { revertOfAcl, revertOfConfigs, revertOfFeature, revertOfQuotas } from './revert-commands.ts';
 
 export interface ChangedResource {
   readonly resource: string;
   readonly detail: string | null;
+  readonly effects?: AuditEffects;
 }
 
 type Of<K extends Command['kind']> = Extract<Command, { readonly kind: K }>;
 type Resources = Iterable<ChangedResource>;
-type Describers = { readonly [K in Command['kind']]?: (command: Of<K>, reply: Replies[K]) => Resources };
+/** `changes` left out: another controller has decided the command. */
+type Describer<C, R> = (command: C, reply: R, changes?: ValueChanges) => Resources;
+type Describers = { readonly [K in Command['kind']]?: Describer<Of<K>, Replies[K]> };
 
 /** A detail names at most this many partitions. */
 const MAX_PARTITIONS = 10;
@@ -35,22 +41,26 @@ const DESCRIBERS: Describers = {
     for (const { name, topicId, failure } of topics)
       if (failure === null && name !== null) yield { resource: topicResource(name), detail: `id ${topicId}` };
   },
-  *CreatePartitions(command, { topics }) {
+  *CreatePartitions(command, { topics }, changes) {
     const counts = new Map(command.topics.map(({ name, count }) => [name, count]));
-    for (const { name, failure } of topics)
-      if (failure === null) yield { resource: topicResource(name), detail: `partitions ${counts.get(name)}` };
+    for (const { name, failure } of topics) {
+      if (failure !== null) continue;
+      const effects = effectsOf(changes?.ofPartitions(name), () => null);
+      yield { resource: topicResource(name), detail: `partitions ${counts.get(name)}`, ...effects };
+    }
   },
   AlterConfigs: alteredConfigs,
   IncrementalAlterConfigs: alteredConfigs,
-  *CreateAcls({ acls }, { results }) {
-    for (const [index, acl] of acls.entries()) if (results[index]?.failure === null) yield ofAcl(acl);
+  *CreateAcls({ acls }, { results }, changes) {
+    for (const [index, acl] of acls.entries())
+      if (results[index]?.failure === null) yield ofAcl(acl, changes?.isNew(acl) ? revertOfAcl('remove', acl) : null);
   },
   *DeleteAcls(_command, { results }) {
     // Several filters may match the same ACL.
     const seen = new Set<string>();
     for (const acl of results.flatMap(({ acls }) => acls)) {
       const key = JSON.stringify(acl);
-      if (!seen.has(key)) yield ofAcl(acl);
+      if (!seen.has(key)) yield ofAcl(acl, revertOfAcl('add', acl));
       seen.add(key);
     }
   },
@@ -78,17 +88,24 @@ const DESCRIBERS: Describers = {
       if (failure === null)
         yield { resource: `user ${user}`, detail: set.has(user) ? 'password set' : 'password removed' };
   },
-  AlterClientQuotas: (command, reply) => asLogged(command, reply, 'quota '),
-  UpdateFeatures: (command, reply) => asLogged(command, reply, 'feature '),
+  AlterClientQuotas: (command, reply, changes) =>
+    asLogged(command, reply, 'quota ', (at) => {
+      const entity = command.entries[at]?.entity ?? [];
+      return effectsOf(changes?.ofQuotas(entity), (change) => revertOfQuotas(entity, change));
+    }),
+  UpdateFeatures: (command, reply, changes) =>
+    asLogged(command, reply, 'feature ', (at) =>
+      effectsOf(changes?.ofFeature(command.updates[at]?.feature ?? ''), revertOfFeature),
+    ),
   CreateDelegationToken: (command, reply) => asLogged(command, reply, 'token '),
   RenewDelegationToken: (command, reply) => asLogged(command, reply, 'token '),
   ExpireDelegationToken: (command, reply) => asLogged(command, reply, 'token '),
 };
 
 /** The resources that were changed. The work is done when they are read. */
-export function changedResources(command: Command, reply: Reply): Resources {
-  const describe = (DESCRIBERS[command.kind] ?? asLogged) as (command: Command, reply: Reply) => Resources;
-  return describe(command, reply);
+export function changedResources(command: Command, reply: Reply, changes?: ValueChanges): Resources {
+  const describe = DESCRIBERS[command.kind] as Describer<Command, Reply> | undefined;
+  return describe?.(command, reply, changes) ?? asLogged(command, reply);
 }
 
 /** The resources that a command without a reply may have changed. `nameOf` returns the name of a topic. */
@@ -107,11 +124,23 @@ export function* requestedResources(command: Command, nameOf: (topicId: Uuid) =>
   } else yield { resource: 'cluster', detail: null };
 }
 
-function* asLogged(command: Command, reply: Reply, prefix = ''): Resources {
+type WithEffects = Pick<ChangedResource, 'effects'>;
+
+function effectsOf(
+  change: ResourceChange | undefined,
+  revertOf: (change: ResourceChange) => string | null,
+): WithEffects {
+  if (change === undefined || change.values.length === 0) return {};
+  return { effects: { values: change.values, losses: change.losses, revert: revertOf(change) } };
+}
+
+/** `effectsAt` takes the place of an item in the request. */
+function* asLogged(command: Command, reply: Reply, prefix = '', effectsAt?: (at: number) => WithEffects): Resources {
   const { items = [], more = {} } = declarationOf(command.kind).changes?.(reply, command) ?? {};
   const detail = Object.entries(more).map(([key, value]) => `${key} ${value}`);
-  for (const { name, failure } of items)
-    if (failure === null && name !== null) yield { resource: `${prefix}${name}`, detail: detail.join(', ') || null };
+  for (const [at, { name, failure }] of items.entries())
+    if (failure === null && name !== null)
+      yield { resource: `${prefix}${name}`, detail: detail.join(', ') || null, ...effectsAt?.(at) };
 }
 
 interface Resource {
@@ -126,6 +155,7 @@ function resourceOf({ resourceType, resourceName }: Resource): string {
 function* alteredConfigs(
   command: Of<'AlterConfigs' | 'IncrementalAlterConfigs'>,
   reply: { readonly resources: readonly (Resource & { readonly failure: Failure | null })[] },
+  changes?: ValueChanges,
 ): Resources {
   const altered = new Set(reply.resources.filter(({ failure }) => failure === null).map(resourceOf));
   for (const each of command.resources) {
@@ -135,14 +165,22 @@ function* alteredConfigs(
       'operation' in config ? `${config.operation.toLowerCase()} ${config.name}` : config.name,
     );
     const list = keys.join(', ') || 'none';
-    yield { resource, detail: command.kind === 'AlterConfigs' ? `replace all settings with: ${list}` : list };
+    const change = changes?.ofConfigs(each);
+    const detail = command.kind === 'AlterConfigs' ? `${droppedText(change)}replace all settings with: ${list}` : list;
+    yield { resource, detail, ...effectsOf(change, (found) => revertOfConfigs(each, found)) };
   }
 }
 
-function ofAcl(acl: Acl): ChangedResource {
+/** It comes first, because the end of a long detail is cut. */
+function droppedText(change: ResourceChange | undefined): string {
+  const dropped = (change?.values ?? []).filter(({ after }) => after === null).map(({ name }) => name);
+  return dropped.length === 0 ? '' : `drop ${dropped.join(', ')}; `;
+}
+
+function ofAcl(acl: Acl, revert: string | null): ChangedResource {
   const prefixed = acl.patternType === 'PREFIXED' ? ', prefixed' : '';
   const detail = `${acl.permissionType} ${acl.operation} for ${acl.principal} at ${acl.host}${prefixed}`;
-  return { resource: resourceOf(acl), detail };
+  return { resource: resourceOf(acl), detail, ...(revert !== null && { effects: { values: [], losses: [], revert } }) };
 }
 
 function numbersByTopic(

@@ -1,6 +1,6 @@
 /** GET /api/audit: the newest changes in the audit logs of all controllers. */
 import { collectAudit } from '../../client/collect-audit.ts';
-import { AUDITED_TYPES, needsOfEntry } from '../audit/entry-needs.ts';
+import { AUDITED_TYPES, needOfValues, needsOfEntry, visibleEntries } from '../audit/entry-needs.ts';
 import { type HttpRequest, type HttpResponse, ONLY_THE_ROLE, type Route } from '../http/http-route.ts';
 import { json } from '../http/json-response.ts';
 import type { Audit } from './api.ts';
@@ -21,8 +21,10 @@ export function auditRoute(client: ConsoleClient): Route {
     );
     const filter = { topic, principal: null, sinceMs: 0, limit: isLimited ? 0 : LIMIT };
     const all = await collectAudit(client, client.client.addresses(), filter);
-    const allows = await rights.verdicts(() => all.entries.flatMap(needsOfEntry));
-    const visible = all.entries.filter((entry) => needsOfEntry(entry).every(allows));
+    const allows = await rights.verdicts(() =>
+      all.entries.flatMap((entry) => needsOfEntry(entry).concat(needOfValues(entry) ?? [])),
+    );
+    const visible = visibleEntries(all.entries, allows);
     const entries = visible.slice(-LIMIT);
     const omitted = all.omitted + visible.length - entries.length;
     const { sinceMs, warnings } = all;

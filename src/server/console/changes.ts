@@ -11,6 +11,7 @@ import { counted, sentence } from '../../base/text/sentences.ts';
 import { shellWord } from '../../base/text/shell-word.ts';
 import { describeBrokers } from '../../client/health/observe-nodes.ts';
 import { refusedCaller } from '../../client/health/survey.ts';
+import { previewLosses } from '../../client/preview-losses.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
 import { topicMinimum } from '../../controller/configs/known-minimums.ts';
 import { electsUncleanly } from '../../controller/configs/replication-rules.ts';
@@ -27,10 +28,13 @@ import {
 } from '../../metadata/partitions/reassignment-checks.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { PartitionRecord } from '../../metadata/records.ts';
-import type { Acl, AclResourceType } from '../../metadata/security/security-records.ts';
+import type { Acl } from '../../metadata/security/security-records.ts';
 import { newCredential } from '../../net/sasl/scram-keys.ts';
 import type { AlterUserScramCredentialsCommand, CreatedTopic, NewTopic } from '../../schema/commands/commands.ts';
 import { onTopic } from '../../schema/commands/needs.ts';
+import type { DestructiveCommand } from '../../schema/commands/previews.ts';
+import { lossText } from '../../schema/loss-text.ts';
+import { aclFlags } from '../audit/revert-commands.ts';
 import type { HttpRequest } from '../http/http-route.ts';
 import type { ChangeRequest, ChangeResult } from './api.ts';
 import type { Change, ChangeContext } from './change-context.ts';
@@ -228,14 +232,6 @@ function left(partitions: readonly TopicPartition[]): string {
 
 const MECHANISM = 'SCRAM-SHA-512';
 const PLAN = 'move.json';
-const ACL_FLAGS: Readonly<Record<AclResourceType, string>> = {
-  TOPIC: '--topic',
-  GROUP: '--group',
-  CLUSTER: '--cluster',
-  TRANSACTIONAL_ID: '--transactional-id',
-  DELEGATION_TOKEN: '--delegation-token',
-  USER: '--user-principal',
-};
 
 async function movePartition(
   change: Change<'move-partition'>,
@@ -289,6 +285,13 @@ function partitionNamed(state: ReadonlyState, name: string, partition: number): 
   return partitionAt(state, topic, topic.rowOf(partition));
 }
 
+/** The sentences to add to the message of a dry run. Throws if the command would be refused. */
+async function lossesOf(execute: ChangeContext['execute'], command: DestructiveCommand): Promise<string> {
+  const { losses, refusals } = await previewLosses({ execute }, command);
+  throwFailure(refusals[0]);
+  return losses.map((loss) => ` Warning: ${lossText(loss)}.`).join('');
+}
+
 async function setFeature(
   change: Change<'set-feature'>,
   { client, execute, line }: ChangeContext,
@@ -298,7 +301,9 @@ async function setFeature(
   const isUp = level >= (features.find(({ name }) => name === feature)?.level ?? 0);
   const upgradeType = isUp ? 'UPGRADE' : 'SAFE_DOWNGRADE';
   const updates = [{ feature, maxVersionLevel: level, upgradeType }] as const;
-  await execute({ kind: 'UpdateFeatures', updates, validateOnly: dryRun });
+  const update = { kind: 'UpdateFeatures', updates, validateOnly: dryRun } as const;
+  await execute(update);
+  const losses = dryRun ? await lossesOf(execute, update) : '';
   const verb = isUp ? 'upgrade' : 'downgrade';
   const more =
     feature === ELR_FEATURE && isUp && level > 0
@@ -306,7 +311,7 @@ async function setFeature(
       : '';
   return {
     command: line('features', verb, '--feature', `${feature}=${level}`),
-    message: `${feature} ${dryRun ? 'can be' : 'was'} ${verb}d to ${level}.${more}`,
+    message: `${feature} ${dryRun ? 'can be' : 'was'} ${verb}d to ${level}.${more}${losses}`,
   };
 }
 
@@ -316,12 +321,14 @@ async function setSetting(change: Change<'set-setting'>, { execute, line }: Chan
   const resources = [{ resourceType, resourceName, configs }];
   const reply = await execute({ kind: 'IncrementalAlterConfigs', resources, validateOnly: dryRun });
   throwFailure(reply.resources[0]?.failure);
+  const alteration = { kind: 'IncrementalAlterConfigs', resources, validateOnly: true } as const;
+  const losses = dryRun ? await lossesOf(execute, alteration) : '';
   const whose = resourceType === 'TOPIC' ? 'topic' : 'broker';
   const flags = value === null ? ['--delete-config', name] : ['--add-config', `${name}=[${value}]`];
   const done = value === null ? 'its default value' : `the value ${value}`;
   return {
     command: line('configs', 'alter', `--${whose}`, resourceName, ...flags),
-    message: `${name} of ${whose} ${resourceName} ${dryRun ? 'gets' : 'has'} ${done}.`,
+    message: `${name} of ${whose} ${resourceName} ${dryRun ? 'gets' : 'has'} ${done}.${losses}`,
   };
 }
 
@@ -347,11 +354,14 @@ async function removeUser(
   const { user, dryRun } = change;
   if (!(await hasPassword(client, user)))
     throw new QuorateError('RESOURCE_NOT_FOUND', `${user} has no password for ${MECHANISM}`);
-  if (!dryRun) await alterUsers(execute, { deletions: [{ name: user, mechanism: MECHANISM }], upsertions: [] });
-  return {
-    command: line('users', 'remove', user),
-    message: `User ${user} ${dryRun ? 'will not be able to' : 'cannot'} log in with ${MECHANISM} any more.`,
-  };
+  const command = line('users', 'remove', user);
+  const removal = { deletions: [{ name: user, mechanism: MECHANISM }], upsertions: [] } as const;
+  if (dryRun) {
+    const losses = await lossesOf(execute, { kind: 'AlterUserScramCredentials', ...removal });
+    return { command, message: `The password can be removed.${losses}` };
+  }
+  await alterUsers(execute, removal);
+  return { command, message: `User ${user} cannot log in with ${MECHANISM} any more.` };
 }
 
 async function hasPassword(client: ConsoleClient, user: string): Promise<boolean> {
@@ -390,17 +400,6 @@ async function changeAcl(
 
 function listOf(brokers: readonly number[]): string {
   return `${brokers.length === 1 ? 'broker' : 'brokers'} ${brokers.join(', ')}`;
-}
-
-function aclFlags(acl: Acl): readonly string[] {
-  const { resourceType, resourceName, patternType, principal, host, operation, permissionType } = acl;
-  const who = permissionType.toLowerCase();
-  return [
-    ...[ACL_FLAGS[resourceType], ...(resourceType === 'CLUSTER' ? [] : [resourceName])],
-    ...(patternType === 'PREFIXED' ? ['--resource-pattern-type', 'prefixed'] : []),
-    ...[`--${who}-principal`, principal, ...(host === '*' ? [] : [`--${who}-host`, host])],
-    ...['--operation', operation],
-  ];
 }
 
 function aclText(acl: Acl): string {

@@ -60,3 +60,14 @@ test('sends its filters to the controllers, and reads a time without a zone as U
 test.each(['yesterday', '5', '2026-02-30', '2026-05-01T25:00'])('rejects --since %s', async (since) => {
   expect(await runOn(clusterWith(), 'audit --since', since)).toMatchObject({ exitCode: 2, out: '' });
 });
+
+test('prints losses, values and the revert below their entry', async () => {
+  const effects = { values: [{ name: 'k', before: null, after: 'a\nb' }], losses: ['lost'], revert: 'quorate x' };
+  const { out } = await runOn(clusterWith([{ ...deletion(4000, 'a'), effects }, deletion(5000, 'b')]), 'audit');
+  expect(out.split('\n').slice(2, 6)).toEqual([
+    '    lost',
+    '    k: (not set) to a\\x0ab',
+    '    to revert: quorate x',
+    expect.stringContaining('topic b'),
+  ]);
+});

@@ -19,6 +19,11 @@ function stored({ world: { state } }: KafkaWorld): { readonly level: number; rea
   return { level: state.features.levelOf(ELR_FEATURE), minimum: state.configs.valueOf('BROKER', '', NAME) };
 }
 
+/** The upgrade also says that metadata.version cannot be lowered again. */
+function withoutLoss(err: string): string {
+  return err.replace(/^metadata\.version: 21 to 23\..*\n/m, '');
+}
+
 const UNCHANGED = { level: 0, minimum: null };
 
 describe.each([
@@ -32,7 +37,7 @@ describe.each([
     const { out, err } = await cluster.run(line);
     expect(stored(cluster)).toEqual(upgradedWith('2'));
     expect(out).toContain(`${NAME} ${verb} 2 for all brokers`);
-    expect(err).toBe('');
+    expect(withoutLoss(err)).toBe('');
   });
 
   test('fails and changes nothing if the brokers have different values', async () => {
@@ -56,7 +61,7 @@ describe.each([
     cluster.failure = new QuorateError('UNREACHABLE', 'connection refused');
     const { exitCode, err } = await cluster.run(line);
     expect(exitCode).toBe(0);
-    expect(err).toMatch(/^warning: .*brokers 1, 2, 3.*replaced by 1: connection refused\n$/);
+    expect(withoutLoss(err)).toMatch(/^warning: .*brokers 1, 2, 3.*replaced by 1: connection refused\n$/);
     expect(stored(cluster)).toEqual(upgradedWith('1'));
   });
 
@@ -64,7 +69,7 @@ describe.each([
     const cluster = clusterWith(2, 2, 3);
     cluster.world.run(heartbeat(cluster.world, 3, { wantFence: true }));
     const { err } = await cluster.run(line);
-    expect(err).toMatch(/^warning: .*broker 3.*replaced by 2: the broker is fenced\n$/);
+    expect(withoutLoss(err)).toMatch(/^warning: .*broker 3.*replaced by 2: the broker is fenced\n$/);
     expect(stored(cluster)).toEqual(upgradedWith('2'));
   });
 });

@@ -144,3 +144,26 @@ test('writes the queued entries before it closes', async () => {
   await closed;
   expect(topicsIn(open())).toEqual(['a']);
 });
+
+test.each([
+  ['number', null],
+  ['size', 'é'.repeat(400)],
+])('keeps older entries despite the %s of the entries of one request', (_what, detail) => {
+  const audit = writeThree();
+  const many = Array.from({ length: 25_000 }, (_, n) => ({ resource: `topic t${n}`, detail }));
+  audit.add('DeleteAcls', many, undefined);
+  settle();
+  const { entries } = open().describe(ALL);
+  expect(entries.slice(0, 3).map(({ resource }) => resource)).toEqual(['topic a', 'topic b', 'topic c']);
+  const last = { detail: `${25_000 - (entries.length - 4)} more changes of this request are not listed` };
+  expect(audit.describe({ ...ALL, topic: 't24999' }).entries).toMatchObject([last]);
+});
+
+test('keeps values and the whole revert across a restart, but cuts long values', () => {
+  const revert = `quorate ${'x'.repeat(1000)}`;
+  const effects = { values: [{ name: 'a', before: 'x'.repeat(1000), after: null }], losses: ['lost'], revert };
+  open().add('AlterConfigs', [{ resource: 'topic a', detail: null, effects }], undefined);
+  settle();
+  const values = [{ name: 'a', before: `${'x'.repeat(399)}…`, after: null }];
+  expect(open().describe(ALL).entries[0]?.effects).toEqual({ ...effects, values });
+});

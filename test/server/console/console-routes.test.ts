@@ -366,10 +366,15 @@ describe('changes', () => {
     const retention = async (): Promise<Setting | undefined> =>
       (await get<SettingList>('/api/settings/topics/orders.us')).items.find(({ name }) => name === 'retention.ms');
     const before = await retention();
-    await change({ ...setting, value: '5000', dryRun: true });
+    const tried = await change({ ...setting, value: '5000', dryRun: true });
+    expect(tried.body.message).toContain('Warning: retention of orders.us: 7 days to 5 seconds.');
     expect(await retention()).toEqual(before);
     await change({ ...setting, value: '5000', dryRun: false });
     expect(await retention()).toMatchObject({ value: '5000', source: 'this topic', isChanged: true });
+    const { entries } = await get<Audit>('/api/audit?topic=orders.us');
+    expect(entries.at(-1)?.effects?.revert).toBe(
+      'quorate configs alter --topic orders.us --delete-config retention.ms',
+    );
     await change({ ...setting, value: null, dryRun: false });
     expect(await retention()).toEqual(before);
     expect((await change({ ...setting, value: 'soon', dryRun: true })).body.code).toBe('INVALID_CONFIG');

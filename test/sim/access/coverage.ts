@@ -5,8 +5,8 @@ import { REQUEST_KINDS, type Request } from './requests.ts';
 
 /** Everybody may send these. Their handlers compare the client with the owner of the token. */
 const NEVER_DENIED: readonly Request['kind'][] = ['ExpireDelegationToken', 'RenewDelegationToken'];
-/** A report writes no records, and a restart needs nodes that report, which this simulation does not have. */
-const WRITE_NOTHING: readonly Request['kind'][] = ['ReportNode', 'StartRestart', 'CancelRestart'];
+/** Previews and reports write no records. A restart needs nodes that report, which this simulation does not have. */
+const WRITE_NOTHING: readonly Request['kind'][] = ['PreviewChange', 'ReportNode', 'StartRestart', 'CancelRestart'];
 const WRITES: readonly Request['kind'][] = [
   ...(Object.keys(COMMANDS) as Command['kind'][]).filter((kind) => !COMMANDS[kind].isQuery),
   'ChangeVoters',

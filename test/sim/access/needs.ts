@@ -79,6 +79,11 @@ const NEEDS: Table = {
   ListConfigResources: onCluster('DESCRIBE_CONFIGS'),
   ListPartitionReassignments: DESCRIBE,
   ListTopics: NOTHING,
+  PreviewChange: ({ change }, state, user) => {
+    const { whole, items = [] } = needsOf(change, state, user);
+    const oldValues = 'resources' in change ? change.resources.map((each) => onConfig('DESCRIBE_CONFIGS', each)) : [];
+    return { whole: [...whole, ...items.flat(), ...oldValues] };
+  },
   PromoteBrokers: ALTER,
   RecommissionBroker: ALTER,
   RegisterBroker: CLUSTER_ACTION,

@@ -142,6 +142,9 @@ const DRAW: { readonly [K in Request['kind']]: (source: Source) => Omit<RequestO
   ListConfigResources: () => ({ types: ['TOPIC', 'GROUP'] }),
   ListPartitionReassignments: () => ({ topics: null }),
   ListTopics: () => ({}),
+  PreviewChange: ({ random }) => ({
+    change: { kind: 'IncrementalAlterConfigs', resources: configs(random).slice(0, 2), ...FOR_REAL },
+  }),
   PromoteBrokers: () => ({ brokerIds: BROKER_IDS, ...FOR_REAL }),
   RecommissionBroker: () => ({ brokerId: 104, ...FOR_REAL }),
   RegisterBroker: (source) => registration(source, 104),

@@ -65,6 +65,7 @@ const OWN_KEYS: Readonly<Record<OwnRequest, number>> = {
   ListConfigResources: 74,
   ListTopics: APIS.Metadata.key,
   PrepareHandBack: APIS.RemoveRaftVoter.key,
+  PreviewChange: APIS.IncrementalAlterConfigs.key,
   PromoteBrokers: APIS.ElectLeaders.key,
   RecommissionBroker: APIS.AlterPartitionReassignments.key,
   RegisterBroker: APIS.BrokerRegistration.key,

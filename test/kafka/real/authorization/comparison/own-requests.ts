@@ -162,6 +162,7 @@ function commandsByKind(ids: TopicIds): Commands {
     DescribeLeaderships: [[READ, { brokerIds: [brokerId] }]],
     DescribeListeners: [[READ, {}]],
     DescribeStopImpact: [[READ, { brokerIds: [brokerId], brokerMinInsyncReplicas: 1 }]],
+    PreviewChange: [[CHANGE, { change: { kind: 'UpdateFeatures', updates: [], validateOnly } }]],
     CheckHealth: [[CHANGE, {}]],
     StartRestart: [[CHANGE, { nodeIds: [999], byRack: false, terms, checksAgain: false, validateOnly }]],
     CancelRestart: [[CHANGE, { validateOnly }]],

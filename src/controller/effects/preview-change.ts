@@ -1,0 +1,110 @@
+/**
+ * PreviewChange: what a command would destroy. The command's own handler decides it, and the records are dropped. So
+ * the preview cannot differ from the command in what is refused, or in what is written.
+ *
+ * Invariants:
+ * 1. A preview writes no records, except for an empty transaction if it is very long.
+ * 2. The text of a loss names only topics that the command has named. Others are in its list, which is filtered by the
+ *    client's rights.
+ */
+import { assertNever } from '../../base/assert.ts';
+import { type Failure, isFailure } from '../../base/error.ts';
+import type { ConfigRecord, MetadataRecord } from '../../metadata/records.ts';
+import type { Replies, Reply, WriteCommand } from '../../schema/commands/commands.ts';
+import type {
+  DestructiveCommand,
+  Loss,
+  PreviewChangeCommand,
+  PreviewChangeReply,
+} from '../../schema/commands/previews.ts';
+import { addedPartitions, deletedTopics, removedAcls, removedPassword } from '../../schema/loss-text.ts';
+import type { Decision } from '../context.ts';
+import { checkedUnit, type Outcome, type Steps } from '../outcome.ts';
+import { featureLosses } from './feature-losses.ts';
+import { concernsRetention, RetentionChanges } from './retention-changes.ts';
+import { retentionLosses } from './retention-losses.ts';
+
+type Decide = (command: WriteCommand) => Outcome;
+/** Yields to pause. */
+type Pausing<T> = Generator<void, T, void>;
+
+export function previewChange(decision: Decision, { change }: PreviewChangeCommand, decide: Decide): Outcome {
+  let result: PreviewChangeReply | Failure;
+  function* steps(): Steps {
+    const preview = previewOf(decision, change, decide);
+    let next = preview.next();
+    for (; next.done !== true; next = preview.next()) yield []; // invariant 1
+    result = next.value;
+  }
+  return checkedUnit('preview', steps(), () => result);
+}
+
+function* previewOf(
+  decision: Decision,
+  command: DestructiveCommand,
+  decide: Decide,
+): Pausing<PreviewChangeReply | Failure> {
+  const { state } = decision;
+  const writes: ConfigRecord[] = [];
+  // Only a change of configs is read from its records.
+  const validateOnly = command.kind !== 'AlterConfigs' && command.kind !== 'IncrementalAlterConfigs';
+  const outcome = decide('validateOnly' in command ? { ...command, validateOnly } : command);
+  const reply = yield* replyOf(outcome, (record) => {
+    if (record.kind === 'Config' && concernsRetention(record)) writes.push(record);
+  });
+  if (isFailure(reply)) return reply;
+  switch (command.kind) {
+    case 'AlterConfigs':
+    case 'IncrementalAlterConfigs':
+      return previewWith(yield* retentionLosses(new RetentionChanges(decision, writes), state.topics));
+    case 'AlterUserScramCredentials': {
+      const { results } = reply as Replies[typeof command.kind];
+      const changed = new Set(results.flatMap(({ user, failure }) => (failure === null ? user : [])));
+      const removed = command.deletions.filter(({ name }) => changed.has(name));
+      return previewWith(removed.map(removedPassword), results);
+    }
+    case 'CreatePartitions': {
+      const { topics } = reply as Replies[typeof command.kind];
+      const grown = command.topics.filter((_, at) => topics[at]?.failure === null);
+      const countOf = (name: string): number | null => state.topics.byName(name)?.partitionCount ?? null;
+      return previewWith(grown.map(({ name, count }) => addedPartitions(name, countOf(name), count)));
+    }
+    case 'DeleteAcls': {
+      const matched = (reply as Replies[typeof command.kind]).results.flatMap(({ acls }) => acls);
+      // Several filters may match the same ACL.
+      return previewWith(removedAcls([...new Map(matched.map((acl) => [JSON.stringify(acl), acl])).values()]));
+    }
+    case 'DeleteTopics': {
+      const { topics } = reply as Replies[typeof command.kind];
+      const deleted = command.topics.filter((_, at) => topics[at]?.failure === null);
+      // The refusal of an id may have the name of its topic (invariant 2).
+      const named = topics.filter((_, at) => 'name' in (command.topics[at] ?? {}));
+      return previewWith(deletedTopics(deleted), named);
+    }
+    case 'UpdateFeatures':
+      return previewWith(command.updates.flatMap((update) => featureLosses(state.features, update)));
+    default:
+      return assertNever(command);
+  }
+}
+
+/** Takes all steps of an outcome without writing them. */
+function* replyOf(outcome: Outcome, onRecord: (record: MetadataRecord) => void): Pausing<Reply | Failure> {
+  if (outcome.kind === 'failed') return outcome.failure;
+  if (outcome.kind === 'records') {
+    outcome.records.forEach(onRecord);
+    return outcome.reply;
+  }
+  for (const batch of outcome.steps) {
+    batch.forEach(onRecord);
+    yield;
+  }
+  return outcome.reply();
+}
+
+function previewWith(
+  losses: readonly Loss[],
+  items: readonly { readonly failure: Failure | null }[] = [],
+): PreviewChangeReply {
+  return { kind: 'PreviewChange', losses, refusals: items.flatMap(({ failure }) => failure ?? []) };
+}

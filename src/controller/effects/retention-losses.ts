@@ -1,0 +1,100 @@
+/** Which changes of a retention or a cleanup policy can delete messages, and the words for them. */
+import { bytesText } from '../../base/text/amount-text.ts';
+import { counted } from '../../base/text/sentences.ts';
+import type { TopicsView } from '../../metadata/topics.ts';
+import type { Loss } from '../../schema/commands/previews.ts';
+import { lossOf } from '../../schema/loss-text.ts';
+import { type RetentionChange, type RetentionChanges, type RetentionConfig, UNLIMITED } from './retention-changes.ts';
+
+const MAX_TOPICS = 1_000;
+/** How many topics are looked at between two pauses. */
+const TOPICS_PER_STEP = 1_000;
+
+const TITLES: Readonly<Record<RetentionConfig, string>> = {
+  'retention.ms': 'retention',
+  'retention.bytes': 'retention per partition',
+  'cleanup.policy': 'cleanup policy',
+};
+
+const UNITS_MS = [
+  ['year', 365 * 86_400_000],
+  ['day', 86_400_000],
+  ['hour', 3_600_000],
+  ['minute', 60_000],
+  ['second', 1_000],
+] as const;
+
+/** The losses of all topics. It yields to pause. */
+export function* retentionLosses(
+  changes: RetentionChanges,
+  topics: TopicsView,
+): Generator<void, readonly Loss[], void> {
+  const losses: Loss[] = [];
+  let seen = 0;
+  for (const topic of changes.namedTopics) {
+    if (++seen % TOPICS_PER_STEP === 0) yield;
+    losses.push(...ownLosses(changes, topic).map(lossOf));
+  }
+  for (const change of changes.ofDefaults().filter(mayDelete)) {
+    const reached: string[] = [];
+    for (const { name } of topics.all()) {
+      if (++seen % TOPICS_PER_STEP === 0) yield;
+      if (!changes.hasOwn(name, change.config) && isApplied(changes, name, change)) reached.push(name);
+      if (reached.length > MAX_TOPICS) break;
+    }
+    if (reached.length === 0) continue;
+    const hasMoreTopics = reached.length > MAX_TOPICS;
+    losses.push({ text: defaultText(change), topics: reached.sort().slice(0, MAX_TOPICS), hasMoreTopics });
+  }
+  return losses;
+}
+
+/** What a topic loses through its own configs. */
+export function ownLosses(changes: RetentionChanges, topic: string): readonly string[] {
+  return changes
+    .ofTopic(topic)
+    .filter((change) => changes.hasOwn(topic, change.config) && mayDelete(change) && isApplied(changes, topic, change))
+    .map((change) => changeText(`${TITLES[change.config]} of ${topic}`, change));
+}
+
+/** What topics without configs of their own lose, whether or not there are any. */
+export function defaultLosses(changes: RetentionChanges): readonly string[] {
+  return changes.ofDefaults().filter(mayDelete).map(defaultText);
+}
+
+/** A value that is not known may be the longer one before, or the shorter one after. */
+function mayDelete({ config, after, isShorter, assumed }: RetentionChange): boolean {
+  return (
+    config === 'cleanup.policy' || isShorter || assumed === 'after' || (assumed === 'before' && after !== UNLIMITED)
+  );
+}
+
+function isApplied(changes: RetentionChanges, topic: string, { config }: RetentionChange): boolean {
+  return config === 'cleanup.policy' || changes.appliesRetention(topic);
+}
+
+function defaultText(change: RetentionChange): string {
+  return changeText(`default ${TITLES[change.config]}`, change);
+}
+
+function changeText(what: string, { config, before, after, brokerId, assumed }: RetentionChange): string {
+  const isTooClose = valueText(config, before) === valueText(config, after) && before !== after;
+  const shown = (side: 'before' | 'after', value: string): string => {
+    if (assumed === side) return "the unknown value in the brokers' files";
+    return isTooClose ? `${value} ${config === 'retention.ms' ? 'ms' : 'bytes'}` : valueText(config, value);
+  };
+  const where = brokerId === null ? '' : ` on broker ${brokerId}`;
+  return `${what}${where}: ${shown('before', before)} to ${shown('after', after)}`;
+}
+
+function valueText(config: RetentionConfig, value: string): string {
+  if (config === 'cleanup.policy') return value === '' ? 'none' : value.replace(',', ' and ');
+  if (value === UNLIMITED) return 'unlimited';
+  return config === 'retention.bytes' ? bytesText(Number(value)) : timeSpanText(Number(value));
+}
+
+/** In the largest unit that is exact, or of which it has at least two. */
+function timeSpanText(ms: number): string {
+  const unit = UNITS_MS.find(([, unitMs]) => ms >= 2 * unitMs || ms === unitMs);
+  return unit === undefined ? `${ms} ms` : counted(Math.round(ms / unit[1]), unit[0]);
+}
