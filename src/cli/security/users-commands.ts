@@ -9,6 +9,7 @@ import { isFailure, QuorateError, throwFailure } from '../../base/error.ts';
 import { textTable } from '../../base/text/text-table.ts';
 import type { Admin } from '../../client/admin.ts';
 import { previewLosses } from '../../client/preview-losses.ts';
+import { fileText } from '../../config/file-text.ts';
 import { SCRAM_MECHANISMS, type ScramMechanism } from '../../metadata/security/security-records.ts';
 import { newCredential } from '../../net/sasl/scram-keys.ts';
 import { possibleLosses } from '../../schema/loss-text.ts';
@@ -111,15 +112,18 @@ async function hasPassword(admin: Admin, user: string, mechanism: ScramMechanism
   );
 }
 
-/** Reads the first line of a file. */
+/** Reads the first line of a file, in the encodings and with the line ends that editors and shells produce. */
 function readPassword(path: string): string {
-  let text: string;
+  let bytes: Uint8Array;
   try {
-    text = readFileSync(path === '-' ? 0 : path, 'utf8');
+    bytes = readFileSync(path === '-' ? 0 : path);
   } catch (thrown) {
     throw new QuorateError('INVALID_ARGUMENT', `the password file ${path} cannot be read`, { cause: thrown });
   }
-  const [password = ''] = text.split(/\r?\n/);
+  const text = fileText(bytes, null);
+  if (text === null || text.includes('\0'))
+    throw usageError(`${path} is neither UTF-8 nor UTF-16, so nobody could type its password; save it as UTF-8`);
+  const [password = ''] = text.split(/[\r\n]/);
   if (password === '') throw usageError(`the first line of ${path} is empty`);
   return password;
 }

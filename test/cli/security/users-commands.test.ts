@@ -1,5 +1,6 @@
 /** Tests the requests and the output of `quorate users …`. */
 
+import { createHmac, pbkdf2Sync } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -32,6 +33,32 @@ test('add sends only keys derived from the password, and prints neither', async 
   const sent = command.upsertions.flatMap((each) => [each.salt, each.storedKey, each.serverKey]);
   expect(sent.map(({ length }) => length)).toEqual([32, 64, 64]);
   expect(sent.some((bytes) => Buffer.from(bytes).includes('alice-secret'))).toBe(false);
+});
+
+test.each([
+  ['a byte order mark', Buffer.from('\ufeffgeheim ä\r\n')],
+  ['UTF-16', Buffer.from('\ufeffgeheim ä\r\n', 'utf16le')],
+  ['big-endian UTF-16', Buffer.from('\ufeffgeheim ä', 'utf16le').swap16()],
+  ['UTF-16 and no byte order mark', Buffer.from('geheim ä\n', 'utf16le')],
+  ['CR line ends', Buffer.from('geheim ä\rsecond line\r')],
+])('add sets the password that a person would type, from a file with %s', async (_, bytes) => {
+  const file = join(dir, 'password');
+  writeFileSync(file, bytes);
+  const admin = cluster();
+  await runOn(admin, 'users add alice --password-file', file);
+  const [sent] = admin.asked.flatMap((command) => ('upsertions' in command ? command.upsertions : []));
+  const salted = pbkdf2Sync('geheim ä', sent?.salt ?? '', 4096, 64, 'sha512');
+  expect(Buffer.from(sent?.serverKey ?? [])).toEqual(createHmac('sha512', salted).update('Server Key').digest());
+});
+
+test.each([
+  ['Latin-1', Buffer.from('geheim ä', 'latin1')],
+  ['UTF-32', Buffer.from([0xff, 0xfe, 0, 0, 0x61, 0, 0, 0])],
+])('add rejects a password file in %s', async (_, bytes) => {
+  const [file, admin] = [join(dir, 'password'), cluster()];
+  writeFileSync(file, bytes);
+  const { exitCode, err } = await runOn(admin, 'users add alice --password-file', file);
+  expect([exitCode, err, admin.asked]).toEqual([2, expect.stringContaining('save it as UTF-8'), []]);
 });
 
 test('lists and removes users', async () => {
