@@ -75,6 +75,12 @@ export const LOG_EVENTS = {
     'Healing has found missing replicas or a new broker, and does not act yet, or lacks disk space. Logged once each time the reason changes.',
   'http-failed': 'A request to the HTTP listener failed because of a bug: path and stack.',
   'http-listening': 'The console, metrics and probes are served at this address.',
+  'kafka-broker-config-suspected':
+    'The Kafka broker has failed to start with an error that quotes a stored config: the command that deletes it.',
+  'kafka-broker-configs-corrected':
+    "After a failed start, the node has put the present values of these configs into its Kafka broker's snapshot.",
+  'kafka-broker-configs-unchecked':
+    "After a failed start, the node could not compare the configs in its Kafka broker's snapshot with the stored ones.",
   'kafka-broker-ended':
     'The Kafka broker of this node has ended: how, and after how long it is started again. Without that time it was told to stop, or cannot start.',
   'kafka-broker-hung': 'The node ends its Kafka broker, because the active controller found that it hangs.',

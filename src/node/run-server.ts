@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { must } from '../base/assert.ts';
 import { stateError } from '../base/common-errors.ts';
 import { QuorateError } from '../base/error.ts';
+import type { Admin } from '../client/admin.ts';
 import { addressText } from '../config/address.ts';
 import type { NodeConfig } from '../config/config.ts';
 import { configFlag } from '../config/environment/environment-source.ts';
@@ -28,6 +29,7 @@ import { RegistrationWatch } from './broker/registration-watch.ts';
 import { RelayProcess } from './broker/relay/relay-process.ts';
 import { reloadingKafkaProgram } from './broker/reload-plugin.ts';
 import { chooseSocketShutdown } from './broker/socket-shutdown.ts';
+import { rescueStart } from './broker/start-rescue.ts';
 import { holdBrokerStores } from './certificates/hold-broker-stores.ts';
 import { findOrphan, killOrphan, type Orphan } from './child-guard.ts';
 import type { ConfiguredNode, NodeBroker } from './configured-node.ts';
@@ -130,6 +132,7 @@ async function runBoth(
       const supervisor = new BrokerSupervisor({
         ...{ broker: started, ...program, logger, registrationTimeoutMs, onChange },
         registration: () => registrationAt(controller, brokerId, whyNoLeader()),
+        rescueStart: startRescue(io, broker, brokerCopyOf(layout), logger),
         leaderless: {
           // By then, a majority that is out of reach has fenced the broker.
           waitMs: config.timers.brokerSessionTimeoutMs,
@@ -154,6 +157,18 @@ async function runBoth(
       };
     },
   }).finally(() => relay.stop());
+}
+
+async function openAdmin(io: NodeHost, broker: NodeBroker): Promise<Admin> {
+  const bootstrap = broker.controllers.map(addressText);
+  return io.openAdmin({ bootstrap, timeoutMs: DESCRIBE_TIMEOUT_MS, ...broker.controllerLogin() });
+}
+
+/** `dir` has the broker's copy of the metadata. */
+function startRescue(io: NodeHost, broker: NodeBroker, dir: string, logger: SupervisorOptions['logger']) {
+  const log: typeof logger.log = (level, event, detail) => logger.log(level, event, detail);
+  return (failure: string): Promise<string | null> =>
+    rescueStart({ brokerId: broker.nodeId, dir, log, openAdmin: () => openAdmin(io, broker) }, failure);
 }
 
 /** A broker that has stopped without a leader has stored an epoch that the quorum never had (`leaderless-stop.ts`). */
@@ -183,17 +198,17 @@ async function runBroker(
   let supervisor: BrokerSupervisor | null = null;
   const problem = (): string | null => (supervisor === null ? 'the broker is starting' : supervisor.problem);
   const closeProbes = http === null ? null : await serveBrokerProbes(http, problem, log);
-  const bootstrap = broker.controllers.map(addressText);
   sharedJvm().log = log;
   const programs = new ControllerPrograms(broker, log);
   const watch = new RegistrationWatch(nodeId, logger, {
-    open: async () => io.openAdmin({ bootstrap, timeoutMs: DESCRIBE_TIMEOUT_MS, ...broker.controllerLogin() }),
+    open: () => openAdmin(io, broker),
     findPrograms: () => programs.find(),
   });
   const manager = new ServiceManager(log);
   supervisor = new BrokerSupervisor({
     ...{ broker, ...program, logger, registrationTimeoutMs },
     registration: () => watch.registration,
+    rescueStart: startRescue(io, broker, broker.dirs[0], logger),
     onGone: () => undefined,
     onChange: (changed) => manager.update(changed),
   });

@@ -9,6 +9,8 @@
  *    leader does not count, or the first nodes of a cluster would be gone before the last one comes. After a
  *    rolling restart it is never given up: the node must stay in the quorum, and take the order for the next restart.
  * 5. A process that was killed because it hung is no failed start. The pause after it grows with each further hang.
+ * 6. A broker that a stored config may keep from starting is never given up: the node's controller may be needed to
+ *    delete the config.
  */
 import { backoffMs, NO_SETBACKS, probationMs, withSetback } from '../../base/backoff.ts';
 
@@ -49,6 +51,8 @@ export class BrokerProcessState {
   #phase: Phase = { kind: 'ended' };
   /** How the last process ended; null: none has. */
   #lastEnd: string | null = null;
+  /** What to do about a stored config that the last failed start has quoted. */
+  #configAdvice: string | null = null;
   #hasServed = false;
   #failedStarts = 0;
   #crashes = NO_SETBACKS;
@@ -86,6 +90,10 @@ export class BrokerProcessState {
     this.#diskWait = dir === null ? null : { dir, sinceMs: nowMs };
   }
 
+  noteConfigAdvice(advice: string | null): void {
+    this.#configAdvice = advice;
+  }
+
   noteStart(registration: Registration, nowMs: number): void {
     this.#runningEpoch = null;
     const formerEpoch = registration.kind === 'registered' ? registration.brokerEpoch : null;
@@ -107,6 +115,7 @@ export class BrokerProcessState {
     const stayUpMs = probationMs(this.#crashes.count, 0, MAX_STAY_UP_MS);
     this.#phase = { kind: 'up', startedMs: phase.startedMs, readyMs: nowMs + stayUpMs };
     this.#hasServed = true;
+    this.#configAdvice = null;
   }
 
   /** Notes that the process is killed because it hangs. */
@@ -124,11 +133,12 @@ export class BrokerProcessState {
       this.#lastEnd = killedFor(phase.reason);
       return this.#hangs.count < 2 ? FIRST_PAUSE_MS : backoffMs(this.#hangs.count - 1, HANG_PAUSE_MS, MAX_PAUSE_MS);
     }
-    this.#lastEnd = how;
+    this.#lastEnd = this.#configAdvice === null ? how : `${how}; ${this.#configAdvice}`;
     if (phase.kind === 'up') this.#crashes = withSetback(this.#crashes, nowMs);
     const hasNoLeader = registration.kind === 'unavailable' || registration.kind === 'unknown';
     const hasWaited = hasNoLeader && ranMs >= this.#registrationTimeoutMs;
-    if (!this.#hasServed && !hasWaited && ++this.#failedStarts >= this.#maxFailedStarts) return null;
+    const isUsedUp = !this.#hasServed && !hasWaited && ++this.#failedStarts >= this.#maxFailedStarts;
+    if (isUsedUp && this.#configAdvice === null) return null;
     const pauseMs = ranMs >= SETTLED_MS ? FIRST_PAUSE_MS : this.#pauseMs;
     this.#pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS);
     return pauseMs;

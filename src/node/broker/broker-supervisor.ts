@@ -50,6 +50,8 @@ export interface SupervisorOptions {
     /** Called when the broker has ended in this way. */
     onStopped(): void;
   };
+  /** Called between a failed start and the next one (`start-rescue.ts`). Resolves to advice about a stored config. */
+  rescueStart?(failure: string): Promise<string | null>;
   /** Called whenever no process uses the broker's directories: before the start, and after a crash. */
   onGone(directories: readonly Uuid[]): void;
   /** Called when `problem` has changed. */
@@ -243,6 +245,14 @@ export class BrokerSupervisor {
     return this.#start();
   }
 
+  async #startAfterFailure(failure: string): Promise<void> {
+    const { broker, rescueStart } = this.#options;
+    // The start may have failed because another broker uses the files.
+    if (rescueStart !== undefined && brokerHolder(broker) === null)
+      this.#state.noteConfigAdvice(await rescueStart(failure));
+    await this.#start();
+  }
+
   async #start(): Promise<void> {
     const { broker, command, logger, sockets } = this.#options;
     let file: string;
@@ -294,11 +304,13 @@ export class BrokerSupervisor {
     if (this.#locked !== null) this.#options.onGone(this.#locked);
     else this.#onceDisksRespond(() => this.#reportIfGone());
     this.#locked = null;
-    const reason = this.#state.isStarting && failure !== '' ? `${how} (${failure})` : how;
+    const { isStarting } = this.#state;
+    const reason = isStarting && failure !== '' ? `${how} (${failure})` : how;
+    const start = (): Promise<void> => (isStarting ? this.#startAfterFailure(failure) : this.#start());
     const pauseMs = this.#state.noteEnd(reason, this.#options.registration(), performance.now());
     logger.log('error', 'kafka-broker-ended', { how, ...(pauseMs !== null && { startsAgainInMs: pauseMs }) });
     this.#publish();
-    if (pauseMs !== null) this.#restart = setTimeout(() => this.#onceDisksRespond(() => this.#start()), pauseMs);
+    if (pauseMs !== null) this.#restart = setTimeout(() => this.#onceDisksRespond(start), pauseMs);
     else {
       const what = `the Kafka broker failed to start ${MAX_FAILED_STARTS} times. The last time it ${reason}`;
       this.#giveUp(new QuorateError('UNKNOWN_SERVER_ERROR', what));
