@@ -87,6 +87,7 @@ export type {
   TopicDescription,
   TopicSelector,
 } from './schema/commands/commands.ts';
+export type { ConfigCheck, ConfigCheckState } from './schema/commands/configs.ts';
 export type { DirectorySpace, DiskSpace } from './schema/commands/disk-space.ts';
 export type { CheckTerms, NodeRun, OutdatedNode, StartCheck } from './schema/commands/node-run.ts';
 export type { RackRemedy, RackRisk } from './schema/commands/rack-risk.ts';

@@ -5,11 +5,12 @@
 import { BrokerConnections } from './broker-connections.ts';
 import type { BrokerLogin } from './broker-login.ts';
 import { configs } from './config-reader.ts';
+import { configTrial } from './config-trial.ts';
 import { hostedReplicas, logEnds } from './replica-reader.ts';
 import { RunningQueries } from './running-queries.ts';
 import { diskReports, disks, diskTotals, replicaSizes } from './size-reader.ts';
 
-const READERS = { configs, logEnds, hostedReplicas, replicaSizes, disks, diskReports, diskTotals };
+const READERS = { configs, configTrial, logEnds, hostedReplicas, replicaSizes, disks, diskReports, diskTotals };
 
 export type BrokerQuery = keyof typeof READERS;
 export type QueryArguments<K extends BrokerQuery> = Parameters<(typeof READERS)[K]>[1];

@@ -275,14 +275,15 @@ export class AdminClient {
 
   /**
    * Changes single settings of topics, brokers and other resources. With `validateOnly`, only checks whether that would
-   * work.
+   * work. Kafka's brokers try a change of their own configs first, unless you set `skipBrokerCheck`.
    */
   incrementalAlterConfigs(
     resources: IncrementalAlterConfigsCommand['resources'],
-    options: ChangeOptions = {},
+    options: ChangeOptions & { readonly skipBrokerCheck?: boolean } = {},
   ): Promise<IncrementalAlterConfigsReply> {
     const validateOnly = options.validateOnly ?? false;
-    return this.execute({ kind: 'IncrementalAlterConfigs', resources, validateOnly }, options);
+    const skip = options.skipBrokerCheck === true && ({ skipBrokerCheck: true } as const);
+    return this.execute({ kind: 'IncrementalAlterConfigs', resources, validateOnly, ...skip }, options);
   }
 
   /** Settings with their effective values and the source of each. */

@@ -9,6 +9,7 @@ import type { BrokerReturns } from './brokers/broker-returns.ts';
 import type { BrokerSessions } from './brokers/broker-sessions.ts';
 import type { CrashDetector } from './brokers/crash-detector.ts';
 import type { OpenDepartures } from './brokers/open-departures.ts';
+import type { ConfigChecks } from './configs/config-checks.ts';
 import type { FileDefaults } from './configs/file-defaults.ts';
 import type { FileMinimums } from './configs/file-minimums.ts';
 import type { OtherMovers } from './healing/other-movers.ts';
@@ -45,6 +46,8 @@ export interface LastingContext {
   readonly fileMinimums: Pick<FileMinimums, 'get'> | null;
   /** The same for the other defaults for topics. */
   readonly fileDefaults: FileDefaults | null;
+  /** The shell fills it too. Left out: nobody asks the brokers whether they use their stored configs. */
+  readonly configChecks?: Pick<ConfigChecks, 'of'> | undefined;
   /** Queries the consensus layer. Useful only while this controller is active. */
   readonly otherControllers: () => readonly OtherController[];
   /** Whether this id belongs to a member of the quorum, as far as this controller knows. */

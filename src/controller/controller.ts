@@ -159,6 +159,7 @@ export class ControllerCore {
     crashes: CrashDetector = new CrashDetector(options),
     fileMinimums: ControllerContext['fileMinimums'] = null,
     fileDefaults: ControllerContext['fileDefaults'] = null,
+    configChecks: ControllerContext['configChecks'] = undefined,
   ) {
     this.#lasting = {
       state,
@@ -171,6 +172,7 @@ export class ControllerCore {
       otherMovers: new OtherMovers(options.healing.delayMs),
       fileMinimums,
       fileDefaults,
+      configChecks,
       otherControllers,
       isController,
     };

@@ -280,3 +280,24 @@ describe('a connection', () => {
     await until(() => socket.destroyed, 'the end of the connection');
   });
 });
+
+test('a trial of a config is a dry run, and tells a rejected value from a missing right', async () => {
+  const configs = [{ name: 'num.io.threads', operation: 'DELETE', value: null }] as const;
+  const sent: unknown[] = [];
+  const tryAt = async (errorCode: number, errorMessage: string | null = null): Promise<string | null> => {
+    const login = await loginTo({
+      IncrementalAlterConfigs: (request) => {
+        sent.push(request);
+        return { responses: [{ errorCode, errorMessage, resourceType: 4, resourceName: '' }] };
+      },
+    });
+    const change = { kind: 'IncrementalAlterConfigs', resourceType: 'BROKER', resourceName: '', configs } as const;
+    return queries.ask(login, 'configTrial', change);
+  };
+  expect([await tryAt(ERROR_NUMBERS.NONE), await tryAt(ERROR_NUMBERS.POLICY_VIOLATION)]).toEqual([null, null]);
+  expect(sent[0]).toMatchObject({ validateOnly: true, resources: [{ configs: [{ configOperation: 1 }] }] });
+  const wrapped = 'Invalid value a.b.ConfigException: too few for configuration Invalid dynamic configuration';
+  expect(await tryAt(ERROR_NUMBERS.INVALID_REQUEST, wrapped)).toBe('too few');
+  const code = 'CLUSTER_AUTHORIZATION_FAILED';
+  await expect(tryAt(ERROR_NUMBERS[code])).rejects.toMatchObject({ code });
+});

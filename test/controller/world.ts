@@ -3,6 +3,7 @@
 import { SeededRandom } from '../../src/base/random.ts';
 import type { Client } from '../../src/controller/access/client.ts';
 import { CrashDetector } from '../../src/controller/brokers/crash-detector.ts';
+import type { ConfigChecks } from '../../src/controller/configs/config-checks.ts';
 import type { FileMinimums } from '../../src/controller/configs/file-minimums.ts';
 import type { OtherController } from '../../src/controller/context.ts';
 import { ControllerCore } from '../../src/controller/controller.ts';
@@ -31,6 +32,8 @@ export class World {
   readonly controller: ControllerCore;
   readonly crashes: CrashDetector;
   watch = new HistoryWatch();
+  /** null: nobody asks the brokers whether they use their stored configs. */
+  configChecks: ConfigChecks | null = null;
   nowMs = 0;
   endOffset = 0;
   /** For how long a broker that is not active may keep partitions. */
@@ -56,6 +59,8 @@ export class World {
       (id) => id === this.nodeId || this.otherControllers.some((other) => other.id === id),
       this.crashes,
       fileMinimums,
+      null,
+      { of: (configs, broker) => this.configChecks?.of(configs, broker) ?? null },
     );
   }
 

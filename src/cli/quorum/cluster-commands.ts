@@ -3,7 +3,7 @@
  * problems. Exit code 0: healthy, 10: not healthy, 3: no controller can be reached.
  */
 import { configRequests } from '../../client/broker-requests.ts';
-import { awaitListeners, findHealth, proposed } from '../../client/health/find-health.ts';
+import { awaitChecks, findHealth, proposed } from '../../client/health/find-health.ts';
 import {
   evaluateHealth,
   type HealthFindings,
@@ -51,7 +51,7 @@ async function health(context: CliContext, given: OptionsOf<[typeof WAIT]>): Pro
       const survey = await surveyControllers(admin, bootstrap);
       const propose = () => proposed(admin, () => io.monotonicMs());
       const found = await findHealth(admin, survey, propose, configRequests(io, options));
-      return awaitListeners(admin, found, (ms) => io.pause(ms));
+      return awaitChecks(admin, found, (ms) => io.pause(ms));
     });
   const findings = await repeatCheck(
     io,

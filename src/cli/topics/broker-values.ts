@@ -1,5 +1,8 @@
 /** For `configs describe --all`: replaces defaults by the values that Kafka's brokers use. */
 
+import { differingConfigs } from '../../base/settings/differing-configs.ts';
+import { shownValue } from '../../base/settings/shown-value.ts';
+import type { ConfigReport } from '../../brokers/config-reader.ts';
 import { effectiveConfigs, isDynamic } from '../../brokers/effective-configs.ts';
 import type { Admin } from '../../client/admin.ts';
 import { type BrokerQueryOptions, kafkaBrokers, requestConfigs } from '../../client/broker-requests.ts';
@@ -50,6 +53,7 @@ export async function withBrokerValues(
           `the brokers' own files may override the values from DEFAULT_CONFIG and STATIC_BROKER_CONFIG: ${why}`,
         );
       }
+      for (const warning of ignoredValues(resource, reports)) warnings.add(warning);
       const listed = new Set(resource.configs.map((config) => config.name));
       const others = (reports[0]?.resources[index] ?? []).filter((one) => !listed.has(one.name) && !isDynamic(one));
       const configs = effective.map(({ config, isKnown }) =>
@@ -60,4 +64,15 @@ export async function withBrokerValues(
   }
   for (const warning of warnings) io.err(`warning: ${warning}\n`);
   return completed;
+}
+
+function ignoredValues({ resourceType, configs }: DescribedResource, [report]: readonly ConfigReport[]): string[] {
+  if (resourceType !== 'BROKER' || report === undefined) return [];
+  const stored = new Map(
+    configs.filter(isDynamic).flatMap(({ name, value }) => (value === null ? [] : [[name, value]])),
+  );
+  return differingConfigs(stored, report.resources[0] ?? []).map(
+    ({ name, value }) =>
+      `broker ${report.brokerId} uses ${name}=${value === null ? 'null' : shownValue(name, value)}, and not the stored ${stored.get(name)}`,
+  );
 }

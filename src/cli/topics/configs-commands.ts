@@ -49,6 +49,7 @@ const ALTER = [
   option('--add-config <k=v,k=[v,v],…>', 'settings to change; put lists in brackets', gather),
   option('--add-config-file <file>', 'a .properties file with settings to change'),
   option('--delete-config <k,k,…>', 'settings to reset to their defaults', gather),
+  option('--skip-broker-check', "store a broker's settings without letting Kafka's brokers try them first"),
   YES,
   DRY_RUN,
 ] as const;
@@ -106,11 +107,13 @@ async function alter({ io, print }: CliContext, options: OptionsOf<typeof ALTER>
     ...deleted.map((each) => ({ name: each, operation: 'DELETE' as const, value: null })),
   ];
   const resources = [{ ...resource, configs }];
-  const request = { kind: 'IncrementalAlterConfigs', resources, validateOnly: dryRun } as const;
+  const skip = options.skipBrokerCheck === true && ({ skipBrokerCheck: true } as const);
+  const request = { kind: 'IncrementalAlterConfigs', resources, validateOnly: dryRun, ...skip } as const;
   await withAdmin(io, options, async (admin) => {
     if (!dryRun) await confirmLosses(io, admin, options, request);
     const [result] = (await admin.execute(request)).resources;
     throwFailure(result?.failure);
+    if (result?.warning !== undefined) io.err(`warning: ${result.warning}\n`);
     if (dryRun) await printLosses(io, admin, request);
   });
   const whose =

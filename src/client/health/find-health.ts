@@ -17,8 +17,8 @@ import { type FoundListeners, knownListeners } from './listener-health.ts';
 import { orWhy, refusedCaller, type Survey } from './survey.ts';
 import { voterStates } from './voter-states.ts';
 
-/** Long enough for a check to confirm that a listener cannot be reached. */
-const LISTENER_WAIT = { attempts: 40, pauseMs: 250 };
+/** Long enough for a check to confirm that a listener cannot be reached, or that configs differ. */
+const CHECK_WAIT = { attempts: 40, pauseMs: 250 };
 
 /** Commits a record and returns the result. */
 export type Propose = () => Promise<NonNullable<Proposal>>;
@@ -69,17 +69,20 @@ export async function findHealth(
 }
 
 /** Just after a start or a fail-over, a yes would be a guess. So it waits a little for the checks under way. */
-export async function awaitListeners(
+export async function awaitChecks(
   admin: HealthAdmin,
   first: HealthFindings,
   pause: (ms: number) => Promise<void>,
 ): Promise<HealthFindings> {
   let findings = first;
-  for (let attempt = 0; attempt < LISTENER_WAIT.attempts; attempt++) {
-    const isPending = knownListeners(findings.listeners).some(({ state }) => state === 'PENDING');
-    if (!isPending || !evaluateHealth(findings).healthy) break;
-    await pause(LISTENER_WAIT.pauseMs);
-    findings = { ...findings, listeners: await findListeners(admin) };
+  for (let attempt = 0; attempt < CHECK_WAIT.attempts; attempt++) {
+    const awaitsListeners = knownListeners(findings.listeners).some(({ state }) => state === 'PENDING');
+    const known = typeof findings.brokers === 'string' ? [] : (findings.brokers ?? []);
+    const awaitsConfigs = known.some(({ configCheck }) => configCheck?.state === 'PENDING');
+    if (!(awaitsListeners || awaitsConfigs) || !evaluateHealth(findings).healthy) break;
+    await pause(CHECK_WAIT.pauseMs);
+    if (awaitsListeners) findings = { ...findings, listeners: await findListeners(admin) };
+    if (awaitsConfigs) findings = { ...findings, brokers: await orWhy(() => describedBrokers(admin)) };
   }
   return findings;
 }

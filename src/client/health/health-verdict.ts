@@ -10,6 +10,7 @@
  *    voter is not meant to have one.
  */
 
+import { differingConfigsText } from '../../base/settings/differing-configs.ts';
 import { nodesText } from '../../metadata/restart-job.ts';
 import { majorityOf } from '../../raft/majority.ts';
 import type { BrokerDescription, CheckHealthReply, DescribeMoveJobsReply } from '../../schema/commands/commands.ts';
@@ -71,6 +72,7 @@ const PROBLEMS_BY_SEVERITY = [
   'offline-partitions',
   'under-min-isr-partitions',
   // The next failure does harm.
+  'configs-differ',
   'node-restarting',
   'voter-silent',
   'voter-behind',
@@ -120,6 +122,7 @@ export function evaluateHealth(findings: HealthFindings): HealthReport {
     ...findings.controllers.flatMap(pluginProblems),
     ...proposalProblems(findings.proposal, typeof quorum !== 'string' && quorum.ledByKafka === true),
     ...brokerProblems(findings.brokers ?? [], causes),
+    ...configProblems(brokers),
     ...partitionProblems(findings.proposal, causes),
   ];
   problems.push(...turnProblems(findings, problems));
@@ -290,6 +293,14 @@ function brokerProblems(brokers: readonly BrokerDescription[] | string, causes: 
       message: `broker ${brokerId} is fenced${fencedReason === null ? '' : `: ${fencedReason}`}`,
       ...causes.ofBroker(brokerId),
     }));
+}
+
+function configProblems(brokers: readonly BrokerDescription[]): HealthProblem[] {
+  return brokers.flatMap(({ brokerId, configCheck }) =>
+    configCheck?.state === 'DIFFERS'
+      ? [{ code: 'configs-differ', message: differingConfigsText(brokerId, configCheck.names) }]
+      : [],
+  );
 }
 
 function partitionProblems(proposal: Proposal, causes: KnownCauses): HealthProblem[] {

@@ -45,6 +45,9 @@ export function remarksOn(findings: HealthFindings): string[] {
   const known = typeof brokers === 'string' ? [] : (brokers ?? []);
   for (const { brokerId } of known.filter(({ inControlledShutdown }) => inControlledShutdown))
     remarks.push(`broker ${brokerId} is shutting down`);
+  for (const { brokerId, configCheck } of known)
+    if (configCheck?.state === 'UNKNOWN')
+      remarks.push(`it is not known whether broker ${brokerId} uses its stored configs: ${configCheck.problem}`);
   for (const { brokerId, demotion } of known) {
     if (isUnproven(demotion))
       remarks.push(`broker ${brokerId} stays demoted, because ${UNPROVEN}; see: quorate cluster restart --status`);

@@ -88,11 +88,16 @@ async function findCommonMinimum(ports: FeatureUpdatePorts): Promise<CommonMinim
   return { value, mustBeSet: value !== ofControllers };
 }
 
-/** Sets the cluster-wide value. */
+/** Sets the cluster-wide value. No broker's file can conflict with it, so the brokers need not run. */
 async function setCommonMinimum(admin: Admin, minimum: number, validateOnly: boolean): Promise<void> {
   const configs = [{ name: MIN_INSYNC_REPLICAS, operation: 'SET', value: String(minimum) }] as const;
   const resources = [{ ...ALL_BROKERS, configs }];
-  const reply = await admin.execute({ kind: 'IncrementalAlterConfigs', resources, validateOnly });
+  const reply = await admin.execute({
+    kind: 'IncrementalAlterConfigs',
+    resources,
+    validateOnly,
+    skipBrokerCheck: true,
+  });
   throwFailure(reply.resources[0]?.failure);
 }
 

@@ -41,6 +41,7 @@ function describeBroker(context: QueryContext, broker: BrokerRegistration): Brok
   const sickness = context.sickness.of(broker.brokerId);
   const diskSpace = describeSpace(context, broker);
   const runsWhileFenced = isRunningWhileFenced(context, broker);
+  const configCheck = context.isActive ? context.configChecks?.of(context.state.configs, broker) : null;
   return {
     ...registration,
     leaderCount: partitions.leadsOf(broker.brokerId),
@@ -53,5 +54,6 @@ function describeBroker(context: QueryContext, broker: BrokerRegistration): Brok
     ...(diskSpace !== null && { diskSpace }),
     ...(context.isActive && context.machines.of(broker)),
     ...(runsWhileFenced !== null && { runsWhileFenced }),
+    ...(configCheck && { configCheck }),
   };
 }

@@ -9,6 +9,7 @@
  *    another change.
  * 3. While ELR is on, partitions whose ISR is large enough for the new min.insync.replicas lose their ELR in the same
  *    unit.
+ * 4. A change that has failed its trial at the brokers is not stored.
  */
 
 import { assertNever } from '../../base/assert.ts';
@@ -36,7 +37,6 @@ import { repeatedIn } from '../repeated.ts';
 import { configPolicy } from '../topics/policies.ts';
 import { droppedProtection, TopicProtection } from '../topics/topic-protection.ts';
 import { brokerConfigProblem, otherNamesOf } from './broker-configs.ts';
-import { brokerConfigConflict } from './broker-conflicts.ts';
 import { CONFIG_DEFINITIONS, defaultListOf, RESOURCE_NAMES, resourceProblem } from './config-resources.ts';
 import { type ConfigDefinitions, itemsOf } from './config-types.ts';
 import { topicConfigsFor } from './former-topic-configs.ts';
@@ -128,7 +128,9 @@ class ConfigAlteration {
         : twice(resource.configs);
       const wanted = problem ?? wantedOf(resource);
       const records = isFailure(wanted) ? wanted : this.#records(resource, wanted);
-      this.results.push({ resourceType, resourceName, failure: isFailure(records) ? records : null });
+      const warning = isFailure(records) ? undefined : this.#trialOf(resource)?.warning;
+      const result = { resourceType, resourceName, failure: isFailure(records) ? records : null };
+      this.results.push(warning === undefined ? result : { ...result, warning });
       if (isFailure(records) || this.#command.validateOnly) continue;
       for (const record of records) {
         if (this.#builder.isFull) yield this.#builder.take();
@@ -150,6 +152,10 @@ class ConfigAlteration {
 
   #configsOf({ resourceType, resourceName }: ConfigResource): ReadonlyMap<string, string> {
     return this.#decision.state.configs.configsOf(resourceType, resourceName);
+  }
+
+  #trialOf({ resourceType, resourceName }: ConfigResource): AlteredResource | undefined {
+    return this.#command.trials?.find((one) => one.resourceType === resourceType && one.resourceName === resourceName);
   }
 
   /** The value of a config after an incremental change. */
@@ -230,7 +236,7 @@ class ConfigAlteration {
       case 'TOPIC':
         return topicConfigConflict(this.#decision, before, records);
       case 'BROKER':
-        return brokerConfigConflict(this.#decision.state, resourceName, records);
+        return this.#trialOf({ resourceType, resourceName })?.failure ?? null;
       case 'GROUP':
         return groupConflict(before, records);
       case 'CLIENT_METRICS':

@@ -23,8 +23,7 @@ import {
 const MAX_INT = '2147483647';
 const MAX_LONG = '9223372036854775807';
 const SHORT = int(-32_768, 32_767);
-/** A number of threads. A running broker can at most double or halve it. */
-export const THREADS: ConfigValues = int(1);
+const THREADS: ConfigValues = int(1);
 const NAMES: ConfigValues = { type: 'LIST', problemOf: () => null };
 const COUNTS_BY_HOST: ConfigValues = {
   type: 'STRING',

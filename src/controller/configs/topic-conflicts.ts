@@ -139,7 +139,7 @@ function compactionConflict(inForce: InForce): Conflict | null {
 }
 
 /** Whether brokers would keep more locally than the topic keeps in total. */
-export function localRetentionConflict(inForce: InForce): Conflict | null {
+function localRetentionConflict(inForce: InForce): Conflict | null {
   for (const unit of ['bytes', 'ms'] as const) {
     const [name, other] = [`local.retention.${unit}`, `retention.${unit}`];
     const [local, whole] = [wholeNumber(inForce(name), AS_RETENTION), wholeNumber(inForce(other), UNLIMITED)];
@@ -150,7 +150,7 @@ export function localRetentionConflict(inForce: InForce): Conflict | null {
 }
 
 /** Whether brokers could delete local segments before they are copied. */
-export function copyLagConflict(inForce: InForce): Conflict | null {
+function copyLagConflict(inForce: InForce): Conflict | null {
   for (const unit of ['bytes', 'ms'] as const) {
     const [name, local] = [`remote.copy.lag.${unit}`, `local.retention.${unit}`];
     const lag = wholeNumber(inForce(name), UNLIMITED);

@@ -5,10 +5,12 @@
  * Invariants:
  * 1. A node is proven only while it is ready, and each listener that has ever worked accepts a new connection.
  * 2. No wait for a known cause is endless. Only a start or a copy without errors may take any time.
+ * 3. A broker that does not use its stored configs is not proven.
  */
 import type { NodeRun } from '../../schema/commands/node-run.ts';
 import type { Decision } from '../context.ts';
 import { type ListenerProof, proveListeners } from '../listeners/listener-proof.ts';
+import { proveConfigs } from './config-proof.ts';
 
 /** Longer than a node goes on reporting an error that has ended. */
 export const MAX_ERROR_MS = 60_000;
@@ -37,6 +39,7 @@ export class NodeProof {
     }
     const proof = proveListeners(decision, nodeId);
     this.#unprovenSinceMs = proof.kind === 'wait' ? (this.#unprovenSinceMs ?? now.monotonicMs) : null;
+    if (proof.kind === 'proven') return proveConfigs(decision, nodeId);
     if (proof.kind !== 'wait' || now.monotonicMs - (this.#unprovenSinceMs ?? 0) < MAX_UNPROVEN_MS) return proof;
     const what = `the listeners of node ${nodeId} could not be checked for ${MAX_UNPROVEN_MS / 60_000} minutes`;
     return { kind: 'fail', problem: `${what} (${proof.activity}); see: quorate cluster health` };

@@ -5,6 +5,7 @@
  * 1. At most one rolling restart runs.
  * 2. It begins only if each of its nodes has said that it could start again, and that its change can be rolled.
  * 3. It includes every broker that an earlier one has left unproven.
+ * 4. It does not begin with a broker that ignores stored configs, unless the operator accepts that.
  */
 import { must } from '../../base/assert.ts';
 import { type Failure, failure } from '../../base/error.ts';
@@ -15,6 +16,7 @@ import type { CancelRestartCommand, PlannedNode, StartRestartCommand } from '../
 import type { Decision } from '../context.ts';
 import { isBelowLevel, levelProblem, unitAtLevel } from '../features/raise-quorate-version.ts';
 import { failed, inBatches, type Outcome, replyOnly, unit } from '../outcome.ts';
+import { withConfigCheck } from './config-proof.ts';
 import { endTurn } from './restart-marks.ts';
 import { inRestartOrder } from './restart-order.ts';
 
@@ -27,7 +29,9 @@ export function startRestart(decision: Decision, command: StartRestartCommand): 
   const problem = requestProblem(decision, command, nodeIds) ?? levelProblem(decision, RESTARTS, 'rolling restart');
   if (problem !== null) return failed(problem);
   if (command.checksAgain) for (const nodeId of nodeIds) runs.forgetCheck(nodeId);
-  const nodes = inRestartOrder(decision, planNodes(decision, nodeIds, command));
+  const planned = planNodes(decision, nodeIds, command);
+  const checked = planned.map((node) => withConfigCheck(decision, node, command.acceptedKeys ?? []));
+  const nodes = inRestartOrder(decision, checked);
   const restartId = (newestRestart(state)?.restartId ?? 0) + 1;
   const raisesQuorateVersion = isBelowLevel(decision, RESTARTS);
   const reply = { kind: 'StartRestart', restartId, nodes, raisesQuorateVersion } as const;

@@ -143,6 +143,7 @@ export class Driver implements ControllerService {
       replicaLogs: ports.replicaLogs,
       fileMinimums: ports.fileMinimums,
       fileDefaults: ports.fileDefaults,
+      configChecks: ports.configChecks,
       options,
       raft: this.#raft,
       limiters: {

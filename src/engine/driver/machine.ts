@@ -13,7 +13,10 @@ import { Standby, type StandbyDependencies } from './standby.ts';
 
 type Dependencies = ActiveControllerDependencies &
   StandbyDependencies &
-  Pick<DriverContext, 'controllerOptions' | 'crashes' | 'fileDefaults' | 'fileMinimums' | 'lag' | 'options' | 'random'>;
+  Pick<
+    DriverContext,
+    'configChecks' | 'controllerOptions' | 'crashes' | 'fileDefaults' | 'fileMinimums' | 'lag' | 'options' | 'random'
+  >;
 
 export interface Machine {
   readonly state: MetadataState;
@@ -36,6 +39,7 @@ export function buildMachine(context: Dependencies, state: MetadataState, { hash
     context.crashes,
     context.fileMinimums,
     context.fileDefaults,
+    context.configChecks,
   );
   const guarded = new GuardedController(controller, state, context.lag);
   return {

@@ -5,6 +5,7 @@ import type { NodeId } from '../../base/ids.ts';
 import type { Log } from '../../base/log.ts';
 import type { Random } from '../../base/random.ts';
 import type { Uuid } from '../../base/uuid.ts';
+import type { ConfigChecks } from '../../controller/configs/config-checks.ts';
 import type { FileDefaults } from '../../controller/configs/file-defaults.ts';
 import type { FileMinimums } from '../../controller/configs/file-minimums.ts';
 import type { ControllerOptions, TokenOptions } from '../../controller/options.ts';
@@ -27,6 +28,8 @@ export interface DriverPorts {
   readonly fileMinimums?: Pick<FileMinimums, 'get'> | undefined;
   /** The defaults for topics in the brokers' files. If left out, they are taken to be Kafka's. */
   readonly fileDefaults?: FileDefaults | undefined;
+  /** Whether the brokers use their stored configs. If left out, they are taken to. */
+  readonly configChecks?: Pick<ConfigChecks, 'of'> | undefined;
 }
 
 /**

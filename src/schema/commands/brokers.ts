@@ -24,6 +24,7 @@ import {
 import { type LimitUse, limitUses } from '../machine-limits.ts';
 import { message } from '../message.ts';
 import { listener } from './broker-listener.ts';
+import { type ConfigCheck, configCheck } from './configs.ts';
 import { change, done, ofBroker, query } from './declared.ts';
 import { type DiskSpace, diskSpace } from './disk-space.ts';
 import { onCluster } from './needs.ts';
@@ -290,6 +291,11 @@ export interface BrokerDescription extends RegisteredBroker {
    * that is not fenced, by a controller that is not the active one, and by release 0.3.0 and earlier.
    */
   readonly runsWhileFenced?: boolean;
+  /**
+   * Left out: the broker uses the configs that are stored for it. Also left out for a fenced or native broker, by a
+   * controller that is not the active one, and by release 0.5.0 and earlier.
+   */
+  readonly configCheck?: ConfigCheck;
 }
 
 const brokerDescription = message<BrokerDescription>({
@@ -315,6 +321,7 @@ const brokerDescription = message<BrokerDescription>({
   savedTails: [23, absentAs(undefined, savedTails)],
   nearLimits: [22, limitUses],
   runsWhileFenced: [19, absentAs(undefined, bool)],
+  configCheck: [24, absentAs(undefined, configCheck)],
 });
 
 /** Describes registered brokers. */

@@ -63,9 +63,11 @@ function needOf({ resourceType, resourceName }: ConfigResource, operation: AclOp
 export interface AlteredResource extends ConfigResource {
   /** null: all its changes were made. One invalid config fails the whole resource, but no other resource. */
   readonly failure: Failure | null;
+  /** Which of Kafka's brokers could not try the change, and why. Left out: there is none. */
+  readonly warning?: string;
 }
 
-const alteredResource = ofResource({ failure: [2, optional(failed)] });
+const alteredResource = ofResource({ failure: [2, optional(failed)], warning: [3, absentAs(undefined, string)] });
 
 const ALTERED = { resources: [1, repeated(alteredResource)] } as const;
 
@@ -94,6 +96,10 @@ export interface AlterConfigsCommand {
   readonly validateOnly: boolean;
   /** The verdicts of the user's policies. The server adds them. */
   readonly policy?: PolicyVerdicts;
+  /** Stores the configs of Kafka's brokers without letting the brokers try them first. */
+  readonly skipBrokerCheck?: true;
+  /** The results of the brokers' trials. The server adds them. */
+  readonly trials?: readonly AlteredResource[];
 }
 
 /** The reply to {@link AlterConfigsCommand}. */
@@ -109,6 +115,8 @@ export const alterConfigs = change<AlterConfigsCommand, AlterConfigsReply>('Alte
     resources: [1, repeated(ofResource({ configs: [2, repeated(sentConfig)] }))],
     validateOnly: [2, bool],
     policy: localOnly,
+    skipBrokerCheck: [3, absentAs(undefined, onlyTrue)],
+    trials: localOnly,
   },
   reply: ALTERED,
   needs: ({ resources }) => resources.map((each) => needOf(each, 'ALTER_CONFIGS')),
@@ -141,6 +149,10 @@ export interface IncrementalAlterConfigsCommand {
   readonly validateOnly: boolean;
   /** The verdicts of the user's policies. The server adds them. */
   readonly policy?: PolicyVerdicts;
+  /** Stores the configs of Kafka's brokers without letting the brokers try them first. */
+  readonly skipBrokerCheck?: true;
+  /** The results of the brokers' trials. The server adds them. */
+  readonly trials?: readonly AlteredResource[];
 }
 
 /** The reply to {@link IncrementalAlterConfigsCommand}. */
@@ -158,6 +170,8 @@ export const incrementalAlterConfigs = change<IncrementalAlterConfigsCommand, In
       resources: [1, repeated(ofResource({ configs: [2, repeated(configChange)] }))],
       validateOnly: [2, bool],
       policy: localOnly,
+      skipBrokerCheck: [3, absentAs(undefined, onlyTrue)],
+      trials: localOnly,
     },
     reply: ALTERED,
     needs: ({ resources }) => resources.map((each) => needOf(each, 'ALTER_CONFIGS')),
@@ -310,4 +324,22 @@ export const listConfigResources = query<ListConfigResourcesCommand, ListConfigR
     readFrom: [2, readFrom],
   },
   needs: () => [onCluster('DESCRIBE_CONFIGS')],
+});
+
+/** PENDING: the broker has just started, or its configs have just changed. UNKNOWN: it cannot be asked. */
+export type ConfigCheckState = 'PENDING' | 'DIFFERS' | 'UNKNOWN';
+
+/** Why a Kafka broker is not known to use the configs that are stored for it. */
+export interface ConfigCheck {
+  readonly state: ConfigCheckState;
+  /** With DIFFERS: the configs for which it uses another value, in ascending order. */
+  readonly names: readonly string[];
+  /** With UNKNOWN: why it cannot be asked. */
+  readonly problem: string | null;
+}
+
+export const configCheck = message<ConfigCheck>({
+  state: [1, enumOf<ConfigCheckState>({ PENDING: 1, DIFFERS: 2, UNKNOWN: 3 })],
+  names: [2, repeated(string)],
+  problem: [3, optional(string)],
 });

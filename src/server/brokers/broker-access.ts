@@ -1,11 +1,14 @@
-/** What a controller asks Kafka's brokers on its own: log ends, disks, minimums, and replicas after a restore. */
+/** What a controller asks Kafka's brokers on its own: log ends, disks, configs, and replicas after a restore. */
 
+import { setTimeout } from 'node:timers/promises';
 import { must } from '../../base/assert.ts';
 import type { Log } from '../../base/log.ts';
 import { requestFailure } from '../../brokers/broker-errors.ts';
 import type { BrokerLogin } from '../../brokers/broker-login.ts';
 import { BrokerQueries } from '../../brokers/broker-queries.ts';
 import { controllerLogin } from '../../brokers/choose-login.ts';
+import type { TriedChange } from '../../brokers/config-trial.ts';
+import { ConfigWatch } from '../../brokers/config-watch.ts';
 import { DefaultsWatch } from '../../brokers/defaults-watch.ts';
 import { type RequestMinimum, requestFromBroker } from '../../brokers/minimum-watch.ts';
 import { requestFileConfigs } from '../../brokers/request-file-configs.ts';
@@ -19,6 +22,9 @@ import type { RestorePoint } from '../../engine/storage/restore-point.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { RestoreWatch } from './restore-watch.ts';
+
+const APPLY_WAIT_MS = 1_000;
+const APPLY_POLL_MS = 20;
 
 export interface BrokerAccessOptions {
   readonly config: NodeConfig;
@@ -36,10 +42,12 @@ export class BrokerAccess implements ReplicaLogs {
   readonly requestMinimum: RequestMinimum;
   /** null: the cluster has no tiered storage, so the brokers are not asked for their defaults. */
   readonly defaultsWatch: DefaultsWatch | null;
+  readonly configWatch: ConfigWatch;
   readonly #options: BrokerAccessOptions;
   readonly #brokers: BrokerQueries;
   /** Separate, so that regular requests to hung brokers never use up the limit of those for elections. */
   readonly #spaceQueries: BrokerQueries;
+  readonly #trialQueries: BrokerQueries;
   /** Logins that have worked. A new one reads files, which regular requests should not. */
   readonly #spaceLogins = new WeakMap<BrokerRegistration, BrokerLogin>();
   /** The last failure that was logged for each broker. */
@@ -52,10 +60,17 @@ export class BrokerAccess implements ReplicaLogs {
     this.#options = options;
     this.#brokers = new BrokerQueries(stopped);
     this.#spaceQueries = new BrokerQueries(stopped);
+    this.#trialQueries = new BrokerQueries(stopped);
     this.requestMinimum = requestFromBroker(this.#brokers, config);
     this.defaultsWatch = config.defaults.remoteStorageEnable
       ? new DefaultsWatch(requestFileConfigs(new BrokerQueries(stopped), config))
       : null;
+    const configQueries = new BrokerQueries(stopped);
+    this.configWatch = new ConfigWatch(async (broker, names) => {
+      const resources = [{ resourceType: 'BROKER', resourceName: String(broker.brokerId) }] as const;
+      const [report] = await configQueries.ask(this.#loginFor(broker), 'configs', { resources, names });
+      return report?.resources[0] ?? [];
+    });
     this.restore =
       point &&
       new RestoreWatch({
@@ -107,6 +122,26 @@ export class BrokerAccess implements ReplicaLogs {
       return totals;
     };
     void request().catch(requestFailure).then(done);
+  }
+
+  /** Resolves to why the broker rejects the change, or null. */
+  async tryChange(broker: BrokerRegistration, change: TriedChange): Promise<string | null> {
+    await this.#untilApplied(broker);
+    return this.#trialQueries.ask(this.#loginFor(broker), 'configTrial', change);
+  }
+
+  /** A broker tries a change together with the configs that it knows. So it gets a moment to apply the last change. */
+  async #untilApplied(broker: BrokerRegistration): Promise<void> {
+    for (let waitedMs = 0; waitedMs < APPLY_WAIT_MS; waitedMs += APPLY_POLL_MS) {
+      const state = this.#options.state();
+      if (this.configWatch.checks.of(state.configs, broker)?.state !== 'PENDING') return;
+      this.configWatch.update(state);
+      await setTimeout(APPLY_POLL_MS);
+    }
+  }
+
+  #loginFor(broker: BrokerRegistration): BrokerLogin {
+    return { ...controllerLogin(broker, this.#options.config), skipsLinkLocal: true };
   }
 
   /** Other failures are usual while a broker starts. `partitions explain` shows them. */

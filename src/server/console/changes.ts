@@ -326,9 +326,10 @@ async function setSetting(change: Change<'set-setting'>, { execute, line }: Chan
   const whose = resourceType === 'TOPIC' ? 'topic' : 'broker';
   const flags = value === null ? ['--delete-config', name] : ['--add-config', `${name}=[${value}]`];
   const done = value === null ? 'its default value' : `the value ${value}`;
+  const warning = reply.resources[0]?.warning;
   return {
     command: line('configs', 'alter', `--${whose}`, resourceName, ...flags),
-    message: `${name} of ${whose} ${resourceName} ${dryRun ? 'gets' : 'has'} ${done}.${losses}`,
+    message: `${name} of ${whose} ${resourceName} ${dryRun ? 'gets' : 'has'} ${done}.${losses}${warning ? ` ${sentence(warning)}` : ''}`,
   };
 }
 

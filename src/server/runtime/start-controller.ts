@@ -16,6 +16,7 @@ import type { BoundUse } from '../../base/limiter.ts';
 import type { Log } from '../../base/log.ts';
 import { SeededRandom } from '../../base/random.ts';
 import { uuidFromBytes } from '../../base/uuid.ts';
+import type { ConfigWatch } from '../../brokers/config-watch.ts';
 import { ListenerWatch } from '../../brokers/probe/listener-watch.ts';
 import { type GroupRanges, type NodeConfig, QUORATE } from '../../config/config.ts';
 import { ownLogin } from '../../config/node-config.ts';
@@ -41,6 +42,7 @@ import { AuditLog } from '../audit/audit-log.ts';
 import { withAudit } from '../audit/audited-service.ts';
 import { BackupSchedule } from '../backups/backup-schedule.ts';
 import { BrokerAccess } from '../brokers/broker-access.ts';
+import { withConfigTrials } from '../brokers/with-config-trials.ts';
 import { OwnClient } from '../console/own-client.ts';
 import { createGrpcServer, type GrpcServer } from '../grpc/server.ts';
 import { HttpListener } from '../http/http-listener.ts';
@@ -233,8 +235,10 @@ export async function startHoldingController(
   const brokers = new BrokerAccess({ config, restorePoint: readRestorePoint(disk), state, log, stopped });
   const fileMinimums = new FileMinimums();
   const parts = { transport, scheduler, clock: systemClock, random, observer, replicaLogs: brokers, fileMinimums };
+  const { configWatch } = brokers;
+  const reported = { fileDefaults: brokers.defaultsWatch?.defaults, configChecks: configWatch.checks };
   const driver: Driver = await onceThereIsSpace(
-    () => Driver.start({ ...parts, disk, fileDefaults: brokers.defaultsWatch?.defaults }, driverOptions(config)),
+    () => Driver.start({ ...parts, disk, ...reported }, driverOptions(config)),
     logger,
     interrupted,
   );
@@ -248,11 +252,12 @@ export async function startHoldingController(
   });
   const audited = withAudit(driver, audit, (topicId) => state().topics.byId(topicId)?.name);
   const logged = withCommandLog(audited, observer.log);
-  const service = withQuotaHosts(withPolicies(logged, driver, openPolicies(config, stopped)));
+  const untried = withQuotaHosts(withPolicies(logged, driver, openPolicies(config, stopped)));
+  const service = withConfigTrials(untried, { unlogged: driver, state, tryChange: brokers.tryChange.bind(brokers) });
   const ownBroker = mayBrokerStopAlone && leaderlessStop({ ...config, mayStopAlone: mayBrokerStopAlone });
   const kafka = new KafkaListener({
     ...(ownBroker && { intercept: () => ownBroker }),
-    service,
+    service: untried,
     node: ownNode(config, logger),
     listenerName: config.kafkaListenerName,
     maxRequestBytes: config.limits.maxRequestBytes,
@@ -343,6 +348,7 @@ export async function startHoldingController(
   ending.watch({
     listeners,
     minimums,
+    configWatch,
     backups,
     driver,
     logged,
@@ -393,6 +399,7 @@ interface Serving extends Servers {
   /** null: fast fencing is off. */
   readonly listeners: ListenerWatch | null;
   readonly minimums: MinimumLearner;
+  readonly configWatch: ConfigWatch;
   /** null: it saves no backups. */
   readonly backups: BackupSchedule | null;
   readonly logged: LoggedService;
@@ -436,6 +443,7 @@ class Ending {
       grpc.setServing('', ready.problem === null);
       serving.listeners?.update(state.brokers.active());
       serving.minimums.update(inspection);
+      if (inspection.active) serving.configWatch.update(state);
       void serveRestartCheck(driver);
     };
     look();

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { awaitListeners } from '../../../src/client/health/find-health.ts';
+import { awaitChecks } from '../../../src/client/health/find-health.ts';
 import type { HealthAdmin } from '../../../src/client/health/health-admin.ts';
 import { evaluateHealth } from '../../../src/client/health/health-verdict.ts';
 import { clockOf, listener, NOW, WELL } from './findings.ts';
@@ -34,6 +34,6 @@ test('health waits for a check that is under way', async () => {
   const pending = listener(101, { state: 'PENDING' });
   const replies = [pending, FAILING];
   const admin = { execute: async () => ({ listeners: replies.splice(0, 1) }) } as unknown as HealthAdmin;
-  const found = await awaitListeners(admin, { ...WELL, listeners: [pending] }, async () => {});
+  const found = await awaitChecks(admin, { ...WELL, listeners: [pending] }, async () => {});
   expect(found.listeners).toEqual([FAILING]);
 });

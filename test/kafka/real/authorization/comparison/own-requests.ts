@@ -259,7 +259,8 @@ const CHANGES_BY_KIND: Changes = {
     ),
     [
       { like: 'IncrementalAlterConfigs', item: '' },
-      { resourceType: 'BROKER', resourceName: `${brokerId}`, name: 'log.retention.ms', value: '1000' },
+      // The controller's id: the brokers here are only registrations, and could not try a change.
+      { resourceType: 'BROKER', resourceName: '1', name: 'log.retention.ms', value: '1000' },
     ],
   ],
   'set-replication-factor': [
