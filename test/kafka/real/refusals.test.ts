@@ -42,6 +42,7 @@ describe.skipIf(kafkaProblem() !== null)("refusals and Kafka's tools", () => {
 
   test('a protected topic stays until it is an exception', async () => {
     await own('topics create --topic orders');
+    expect(await forAll('--add-config log.retention.ms=604800000')).toContain('Completed');
     expect(await forAll('--add-config quorate.protected.topics=[orders,pay-*]')).toContain('Completed');
     expect(await forAll('--add-config log.retention.ms=2592000')).toContain('cannot fall from 604800000 to 2592000');
     expect(await tool('Topic', '--delete --topic orders')).toContain("topic 'orders' is protected");
@@ -57,7 +58,7 @@ describe.skipIf(kafkaProblem() !== null)("refusals and Kafka's tools", () => {
     const changedMs = Date.now();
     await until(async () => {
       const beganMs = Date.now();
-      const [{ msSinceLastContact }] = JSON.parse(await own('brokers list --json')).brokers;
+      const [{ msSinceLastContact }] = JSON.parse(await own('brokers list --json'));
       return beganMs - msSinceLastContact > changedMs + SESSION_MS;
     }, 'a heartbeat a whole session after the change');
     expect(cluster.events('broker-fenced')).toEqual([]);
