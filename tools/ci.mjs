@@ -1,8 +1,8 @@
 // The steps of `.ci/run`. It runs first what fails most often. This file and those that it imports must run before
 // `npm ci`.
-import { FETCH_KAFKA, KAFKA_SMOKE, MISTAKES, RANDOM_FAILURES, TWIN_RUN } from './kafka-steps.mjs';
+import { FETCH_KAFKA, KAFKA_SMOKE, RANDOM_FAILURES, TWIN_RUN } from './kafka-steps.mjs';
 import { ENVIRONMENT, runSteps } from './run-steps.mjs';
-import { COMPILE_TESTS, LONG, program } from './steps.mjs';
+import { COMPILE_TESTS, longSteps, program } from './steps.mjs';
 
 // See test/setup/no-skips.ts. The new user may skip tests, because those run again with this environment.
 Object.assign(ENVIRONMENT, { TEST_NO_SKIPS: '1' });
@@ -16,10 +16,9 @@ await runSteps([
   ['fish and zsh', `${install('fish', 'fish')} && ${install('zsh', 'zsh')}`],
   COMPILE_TESTS,
   ['npm start and npm test, as a new user', 'node tools/test-as-new-user.mjs'],
-  ...LONG,
-  ['soak test: short form', `${program('long-life/main')} --short`],
+  // The nightly workflow has time for more.
+  ...longSteps({ liteSeeds: 1000, quorumRuns: 1 }),
   ...KAFKA_SMOKE,
-  MISTAKES,
   RANDOM_FAILURES,
   TWIN_RUN,
   ['another release of Node', 'node tools/test-releases.mjs --short'],

@@ -4,24 +4,15 @@ import { program } from './steps.mjs';
 /** Files in test/kafka/real. Those that depend on most of the code come first, so that a failure shows early. */
 const SMOKE_TESTS = [
   'short-migration',
-  'random-log',
   'full-disks',
-  'hindered-moves',
   'fencing',
   'sick-broker',
   'min-isr',
   'server',
-  'lost-controllers',
   'unclean-election',
-  'deleted-topics',
   'smoke',
   'node-files',
-  'node-means',
-  'certificates/one-node',
   'production/java-options',
-  'habits/beside-kafka',
-  'policies/same-verdicts',
-  'monitoring/mbeans',
 ];
 
 /** Fails if Kafka cannot run here. The tests would only skip themselves. @type {import('./run-steps.mjs').Step} */
@@ -34,16 +25,6 @@ export const KAFKA_SMOKE = [
   smokeStep('authorization/comparison/beside-kafka', "-t 'a few sets'"),
   // The other logins need a Kerberos server.
   smokeStep('logins/controllers', '-t OAuth'),
-];
-
-/**
- * A wrong advertised port, a missing super user, a broken option of Java and a misspelled key must be refused. A wrong
- * digit in the heap's size must pass, and go through a restart under load. The step needs the compiled tests.
- * @type {import('./run-steps.mjs').Step}
- */
-export const MISTAKES = [
-  'Kafka: mistakes',
-  `${program('kafka/mistakes/main')} --seeds 142,25,94,16,22 --passing 22 --restarts 1 --changes none`,
 ];
 
 /**

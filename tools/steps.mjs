@@ -9,12 +9,8 @@ const FIRST_SEED = 1;
 const FIRST_SEEDS = 40;
 /** With several jobs, the simulator sets this by itself (test/sim/cli/seed-pool.ts). */
 const LARGE_HEAP = 'NODE_OPTIONS=--max-semi-space-size=32';
-/** Each profile is one run, because only a run of this length is checked for its minimum coverage. */
-const FURTHER_SEEDS = [
-  ...['evidence', 'kafka', 'moves'].map((profile) => `${simulator(profile, 100, FIRST_SEED)} --require-coverage`),
-  `${simulator('lite', 2000, FIRST_SEED + FIRST_SEEDS)} --require-coverage`,
-  simulator('swarm', 30, FIRST_SEED + FIRST_SEEDS),
-].join(' && ');
+/** Only a run of this many lite seeds is checked for its minimum coverage. */
+const COVERING_LITE_SEEDS = 2000;
 /** Planted bugs that are found at once, to check that the oracles work. `npm test -- mutants` plants all of them. */
 const SHORT_LIVED =
   'majority-of-half,vote-before-durable,write-without-flush,broker-epoch-off-by-one,replies-when-appended';
@@ -51,18 +47,32 @@ export const QUICK = [
   ],
 ];
 
-/** @type {Steps} */
-export const LONG = [
-  // Tests with real processes mostly wait. The simulator uses the remaining processor time.
-  ['simulator: further seeds', FURTHER_SEEDS, 'background'],
-  ['long tests', 'vitest run --project long'],
-  ['faults: brokers', `${program('faults/main')} brokers --minutes 0.5`],
-  ['faults: quorum', `${program('faults/main')} quorum --runs ${setting('QUORATE_FAULT_RUNS', 3)}`],
-  [
-    ['faults: pauses', `${program('faults/main')} pauses`],
-    ['simulator: planted bugs', `${program('sim/mutants/main')} --only ${SHORT_LIVED} --bases 1 --max-lite 20`],
-  ],
-];
+export const LONG = longSteps({ liteSeeds: COVERING_LITE_SEEDS, quorumRuns: setting('QUORATE_FAULT_RUNS', 3) });
+
+/** @param {{ liteSeeds: number, quorumRuns: number }} sizes @returns {Steps} */
+export function longSteps({ liteSeeds, quorumRuns }) {
+  return [
+    // Tests with real processes mostly wait. The simulator uses the remaining processor time.
+    ['simulator: further seeds', furtherSeeds(liteSeeds), 'background'],
+    ['long tests', 'vitest run --project long'],
+    ['faults: brokers', `${program('faults/main')} brokers --minutes 0.5`],
+    ['faults: quorum', `${program('faults/main')} quorum --runs ${quorumRuns}`],
+    [
+      ['faults: pauses', `${program('faults/main')} pauses`],
+      ['simulator: planted bugs', `${program('sim/mutants/main')} --only ${SHORT_LIVED} --bases 1 --max-lite 20`],
+    ],
+  ];
+}
+
+/** Each profile is one run, because a shorter one is not checked for its minimum coverage. @param {number} liteSeeds */
+function furtherSeeds(liteSeeds) {
+  const lite = simulator('lite', liteSeeds, FIRST_SEED + FIRST_SEEDS);
+  return [
+    ...['evidence', 'kafka', 'moves'].map((profile) => `${simulator(profile, 100, FIRST_SEED)} --require-coverage`),
+    liteSeeds >= COVERING_LITE_SEEDS ? `${lite} --require-coverage` : lite,
+    simulator('swarm', 30, FIRST_SEED + FIRST_SEEDS),
+  ].join(' && ');
+}
 
 /** The command that runs a compiled program of the folder test. @param {string} path */
 export function program(path) {

@@ -25,6 +25,10 @@ jobs:
             command: npm test -- kafka
           - name: Kafka's own tests
             command: npm test -- kafka-own --short
+          # A wrong advertised port, a missing super user, a broken option of Java and a misspelled key must be refused.
+          # A wrong digit in the heap's size must pass, and go through a restart under load.
+          - name: Mistakes in files
+            command: npm test -- mistakes --seeds 142,25,94,16,22 --passing 22 --restarts 1 --changes none
           - name: Faults
             command: npm test -- faults brokers --seed "$GITHUB_RUN_NUMBER"
           - name: Soak test
