@@ -28,7 +28,7 @@ const INVARIANTS = {
   W8: 'after the mend, every broker returns',
   W9: 'no controller ends',
   W10: "no message with acks=1 is lost that Kafka's controllers keep, unless a lasting fault forces that",
-  W11: 'the leader epoch increases only with another leader or other replicas',
+  W11: 'the leader epoch increases only with another leader or other replicas, or to drop a follower that is cut off',
   W12: 'what a forced move cuts off is in a saved tail',
   W13: 'clients return only to a broker that knows which leaderships it has lost',
   W14: 'a working broker has its clients back within 3 s of the last reply to its node',
@@ -125,7 +125,7 @@ export class Invariants {
       const change = `${describePartition(old)} became ${describePartition(next)}`;
       trace(change);
       const isSame = old.leader === next.leader && old.replicas.every((id) => next.replicas.includes(id));
-      if (isSame && old.leaderEpoch !== next.leaderEpoch) this.fail('W11', change);
+      if (isSame && old.leaderEpoch !== next.leaderEpoch && !this.#dropsCutOff(old, next)) this.fail('W11', change);
       const loss = this.#world.messages.truncate(next);
       const wasPaused = this.#pausedMs.delete(name);
       if (isPausedIn(after, next)) {
@@ -196,6 +196,21 @@ export class Invariants {
     const isForced = hasHungLong || plan.story === 'chaos' || isBlocked;
     counters.add('check.W10');
     if (producers === 'lossless' || !isForced) this.fail('W10', what);
+  }
+
+  /** With several faults, a blocked port or a lost machine can look like a cut link. */
+  #dropsCutOff(old: PartitionView, next: PartitionView): boolean {
+    const { plan, committed } = this.#world;
+    const isCutOff = (id: number): boolean =>
+      plan.story === 'chaos' ||
+      plan.faults.some(
+        ({ kind, node, peer }) => kind === 'cutLink' && [id, old.leader].every((end) => end === node || end === peer),
+      );
+    const dropped = old.isr.filter((id) => !next.isr.includes(id));
+    // A leader waits for no fenced follower, so that needs no new epoch.
+    return (
+      dropped.length > 0 && dropped.every((id) => isCutOff(id) && committed.view.brokers.get(id)?.fenced === false)
+    );
   }
 
   #noteIsrs({ topics }: AlterPartitionCommand): void {

@@ -33,7 +33,7 @@ export function mustWork({ plan, messages }: SicknessWorld, partition: Partition
     case 'blockedPort':
       return mayMove || (producers === 'acks1' && minIsr > 1);
     case 'cutLink':
-      return isSpare || (producers === 'idempotent' && replicas.length > 2);
+      return replicas.length > minIsr || (producers === 'idempotent' && replicas.length > 2);
     case 'slowDisk':
     case 'slowLink':
       return isSpare && all((topic) => topic.producers === 'idempotent');

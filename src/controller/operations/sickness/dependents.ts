@@ -17,6 +17,8 @@ export interface Dependents {
   readonly staying: Partitions;
   /** They may get another leader now. */
   readonly movable: Partitions;
+  /** Their leaders stay, and may drop a follower at the other end of a broken link. */
+  readonly dropping: Partitions;
   /** It must go on leading them, so it cannot be fenced. */
   readonly pinning: Partitions;
   /** The leaderships that could move, up to a limit. */
@@ -37,6 +39,7 @@ export function noDependents(wasFenced: boolean): Dependents {
     complete: noPartitions(),
     staying: noPartitions(),
     movable: noPartitions(),
+    dropping: noPartitions(),
     pinning: noPartitions(),
     leaderships: [],
     tails: [],

@@ -35,7 +35,7 @@ export function nextStep(decision: Decision, sick: SickCase, found: Dependents):
   const preparation = nextPreparation(decision, sick, found);
   if (preparation !== null) return preparation;
   if (shouldFence(sick, found)) return 'fence';
-  return found.movable.count > 0 ? 'move' : 'rest';
+  return found.movable.count + found.dropping.count > 0 ? 'move' : 'rest';
 }
 
 export function attemptOf(sick: SickCase, found: Dependents): Attempt {

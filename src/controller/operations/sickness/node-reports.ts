@@ -66,6 +66,12 @@ export class NodeReports {
     return report?.hasBroker === true && report.canLockOut !== undefined;
   }
 
+  /** Whether the node's new connections to the broker's port for replicas fail. */
+  cannotConnect(nodeId: number, brokerId: number): boolean {
+    const sightings = this.#entries.get(nodeId)?.report.brokers ?? [];
+    return sightings.some((sighting) => sighting.brokerId === brokerId && sighting.isUnreachable === true);
+  }
+
   canLockOut(nodeId: number): boolean {
     return this.#entries.get(nodeId)?.report.canLockOut === true;
   }

@@ -30,7 +30,8 @@ export function* removalSteps(
   sick: SickCase,
   step: 'fence' | 'move',
 ): Steps {
-  if (nextStep(decision, sick, yield* survey(decision, sick)) !== step) return; // invariant 1
+  const found = yield* survey(decision, sick);
+  if (nextStep(decision, sick, found) !== step) return; // invariant 1
   const { state, options, sessions, departures, now } = decision;
   const { brokerId, removal } = sick;
   const replicas = new SickReplicas(decision, sick);
@@ -45,6 +46,8 @@ export function* removalSteps(
     const leadership = replicas.leadershipAt(row);
     const asFollower = endsFenced ? STAYS : replicas.mediationAt(row);
     const move = leadership === null ? asFollower : replicas.moveOf(row, leadership);
+    const drop = !endsFenced && move.kind === 'stays' ? replicas.dropAt(row) : null;
+    if (drop !== null) builder.addChange(drop);
     if (first.size > 0 && !first.has(row) && replicas.isOrdinary(row, move)) return; // invariant 2
     const change = endsFenced ? replicas.changeForFencing(row, move) : replicas.changeForMove(row, move);
     if (change !== null) builder.addChange(change);
@@ -54,6 +57,7 @@ export function* removalSteps(
   removal.changedMs = now.monotonicMs;
   removal.changeOffset = decision.nextOffset;
   yield* visitReplicas(decision, brokerId, builder, decide);
+  if (step === 'move' && found.dropping.count > 0) sick.stepBack.noteMeasure('drop', sick.finding);
   if (step === 'fence') {
     sick.stepBack.noteMeasure('fencing', sick.finding);
     const reason = `${SYMPTOM_TEXTS[sick.finding.symptom]}; it was fenced at ${timeText(now.wallMs)}`;

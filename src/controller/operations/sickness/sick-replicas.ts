@@ -6,9 +6,12 @@
  * 2. At a fencing, a partition whose leadership may not move keeps its ISR, and waits without a leader.
  * 3. Without a fencing, the broker leaves an ISR only if the replicas on well brokers reach the minimum.
  * 4. Without a fencing, a replica that reaches both ends of a broken link takes over from either end.
- * 5. The leader epoch increases only with another leader. Kafka's coordinators would load their logs again.
+ * 5. The leader epoch increases only with another leader, or by invariant 7. Kafka's coordinators would load their
+ *    logs again.
  * 6. While Kafka's controllers would leave a leader in place, a forced move needs a tail that its node has saved. Only
  *    a blocked port, and the operator, override that.
+ * 7. A leader that stays at one end of a broken link drops the followers that cannot connect to it, if the others reach
+ *    the minimum. It would do so itself after replica.lag.time.max.ms. It stops waiting for them only in a new epoch.
  */
 import { must } from '../../../base/assert.ts';
 import { neededInSync } from '../../../metadata/min-isr.ts';
@@ -83,6 +86,21 @@ export class SickReplicas {
     const successors = this.#wellReplicasAt(row).filter((id) => !this.#isCutOff(id) && !this.#acceptable.isDemoted(id));
     const leadership = { ...this.#logAt(row), leaderEpoch: partitions.leaderEpochOf(row), successors };
     return this.#risk.moveOf(leadership, () => UNKNOWN, 'none');
+  }
+
+  /** Invariant 7, for a partition whose leader stays. null: it drops nobody. */
+  dropAt(row: number): PartitionChangeRecord | null {
+    const { state, sickness } = this.#decision;
+    const { brokerId, mandate } = this.#sick;
+    const leader = state.partitions.leaderOf(row);
+    if (mandate !== 'FORCED_MOVES' || (leader !== brokerId && !this.#isCutOff(leader))) return null;
+    const isAtOtherEnd = (id: number): boolean => (leader === brokerId ? this.#isCutOff(id) : id === brokerId);
+    const partition = partitionAt(state, this.#topicAt(row), row);
+    const isr = partition.isr.filter((id) => !isAtOtherEnd(id) || !sickness.reports.cannotConnect(id, leader));
+    if (isr.length === partition.isr.length || isr.length < this.#neededAt(row)) return null;
+    const rules = rulesFor(this.#decision, this.#topicAt(row).name, () => true);
+    const change = buildPartitionChange(partition, { ...goalOf(partition, 'ONLINE'), isr }, rules);
+    return change === null ? null : { ...change, leader: change.leader ?? leader };
   }
 
   /** Whether the election at any other fencing would have the same result. */

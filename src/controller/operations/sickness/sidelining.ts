@@ -135,8 +135,9 @@ export class Sidelining {
 }
 
 /** The lock-out of a broker that is fenced already belongs to that fencing. */
-function measureOf(step: Step, { wasFenced }: Dependents): Measure | null {
+function measureOf(step: Step, { wasFenced, dropping }: Dependents): Measure | null {
   if (step === 'fence') return 'fencing';
+  if (step === 'move') return dropping.count > 0 ? 'drop' : null;
   return step === 'compare' && !wasFenced ? 'lockOut' : null;
 }
 

@@ -87,6 +87,28 @@ test.each(['port', 'client-port', 'hung-disk'] as const)('%s: never moves a loss
   expect([nodes.partitions.map(({ leader }) => leader), nodes.fenced, nodes.endOrders]).toEqual([[1, 2, 2], [], []]);
 });
 
+/** Brokers 2 and 3 cannot be fenced, because each has the only replica of a partition. */
+function cutBetweenNeededBrokers(): ReportingNodes {
+  const nodes = new ReportingNodes([[2, 3, 1], [3, 2, 1], [2, 3], [2], [3]]);
+  expect(changeSettings(nodes.world, ALL_BROKERS, { [LOSSLESS_TOPICS]: 't*' })).toBeNull();
+  nodes.inject({ kind: 'cut', node: 2, other: 3 });
+  return nodes;
+}
+
+test('a leader that stays at a broken link drops its cut-off follower in a new epoch, but not below the minimum', () => {
+  const nodes = cutBetweenNeededBrokers();
+  nodes.pass(5_000);
+  expect([nodes.layout, nodes.fenced]).toEqual([['2: 1,2', '3: 1,3', '2: 2,3', '2: 2', '3: 3'], []]);
+  expect(nodes.partitions.map(({ leaderEpoch }) => leaderEpoch)).toEqual([1, 1, 0, 0, 0]);
+});
+
+test('steps back if a dropped follower keeps coming back', () => {
+  const nodes = cutBetweenNeededBrokers();
+  nodes.pass(20_000, () => nodes.catchUp());
+  expect(nodes.partitions.map(({ leaderEpoch }) => leaderEpoch)).toEqual([3, 3, 0, 0, 0]);
+  expect(nodes.sicknessOf(3)?.done).toContain('The controller has stepped back');
+});
+
 test.each(['a b', 'a,,b', '*a', 'a;b'])('rejects "%s" as the lossless topics', (value) => {
   const { world } = mixed();
   expect(changeSettings(world, ALL_BROKERS, { [LOSSLESS_TOPICS]: value })).toMatchObject({ code: 'INVALID_CONFIG' });
