@@ -215,10 +215,15 @@ export class Watch {
   #diskCondition(operation: DiskOperation): Condition {
     const { truth } = this.#world;
     const { nodeId } = this.#process;
-    if (operation === 'APPEND' && truth.has(nodeId, 'hungXfs')) return 'prompt';
+    if (operation === 'APPEND' && truth.has(nodeId, 'hungXfs')) return this.#isThrottled(nodeId) ? 'slow' : 'prompt';
     if (truth.isDiskHung(nodeId)) return 'blocked';
     if (truth.has(nodeId, 'busyDisk')) return 'queued';
     return truth.has(nodeId, 'slowDisk') ? 'slow' : 'prompt';
+  }
+
+  /** In some runs, Linux lets a few writes through to a hung device. Some of the broker's threads then stay free. */
+  #isThrottled(nodeId: number): boolean {
+    return this.#world.plan.seed % 8 === 5 && this.#world.truth.has(nodeId, 'hungXfs');
   }
 
   /** A node cannot reach the load balancer of its own broker's port for clients. It needs none for the other port. */
@@ -239,6 +244,7 @@ export class Watch {
     if (!listens || !this.#reaches(brokerId, port)) return 'unreachable';
     if (brokers.get(brokerId)?.responds !== true || brokers.get(brokerId)?.isLockedOut === true) return 'blocked';
     if (truth.isPresent('longQueue') && brokerId === this.#world.loadedBroker) return 'queued';
+    if (this.#isThrottled(brokerId)) return 'prompt';
     // A hung device blocks all of the broker's threads. In half of the runs, so does a hung disk.
     if (truth.isDeviceHung(brokerId) || (plan.seed % 2 === 0 && truth.isDiskHung(brokerId))) return 'blocked';
     return truth.isLinkSlow(nodeId, brokerId) ? 'slow' : 'prompt';

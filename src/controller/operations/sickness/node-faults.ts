@@ -6,6 +6,7 @@
  * 2. A flush alone is no reason to act, because Kafka does not wait for it. Nor is a disk that is busy with other work.
  * 3. A flush that waits shows a hung device for as long as the broker has been stuck too. Its heartbeats do not count
  *    against that, because they need no disk.
+ * 4. Appends that are slow while a flush waits at an idle device count as stuck. Linux still lets a few writes through.
  */
 import type { DiskSighting, ReportNodeCommand } from '../../../schema/commands/commands.ts';
 import { allDisksHungMs, isStallOfDisk, LASTING_MS } from '../../../schema/stalls.ts';
@@ -19,7 +20,7 @@ export function findOnOwnNode(
   around: Circumstances,
 ): Finding | null {
   const { nodeId: brokerId } = report;
-  const disks = around.checksDisks(report) ? report.disks : [];
+  const disks = around.checksDisks(report) ? report.disks.map((disk) => withThrottling(disk, report.disks)) : [];
   const appends = disks.filter(({ operation }) => operation === 'APPEND');
   // A broker that cannot flush cannot follow a new active controller. It goes on serving, but misses its session.
   const brokerStuckMs = around.hasMissedSession(brokerId) ? Number.POSITIVE_INFINITY : (views?.own?.waitingMs ?? 0);
@@ -46,6 +47,13 @@ export function findOnOwnNode(
     return findingOf(severity.isStall ? 'DISK_HUNG' : 'DISK_SLOW', severity, diskText(brokerId, disk, severity));
   }
   return frozen.value < NOTABLE ? null : findingOf('FROZEN', frozen, ownText(brokerId, frozenMs));
+}
+
+/** Invariant 4. */
+function withThrottling(disk: DiskSighting, all: readonly DiskSighting[]): DiskSighting {
+  const flush = all.find(({ path, operation }) => path === disk.path && operation === 'FLUSH');
+  if (disk.operation !== 'APPEND' || flush === undefined || flush.isBusy === true) return disk;
+  return { ...disk, waitingMs: Math.max(disk.waitingMs, Math.min(disk.slowForMs, flush.waitingMs)) };
 }
 
 /** The part of a disk's delay that holds the broker up; null: none. */

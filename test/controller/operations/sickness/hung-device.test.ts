@@ -30,6 +30,7 @@ function hang(nodes: ReportingNodes, faults: readonly Fault[] = [STUCK_FLUSH, ST
 test.each<[string, readonly Fault[]]>([
   ['appends wait', [{ kind: 'hung-disk', node: 1 }]],
   ['only flushes and the broker wait', [STUCK_FLUSH, STUCK_BROKER]],
+  ['flushes wait and appends are slow', [STUCK_FLUSH, { kind: 'slow-disk', node: 1, operation: 'APPEND' }]],
 ])("moves the idempotent topics on the followers' evidence if %s, and fences the broker once", (_, faults) => {
   const nodes = hang(cluster(), faults);
   expect([nodes.sick, nodes.layout]).toEqual([['1 DISK_HUNG SIDELINED'], T0_WAITS]);
