@@ -1,6 +1,7 @@
 import type { CliIo } from './cli-io.ts';
 import { EXIT_CODES } from './exit-codes.ts';
 import type { OutputFormat } from './options.ts';
+import { wrapLine } from './wrap-line.ts';
 
 /** The environment of a running command. It prints results: as text, or the same data as JSON or YAML. */
 export class CliContext {
@@ -28,8 +29,14 @@ export class CliContext {
   readonly print = (data: unknown, text: () => readonly string[]): void => {
     if (this.format === 'yaml') this.io.out(this.#yamlText(data));
     else if (this.format === 'json') this.io.out(`${JSON.stringify(data)}\n`);
-    else for (const line of text()) this.io.out(`${line}\n`);
+    else for (const line of this.#wrapped(text())) this.io.out(`${line}\n`);
   };
+
+  /** Scripts get each line whole. */
+  #wrapped(lines: readonly string[]): readonly string[] {
+    const columns = this.io.columns();
+    return columns === null ? lines : lines.flatMap((line) => wrapLine(line, columns));
+  }
 
   /** Prints one item of a stream. */
   readonly printItem = (data: unknown, text: () => string): void => {

@@ -1,4 +1,5 @@
 /** Runs the program with its arguments and returns the exit code. An error becomes one clear line. */
+
 import { fileURLToPath } from 'node:url';
 import { Command, CommanderError, Help } from '@commander-js/extra-typings';
 import { type ErrorCode, messageOf, QuorateError } from '../base/error.ts';
@@ -12,6 +13,7 @@ import { EXIT_CODES, type ExitCode, exitCodeOf } from './exit-codes.ts';
 import { COMMON_HEADING, HELP_TEXT, option, outputFormat } from './options.ts';
 import { splitShortOptions } from './short-options.ts';
 import { forExcessArgument, withSuggestion } from './suggestions.ts';
+import { wrapLine } from './wrap-line.ts';
 
 export async function runCli(given: readonly string[], io: CliIo): Promise<number> {
   const context = new CliContext(io);
@@ -104,7 +106,10 @@ function report(io: CliIo, args: readonly string[], code: ErrorCode, message: st
   }
   const name = QUIET_CODES.includes(code) ? '' : `${code}: `;
   const label = io.color ? '\u001b[31merror:\u001b[0m' : 'error:';
-  for (const line of message.split('\n')) io.err(`${label} ${name}${line}\n`);
+  for (const line of message.split('\n')) {
+    const wrapped = wrapLine(`error: ${name}${line}`, io.columns() ?? Number.POSITIVE_INFINITY);
+    io.err(`${wrapped.join('\n').replace('error:', label)}\n`);
+  }
 }
 
 /** Also works if the arguments could not be parsed. */
