@@ -55,11 +55,7 @@ const DIFFERENCES: readonly Difference[] = [
   },
   {
     only: { hasPlugins: true },
-    text: "The controller's plug-ins have their own JVM, log only warnings, and get no dynamic configs. Configure them in the file (docs/plugins.md).",
-  },
-  {
-    only: { hasPlugins: true },
-    text: 'Plug-ins and tokens are checked only when a connection between controllers opens. Restart the nodes to withdraw such a right.',
+    text: "The controller's plug-ins run in a JVM of their own, and their log lines appear as the event plugin-output (docs/plugins.md).",
   },
 ];
 

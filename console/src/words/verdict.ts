@@ -31,7 +31,7 @@ export function refusedHeadline(message: string): Headline {
 }
 
 /** The beginning of a message that the headline already says. */
-const NO_LEADER = /^no leader (\(.*?\): (?=\d+ of the )|of Kafka's controllers answers: )/;
+const NO_LEADER = /^no leader(( \(.*?\))?: (?=\d+ of the )| of Kafka's controllers answers: )/;
 
 /**
  * The last tick and the counts are newer than the verdict, so they win: a lost leader or a fenced broker shows at once.

@@ -29,7 +29,8 @@ export async function history({ io, print }: CliContext, options: OptionsOf<type
       })),
     );
   });
-  for (const { outcome } of results) if (typeof outcome === 'string') io.err(`warning: no history: ${outcome}\n`);
+  for (const { outcome } of results)
+    if (typeof outcome === 'string') io.err(`warning: the history of one controller is missing: ${outcome}\n`);
   const histories = results.flatMap(({ outcome }) => (typeof outcome === 'string' ? [] : [outcome]));
   if (histories.length === 0) {
     const queried = results.map(({ address }) => address).join(', ');

@@ -16,6 +16,7 @@ import { confirm, YES } from '../confirm.ts';
 import { idNumber, option } from '../options.ts';
 import { restoredPartitionsText, TRUST_ISR } from '../restored-partitions.ts';
 import { ALLOW_OLDER } from '../snapshot/allow-older.ts';
+import { countsText } from '../storage/state-text.ts';
 import { restoredJobText } from '../unfinished-moves.ts';
 
 export const RECOVER = [
@@ -75,7 +76,7 @@ function foundText(node: NodeConfig, { found, voter }: RecoveryPlan): string[] {
     `Directory ${node.dir} of controller ${voter.id}:`,
     `  log ends at offset ${end.offset}, epoch ${end.epoch}, written ${when}`,
     `  voters: ${voters.map(({ id }) => id).join(', ')}`,
-    `  ${topics} topics with ${partitions} partitions, ${brokers} brokers`,
+    `  ${countsText({ topics, partitions, brokers })}`,
   ];
 }
 

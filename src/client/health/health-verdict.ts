@@ -111,9 +111,12 @@ function noLeader(controllers: readonly SurveyedController[], why: string): Heal
   const reachable = controllers.filter(({ status }) => typeof status !== 'string').length;
   const all = controllers.length;
   const sum = `${reachable} of the ${all} controllers known here ${reachable === 1 ? 'answers' : 'answer'}`;
-  const isEnough = reachable >= majorityOf(all);
-  const what = isEnough ? `${sum}, enough to elect one` : `${sum}, and a majority of the voters is needed`;
-  return { code: 'no-leader', message: `no leader (${why}): ${what}; ${adviceWithoutLeader(controllers)}` };
+  // Without a majority, `why` would only add the details of a timeout.
+  const what =
+    reachable >= majorityOf(all)
+      ? `no leader (${why}): ${sum}, enough to elect one`
+      : `no leader: ${sum}, and a majority of the voters is needed`;
+  return { code: 'no-leader', message: `${what}; ${adviceWithoutLeader(controllers)}` };
 }
 
 function clusterIdProblems(controllers: readonly SurveyedController[]): HealthProblem[] {

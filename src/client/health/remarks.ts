@@ -32,7 +32,9 @@ export function remarksOn(findings: HealthFindings): string[] {
   for (const { id, address, status } of controllers) {
     if (typeof status !== 'string' || (id !== null && silent.has(id))) continue;
     remarks.push(
-      `${id === null ? `the controller at ${address}` : `controller ${id}`} cannot be reached from here: ${status}`,
+      id === null
+        ? `the controller at ${address} cannot be reached from here: ${status.replace(`${address}: `, '')}`
+        : `controller ${id} cannot be reached from here: ${status}`,
     );
   }
   // Kafka's observers are its brokers, which are always a few records behind.

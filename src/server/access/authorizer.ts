@@ -42,7 +42,7 @@ export interface AuthorizerOptions {
 }
 
 const CERTIFICATE =
-  'Use a certificate from an authority of this listener (caFile in security.listeners of the controllers)';
+  'Use a certificate from an authority that the controllers trust: ssl.truststore.location in their server.properties, or caFile in a cluster.yaml';
 
 export class Authorizer {
   readonly #principals: Principals;

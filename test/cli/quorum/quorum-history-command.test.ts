@@ -51,7 +51,7 @@ test('merges the histories of all controllers by time, and names unreachable one
     '2026-01-02T03:04:05.012Z|2|7|candidate|leader|2|election-won|elected by 1, 2',
     '',
   ]);
-  expect(err).toBe('warning: no history: 127.0.0.1:19093: refused\n');
+  expect(err).toBe('warning: the history of one controller is missing: 127.0.0.1:19093: refused\n');
 });
 
 test('shows only one controller with --controller-id, and the same data with -o json', async () => {

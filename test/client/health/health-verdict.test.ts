@@ -130,7 +130,7 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
   [
     'reports that there is no leader because the majority is down',
     { ...NO_LEADER, controllers: [responses(1), isSilent(2), isSilent(3)] },
-    'no-leader: no leader (nobody knows one): 1 of the 3 controllers known here answers, and a majority',
+    'no-leader: no leader: 1 of the 3 controllers known here answers, and a majority',
     'remark: controller 2 cannot be reached from here: connection refused',
     'remark: controller 3 cannot be reached from here: connection refused',
     'can lose null',

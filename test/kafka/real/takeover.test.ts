@@ -56,7 +56,7 @@ describe.skipIf(problem !== null)("metadata of Kafka's own controllers", () => {
 
     const said = await sendDuring(cluster.takeOver('adopt'));
     expect(said).toContain(`cluster ${cluster.clusterId}`);
-    expect(said).toContain('1 topics with 3 partitions, 2 brokers');
+    expect(said).toContain('1 topic with 3 partitions, 2 brokers');
 
     await create('after', 2);
     const reader = await GroupReader.start(cluster.brokers, 'readers', 'orders');

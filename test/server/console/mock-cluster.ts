@@ -178,7 +178,7 @@ export class MockCluster {
       message: `voter ${id} has not fetched for 9.3 s and does not answer (127.0.0.1:${19090 + id}: connection refused): start it, or see its log`,
     }));
     if (this.leaderId === null) {
-      const message = `no leader (none is known): ${living} of the ${count} controllers known here answer, and a majority of the voters is needed; an election is under way`;
+      const message = `no leader: ${living} of the ${count} controllers known here answer, and a majority of the voters is needed; an election is under way`;
       problems.unshift({ code: 'no-leader', message });
     }
     for (const { id, state, reason, sickness } of this.brokers) {
