@@ -2,7 +2,7 @@
 // `npm ci`.
 import { FETCH_KAFKA, KAFKA_SMOKE, RANDOM_FAILURES, TWIN_RUN } from './kafka-steps.mjs';
 import { ENVIRONMENT, runSteps } from './run-steps.mjs';
-import { COMPILE_TESTS, longSteps, program } from './steps.mjs';
+import { COMPILE_TESTS, longSteps } from './steps.mjs';
 
 // See test/setup/no-skips.ts. The new user may skip tests, because those run again with this environment.
 Object.assign(ENVIRONMENT, { TEST_NO_SKIPS: '1' });
@@ -24,7 +24,6 @@ await runSteps([
   RANDOM_FAILURES,
   TWIN_RUN,
   ['another release of Node', 'node tools/test-releases.mjs --short'],
-  ["Kafka's own tests", `${program('kafka/own/main')} --short`],
 ]);
 
 /** The command that installs a Debian package if its program is missing. @param {string} name @param {string} debian */

@@ -3,7 +3,7 @@
  * The exit code is 1 if a test fails on Quorate's controllers but passes on Kafka's, and differences.ts has no reason
  * for it.
  *
- * `-- CLASS` or `-- 'CLASS#METHODS'` (a regular expression) runs these tests only, `-- --short` those that CI runs.
+ * `-- CLASS` or `-- 'CLASS#METHODS'` (a regular expression) runs these tests only, `-- --short` the nightly ones.
  * Without either it runs every class that starts a cluster. `--both` runs all of them on Kafka's controllers too, not
  * only those that fail on Quorate's.
  */
@@ -45,7 +45,6 @@ for (const result of failed) {
   if (unexplained.includes(result)) console.log(`  ${message?.slice(0, 900)}\n  ${where?.join('\n  ')}`);
 }
 printClasses();
-// CI reads this line.
 const passed = quorate.filter(({ state }) => state === 'passed').length;
 const skipped = quorate.length - passed - unexplained.length;
 console.log(`\n${passed} passed, ${unexplained.length} failed, ${skipped} skipped`);
