@@ -20,6 +20,7 @@ import { ROLE_CHANGE_CAUSES } from '../../src/raft/role-change-reason.ts';
 import { CONTROLLER_METRICS } from '../../src/server/metrics/controller-metrics.ts';
 import { SHADOW_METRICS } from '../../src/server/metrics/shadow-metrics.ts';
 import { STRIMZI_METRICS } from '../../src/server/metrics/strimzi-metrics.ts';
+import { anchorsIn } from '../../tools/tidy/dead-links.mjs';
 import { protoType } from '../schema/proto.ts';
 import type { NameLists } from './name-lists.ts';
 
@@ -48,6 +49,7 @@ export async function presentSurface(): Promise<NameLists> {
     ['causes of role changes', Object.keys(ROLE_CHANGE_CAUSES)],
     ['alerts', matchesIn(read('deploy/prometheus/alerts.yml'), /- alert: (\w+)/g)],
     ...packageEntries(),
+    ...anchorEntries(),
   ]);
 }
 
@@ -128,6 +130,12 @@ function packageEntries(): Entry[] {
     ['package entries', [...Object.keys(bin), ...Object.keys(exports), ...files]],
     ['package files', [...folders.flatMap(filesIn), ...examples].filter((path) => !path.includes('/.'))],
   ];
+}
+
+/** Others link to the headings of the manual, and so do the messages of earlier releases. */
+function anchorEntries(): Entry[] {
+  const pages = ['README.md', ...filesIn('docs').filter((path) => path.endsWith('.md'))];
+  return pages.map((page) => [`anchors ${page}`, anchorsIn(read(page))]);
 }
 
 function filesIn(folder: string): string[] {

@@ -56,6 +56,11 @@ function headingsOf(page) {
   return known;
 }
 
+/** Those of all headings but the page's title. @param {string} text Markdown. @returns {string[]} */
+export function anchorsIn(text) {
+  return [...text.matchAll(/^##+ (.+)$/gm)].map(([, heading = '']) => anchorOf(heading));
+}
+
 /** The anchor that GitHub creates for a heading. @param {string} heading */
 function anchorOf(heading) {
   return heading
