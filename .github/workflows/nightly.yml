@@ -18,7 +18,11 @@ jobs:
       matrix:
         include:
           - name: Long tests
-            command: QUORATE_ALL_BUGS=1 npm run test:long
+            command: QUORATE_ALL_BUGS=1 npm test -- long
+          - name: Planted bugs
+            command: npm test -- mutants
+          - name: Examples of the manual
+            command: npm test -- manual
           - name: Node releases
             command: npm test -- releases
           - name: Kafka brokers
@@ -64,6 +68,90 @@ jobs:
           name: sim-failures-${{ strategy.job-index }}
           path: sim-failures
           if-no-files-found: ignore
+
+  machines:
+    name: ${{ matrix.name }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - name: Random failures
+            command: npm test -- machines --seed "$GITHUB_RUN_NUMBER" --minutes 20
+          - name: Twin runs
+            command: npm test -- twins --runs 3 --kafka-runs 2
+          - name: Twin runs of hung devices
+            command: npm test -- twins --runs 3 --kafka-runs 2 hung-xfs hung-xfs-active hung-ext4 hung-ext4-active hung-disk-return
+          - name: Twin runs of networks
+            command: npm test -- twins --runs 3 --kafka-runs 2 balanced-pause lost-zone cut-zones lost-zone-active cut-zones-active distant distant-crash distant-pause
+          - name: Rolling restarts
+            command: npm test -- restarts
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+          # An upgrade begins with the last release, which is built from its commit.
+          fetch-depth: 0
+      - uses: ./.github/actions/install
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: '17'
+      - run: sudo apt-get install -yq --no-install-recommends nftables xfsprogs python3-venv
+      - run: python3 -m venv "$RUNNER_TEMP/python" && "$RUNNER_TEMP/python/bin/pip" install confluent-kafka
+      # The tests create network namespaces and mount disks.
+      - run: sudo env "PATH=$RUNNER_TEMP/python/bin:$PATH" "JAVA_HOME=$JAVA_HOME" ${{ matrix.command }}
+
+  kubernetes:
+    name: ${{ matrix.name }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - name: Helm chart
+            command: npm test -- kubernetes
+          - name: Pods
+            command: npm test -- pods
+          - name: Strimzi
+            command: npm test -- strimzi
+    env:
+      QUORATE_TEST_REPOSITORY: docker.io/library
+      STRIMZI_NAMESPACE: strimzi
+      STRIMZI_IMAGE: quay.io/strimzi/kafka:1.2.0-kafka-4.3.1
+      STRIMZI_QUORATE_IMAGE: quorate-strimzi:test
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/install
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: '17'
+      - name: Install Helm and the servers of Kubernetes
+        run: |
+          conda create -yq -p "$RUNNER_TEMP/tools" --override-channels -c conda-forge kubernetes-helm kubernetes-server kubernetes-client etcd
+          echo "$RUNNER_TEMP/tools/bin" >>"$GITHUB_PATH"
+      - name: Start a cluster that has the images
+        if: matrix.name != 'Helm chart'
+        run: |
+          version=$(node -p 'require("./package.json").version')
+          npm run release -- images
+          kind create cluster --kubeconfig "$RUNNER_TEMP/kubeconfig" --wait 5m
+          kind load docker-image "quorate:$version" "quorate-server:$version"
+          echo "KUBECONFIG=$RUNNER_TEMP/kubeconfig" >>"$GITHUB_ENV"
+      - name: Install Strimzi's operator
+        if: matrix.name == 'Strimzi'
+        run: |
+          version=$(node -p 'require("./package.json").version')
+          docker build -t "$STRIMZI_QUORATE_IMAGE" --build-arg STRIMZI_IMAGE --build-arg "QUORATE_IMAGE=quorate:$version" deploy/strimzi
+          kind load docker-image "$STRIMZI_QUORATE_IMAGE"
+          helm install strimzi oci://quay.io/strimzi-helm/strimzi-kafka-operator --version 1.2.0 --wait \
+            --namespace "$STRIMZI_NAMESPACE" --create-namespace --set fullReconciliationIntervalMs=20000
+      - run: ${{ matrix.command }}
 
   containers:
     name: Images and archive

@@ -1,0 +1,22 @@
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+
+/** Parts of suites that run as a whole. */
+const PARTS: Readonly<Record<string, string>> = { unit: '', e2e: '', 'kafka-smoke': 'kafka' };
+
+const help = execFileSync(process.execPath, ['tools/test.mjs', '--help'], { encoding: 'utf8' });
+const suites = help.match(/(?<=^ {2})[a-z][\w-]*/gm) ?? [];
+
+test('every suite runs in the nightly workflow', () => {
+  const nightly = readFileSync('.github/workflows/nightly.yml', 'utf8');
+  // `.ci/run` runs `npm test` itself, whose suite has the empty name.
+  const running = ['', ...(nightly.match(/(?<=^[^#\n]*npm test -- )[\w-]+/gm) ?? [])];
+  expect(suites).toContain('twins');
+  expect(suites.filter((suite) => !running.includes(PARTS[suite] ?? suite))).toEqual([]);
+});
+
+test('CONTRIBUTING.md describes every suite', () => {
+  const page = readFileSync('CONTRIBUTING.md', 'utf8');
+  expect(suites.filter((suite) => !page.includes(`\`${suite}`))).toEqual([]);
+});
