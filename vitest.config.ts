@@ -19,6 +19,8 @@ const KUBERNETES = 'test/kubernetes/real/**/*.test.ts';
 const STRIMZI = 'test/strimzi/**/*.test.ts';
 /** They need a cluster of Kubernetes that has the images. */
 const PODS = 'test/kubernetes/pods/**/*.test.ts';
+/** They run the examples of the manual. */
+const MANUAL = 'test/manual/*.session.ts';
 /** Gives the property tests the same seed in every run. */
 const SEED = 'test/seed.ts';
 
@@ -94,6 +96,7 @@ export default defineConfig({
           fileParallelism: false,
         },
       },
+      { resolve, test: { ...processTimeouts, name: 'manual', include: [MANUAL], fileParallelism: false } },
       { test: { ...processTimeouts, name: 'containers', include: [CONTAINERS], fileParallelism: false } },
       { test: { name: 'strimzi', include: [STRIMZI], testTimeout: 1_800_000, hookTimeout: 900_000 } },
     ],

@@ -56,6 +56,10 @@ await runTask('npm test', {
     help: 'real Kafka brokers on Quorate; the arguments go to vitest (needs Java and Maven)',
     steps: (args) => [BUILD, FETCH_KAFKA, ['Kafka brokers', `vitest run --project kafka ${args}`]],
   },
+  manual: {
+    help: 'the examples of the manual; the arguments go to vitest (needs Java, Maven and Chromium)',
+    steps: (args) => [BUILD, FETCH_KAFKA, ['the manual', `vitest run --project manual ${args}`]],
+  },
   machines: {
     help: "Kafka's clients on three nodes that fail at random; --help lists the options (needs root, Java and Maven)",
     steps: (args) => [BUILD_FOR_TESTS, ['random failures', `${program('machines/random-failures/main')} ${args}`]],

@@ -26,8 +26,8 @@ test('the server.properties for a new cluster is accepted without warnings', () 
   expect([config.controllers.map(({ id }) => id), warnings]).toEqual([[1, 2, 3], []]);
 });
 
-test('the README runs the load generator of the release that dev fetches', () => {
-  expect(readFileSync('README.md', 'utf8')).toContain(`/.cache/quorate/kafka/${KAFKA_VERSION}/*`);
+test('the manual runs the load generator of the release that dev fetches', () => {
+  expect(readFileSync('docs/outages.md', 'utf8')).toContain(`/.cache/quorate/kafka/${KAFKA_VERSION}/*`);
 });
 
 test('each decision that differs from Kafka names twin cases and tests that exist', () => {

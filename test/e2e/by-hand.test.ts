@@ -1,4 +1,4 @@
-/** Types the README's `sh` blocks into a shell. Only the ports differ. */
+/** Types the `sh` blocks of docs/controllers.md into a shell. Only the ports differ. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -15,14 +15,17 @@ type Topics = readonly { readonly partitions: readonly { readonly leader: number
 
 const cwd = scratchForAllTests();
 
-test("the README's commands start a cluster by hand, which replaces a killed leader", async () => {
+test("the manual's commands start a cluster by hand, which replaces a killed leader", async () => {
   const [base = 0] = await freePorts(5);
   const controllers = [0, 1, 2].map((index) => `127.0.0.1:${base + index}`);
   const yaml = readFileSync('cluster.yaml', 'utf8').replace(/:1909([123])/g, (_, n) => `:${base + Number(n) - 1}`);
   writeFileSync(join(cwd, 'cluster.yaml'), yaml);
   for (const name of ['bin', 'examples']) symlinkSync(resolve(name), join(cwd, name));
-  const readme = readFileSync('README.md', 'utf8').replace('1919$n', `$((${base + 2} + n)) --bootstrap ${controllers}`);
-  const [start, use, stop, ...others] = [...readme.matchAll(/```sh\n(.*?)```/gs)].map(([, block]) => block);
+  const page = readFileSync('docs/controllers.md', 'utf8').replace(
+    '1919$n',
+    `$((${base + 2} + n)) --bootstrap ${controllers}`,
+  );
+  const [start, use, stop, ...others] = [...page.matchAll(/```sh\n(.*?)```/gs)].map(([, block]) => block);
   expect(others).toEqual([]);
 
   const shell = spawn('bash', { cwd, detached: true });

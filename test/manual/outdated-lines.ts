@@ -1,0 +1,15 @@
+/** Compares the output in the manual with that of a new run, apart from what differs in every run. */
+
+/** The lines that `output` does not contain. Their order and their line breaks do not count. */
+export function outdatedLines(shown: readonly string[], output: string): readonly string[] {
+  const present = outline(output);
+  return shown.filter((line) => !present.includes(outline(line)));
+}
+
+/** The words of a text, without ids, numbers, units and the endings of plurals. */
+function outline(text: string): string {
+  return text
+    .replace(/(?<![\w-])[\w-]{22}(?![\w-])|\b[\da-f]{8,}\b/g, '')
+    .replace(/\b(?:ms|s|min|bytes|[KMG]?i?B)\b/g, '')
+    .replace(/s\b|[^A-Za-z]/g, '');
+}
