@@ -1,5 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { CliContext } from '../../src/cli/cli-context.ts';
+import type { CliIo } from '../../src/cli/cli-io.ts';
 import { wrapLine } from '../../src/cli/wrap-line.ts';
 import { run } from './run-in-process.ts';
 
@@ -45,8 +47,24 @@ test('changes nothing but the spaces between words', () => {
   );
 });
 
-test('a command wraps its result only at a terminal', async () => {
-  const validate = ['config', 'validate', '-c', 'cluster.yaml'];
-  const [piped, shown] = [await run(validate), await run(validate, { columns: 30 })];
-  expect(shown.out.split('\n').length).toBeGreaterThan(piped.out.split('\n').length);
+test.each([
+  [20, 'Why: The broker has\n     stopped.\n'],
+  [null, 'Why: The broker has stopped.\n'],
+])('prints a result for a terminal of %s columns', (columns, expected) => {
+  let printed = '';
+  const io: Partial<CliIo> = {
+    columns: () => columns,
+    out: (text) => {
+      printed += text;
+    },
+  };
+  new CliContext(io as CliIo).print({}, () => ['Why: The broker has stopped.']);
+  expect(printed).toBe(expected);
+});
+
+test('wraps an error only at a terminal', async () => {
+  const list = ['topics', 'list', '--bootstrap-server', 'controller:1'];
+  const [piped, shown] = [await run(list), await run(list, { columns: 20 })];
+  expect(piped.err).not.toContain('\n       ');
+  expect(shown.err).toContain('\n       ');
 });
