@@ -22,6 +22,10 @@ test('ids, numbers, units and line breaks do not outdate an output', () => {
   expect(outdatedLines(shown, 'Cluster _k-3OEVBNTcwNTJENDM2Qg has 12 partitions, since 1.5 s')).toEqual([]);
 });
 
+test('the order of a list does not outdate an output', () => {
+  expect(outdatedLines(['Voters: 1 leader, 2 in-step'], 'Voters: 1 in-step, 2 leader')).toEqual([]);
+});
+
 test('other words outdate an output', () => {
   expect(outdatedLines(['Healthy: yes', 'Leader: 1'], 'Healthy: no\nLeader: 2')).toEqual(['Healthy: yes']);
 });

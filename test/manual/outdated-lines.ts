@@ -3,7 +3,12 @@
 /** The lines that `output` does not contain. Their order and their line breaks do not count. */
 export function outdatedLines(shown: readonly string[], output: string): readonly string[] {
   const present = outline(output);
-  return shown.filter((line) => !present.includes(outline(line)));
+  return shown.filter((line) => partsOf(line).some((part) => !present.includes(outline(part))));
+}
+
+/** The order of a list can differ too, as when another controller leads. */
+function partsOf(line: string): readonly string[] {
+  return line.includes(', ') ? line.split(/[,:] /) : [line];
 }
 
 /** The words of a text, without ids, numbers, units and the endings of plurals. */
