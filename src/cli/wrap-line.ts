@@ -10,7 +10,8 @@ const WORD = /\S*`[^`]+`\S*|(?:quorate [a-z]|kafka-[a-z.-]+ --).*?(?:[.,;)](?= )
 export function wrapLine(line: string, columns: number): readonly string[] {
   if (line.length <= columns || /[\t\n]/.test(line)) return [line];
   const head = (HEAD.exec(line) ?? SENTENCE.exec(line))?.[0];
-  if (head === undefined || head.length > columns / 2) return [line];
+  // A terminal whose size is not known reports 0 columns.
+  if (head === undefined || head.length >= columns / 2) return [line];
   const texts: string[] = [];
   for (const word of line.slice(head.length).match(WORD) ?? []) {
     const longer = `${texts.at(-1)} ${word}`;

@@ -12,6 +12,10 @@ test('continues below the text of a label', () => {
   ]);
 });
 
+test('wraps nothing at a terminal whose size is not known', () => {
+  expect(wrapLine('Created topic orders.', 0)).toEqual(['Created topic orders.']);
+});
+
 test('never breaks a command', () => {
   expect(wrapLine('To let it return now, run: quorate brokers promote 3 --yes. Then wait.', 30)).toEqual([
     'To let it return now, run:',
