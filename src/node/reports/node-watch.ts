@@ -240,7 +240,7 @@ export class NodeWatch {
       brokers: this.#brokers.sightings(nowMs).filter((sighting) => !this.#hasEnded(sighting)),
       clientPorts: this.#clientPorts.sightings(nowMs).filter((sighting) => !this.#hasEnded(sighting)),
       ...(this.#listeners && { listeners: this.#listeners.report }),
-      idempotentTopics: this.#reading.topics,
+      ...this.#reading.topics,
       ...(this.#options.run && { run: this.#options.run.report() }),
     };
   }

@@ -107,6 +107,8 @@ export interface ReportNodeCommand {
   readonly clientPorts?: readonly BrokerSighting[] | undefined;
   /** The topics whose newest batches on this node are all of idempotent producers. Sent only on request. */
   readonly idempotentTopics?: readonly string[] | undefined;
+  /** Those with a transaction among them, or with a log that cannot be read. Sent when all logs have been read. */
+  readonly transactionalTopics?: readonly string[] | undefined;
   /** Left out: the node takes no part in rolling restarts. */
   readonly run?: NodeRun | undefined;
   /** Whether the node has the means to keep its broker's clients out. Left out: it runs release 0.4 or older. */
@@ -181,7 +183,7 @@ export interface ReportNodeReply {
   readonly saveTails?: SaveTailsOrder | undefined;
   /** The node must end its broker's connections to these brokers, which it cannot reach. */
   readonly disconnectFrom?: readonly WatchedBroker[] | undefined;
-  /** True: the node must read the ends of its broker's logs, and report `idempotentTopics`. */
+  /** True: the node must read its logs, and report `idempotentTopics` and `transactionalTopics`. */
   readonly needsReading?: boolean | undefined;
   /** True: the node has reported a delay, but the controller gets requests from its broker. */
   readonly showsLife?: boolean | undefined;
@@ -245,6 +247,7 @@ export const reportNode = change<ReportNodeCommand, ReportNodeReply>('ReportNode
     listeners: [30, absentAs(undefined, listenerReport)],
     clientPorts: [6, absentAs(undefined, wrappedList(brokerSighting))],
     idempotentTopics: [7, absentAs(undefined, wrappedList(string))],
+    transactionalTopics: [51, absentAs(undefined, wrappedList(string))],
     run: [12, absentAs(undefined, nodeRun)],
     canLockOut: [13, absentAs(undefined, bool)],
     canAwaitMetadata: [50, absentAs(undefined, bool)],

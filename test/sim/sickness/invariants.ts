@@ -34,6 +34,7 @@ const INVARIANTS = {
   W14: 'a working broker has its clients back within 3 s of the last reply to its node',
   W15: 'a partition waits for its fenced leader only until that session ends',
   W16: 'a partition is paused only for a moment, and the end of a pause loses nothing that is not in a saved tail',
+  W17: "a partition with transactions loses its leader only if it would on Kafka's controllers",
 } as const;
 
 /** What the controllers know of the truth may be this old. */
@@ -126,6 +127,7 @@ export class Invariants {
       trace(change);
       const isSame = old.leader === next.leader && old.replicas.every((id) => next.replicas.includes(id));
       if (isSame && old.leaderEpoch !== next.leaderEpoch && !this.#dropsCutOff(old, next)) this.fail('W11', change);
+      if (old.leader >= 0 && next.leader < 0) this.#checkTransactions(old, before, change);
       const loss = this.#world.messages.truncate(next);
       const wasPaused = this.#pausedMs.delete(name);
       if (isPausedIn(after, next)) {
@@ -170,6 +172,12 @@ export class Invariants {
     const isSlow = plan.nodes.some((other) => truth.isLinkSlow(id, other));
     if (!isLockedOut || !canAppend || isSlow) this.#mayLockOutMs.set(id, this.#nowMs);
     else if (this.#nowMs - (this.#mayLockOutMs.get(id) ?? 0) > LET_IN_MS) this.fail('W14', `broker ${id}`);
+  }
+
+  #checkTransactions({ topicId, leader }: PartitionView, before: View, change: string): void {
+    const { plan, committed } = this.#world;
+    const topic = plan.topics.find(({ name }) => name === committed.state.topics.byId(topicId)?.name);
+    if (topic?.hasTransactions === true && !this.#isGone(leader, before)) this.fail('W17', change);
   }
 
   /** A fail-over begins the session again. */

@@ -62,6 +62,8 @@ export interface PlannedTopic {
   readonly minIsr: number;
   /** `lossless`: acks=1, and the operator has chosen Kafka's behaviour for the topic. */
   readonly producers: 'idempotent' | 'acks1' | 'lossless';
+  /** True: transactions write to it too. */
+  readonly hasTransactions?: boolean;
 }
 
 /** What happens in a run. Each story has invariants of its own (`invariants.ts`). */
@@ -156,11 +158,17 @@ export function drawPlan(seed: number): Plan {
     faults: drawFaults(story, nodes, random),
     busyTopics: [],
   };
+  if (story === 'pause' && seed % 3 === 0) return withTransactions(plan);
   // The other stories have time limits that leave no room for a head start.
   if (story !== 'chaos' || !chance(random, 0.3)) return plan;
   const more = [1, 2, 3].map((number) => ({ ...topicOf('idempotent', SHAPES[0]), name: `more-${number}` }));
   const topics = [...plan.topics, ...more];
   return { ...plan, topics, busyTopics: shuffled(random, topics).map(({ name }) => name) };
+}
+
+function withTransactions(plan: Plan): Plan {
+  const topics = plan.topics.map((topic) => ({ ...topic, hasTransactions: true }));
+  return { ...plan, topics: [...topics, { ...topicOf('idempotent', SHAPES[0]), name: '__transaction_state' }] };
 }
 
 export function topicOf(

@@ -11,6 +11,8 @@ const CUT_OFF_SEED = 79;
 const HUNG_DEVICE_SEED = 1803;
 /** The same, but Linux lets a few writes through, and the broker still responds. */
 const THROTTLED_SEED = 3053;
+/** A leader pauses, and its topic has both transactions and producers with acks=1. */
+const TRANSACTIONS_SEED = 327;
 /** All seeds together must reach these. Otherwise the runs test less than they seem to. */
 const REACHED = Object.keys(SEPARATE_COVERAGE.sickness.counts);
 
@@ -28,7 +30,7 @@ function seedsOfEachKind(): readonly number[] {
 
 test('the controllers keep all invariants about sick brokers', () => {
   const counters = new Counters();
-  for (const seed of [...seedsOfEachKind(), CUT_OFF_SEED, HUNG_DEVICE_SEED, THROTTLED_SEED]) {
+  for (const seed of [...seedsOfEachKind(), CUT_OFF_SEED, HUNG_DEVICE_SEED, THROTTLED_SEED, TRANSACTIONS_SEED]) {
     const world = runSickness(drawPlan(seed));
     expect(world.invariants.violation, `seed ${seed}`).toBeNull();
     counters.merge(world.counters);

@@ -168,9 +168,9 @@ export class Watch {
 
   #report(): ReportNodeCommand {
     const nowMs = this.#clock.nowMs();
-    const idempotentTopics = this.#world.plan.topics.flatMap(({ name, producers }) =>
-      producers === 'idempotent' ? name : [],
-    );
+    const { topics } = this.#world.plan;
+    const idempotentTopics = topics.flatMap(({ name, producers }) => (producers === 'idempotent' ? name : []));
+    const transactionalTopics = topics.flatMap(({ name, hasTransactions }) => (hasTransactions === true ? name : []));
     return this.#removal.complete({
       kind: 'ReportNode',
       nodeId: this.#process.nodeId,
@@ -185,7 +185,7 @@ export class Watch {
       brokers: this.#sightings(this.#brokers, 9092, nowMs),
       ...(this.#clientPorts.size > 0 && { clientPorts: this.#sightings(this.#clientPorts, 443, nowMs) }),
       ...this.#run?.report(),
-      ...(this.#needsReading && { idempotentTopics }),
+      ...(this.#needsReading && { idempotentTopics, transactionalTopics }),
     });
   }
 

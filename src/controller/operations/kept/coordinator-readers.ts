@@ -7,7 +7,7 @@ import type { PartitionRecord } from '../../../metadata/records.ts';
 import { partitionAt } from '../../lookups.ts';
 
 export const OFFSETS_TOPIC = '__consumer_offsets';
-const TRANSACTIONS_TOPIC = '__transaction_state';
+export const TRANSACTIONS_TOPIC = '__transaction_state';
 
 export function unreadOffsetPartitions(state: ReadonlyState, readers: ReadonlySet<number>): number {
   return partitionsOf(state, OFFSETS_TOPIC).filter((partition) => !isReadInSync(partition, readers)).length;

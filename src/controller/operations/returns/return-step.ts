@@ -6,8 +6,10 @@
  * 2. A paused partition moves if the preferred replica lacks nothing. Otherwise the former leader gets it back.
  * 3. A busy partition may never be equal. So the last try saves the tail, and moves.
  * 4. If the nodes fail to compare the logs as often, the leadership moves directly, as on Kafka.
+ * 5. So does that of a topic whose transactions a pause could break.
  */
 import type { Difference } from '../sickness/log-comparison.ts';
+import type { Transactions } from '../sickness/open-transactions.ts';
 
 export const MAX_TRIES = 5;
 
@@ -20,9 +22,20 @@ export interface Failures {
 /** `behind` and `unknown`: the leadership stays, and this failure is counted. */
 export type ReturnStep = 'move' | 'pause' | 'saveTail' | keyof Failures;
 
-export function stepAfterTrial(isIdempotent: boolean, difference: Difference, failures: Failures): ReturnStep {
-  if (isIdempotent || failures.unknown >= MAX_TRIES) return 'move'; // invariant 4
-  return difference.kind === 'unknown' ? 'unknown' : 'pause'; // invariant 1
+/** What the nodes have found in the topic. */
+export interface Producers {
+  readonly areIdempotent: boolean;
+  readonly transactions: Transactions;
+}
+
+export function stepAfterTrial(
+  { areIdempotent, transactions }: Producers,
+  difference: Difference,
+  failures: Failures,
+): ReturnStep {
+  if (transactions === 'possible') return 'move'; // invariant 5
+  if (areIdempotent || failures.unknown >= MAX_TRIES) return 'move'; // invariant 4
+  return difference.kind === 'unknown' || transactions === 'unread' ? 'unknown' : 'pause'; // invariant 1
 }
 
 export function stepAfterComparing(difference: Difference, failures: Failures): ReturnStep {

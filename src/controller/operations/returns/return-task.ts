@@ -19,10 +19,11 @@ import { RowElections } from '../../partitions/row-elections.ts';
 import { NEVER, type Task } from '../../periodic/task.ts';
 import type { ControllerContext, Decision } from '../context.ts';
 import { differenceBetween } from '../sickness/log-comparison.ts';
+import { OpenTransactions } from '../sickness/open-transactions.ts';
 import { reportIntervalMs } from '../sickness/watch-plan.ts';
 import { NodeJobs } from './node-jobs.ts';
 import type { Attempt, Round, Waiting } from './return-queue.ts';
-import { type ReturnStep, stepAfterComparing, stepAfterTrial } from './return-step.ts';
+import { type Producers, type ReturnStep, stepAfterComparing, stepAfterTrial } from './return-step.ts';
 
 /** Java's producers ask for the leader again after about 0.1, 0.3, 0.7 and 1.5 s. */
 const PAUSE_MS = 1_000;
@@ -102,8 +103,7 @@ function continueRound(decision: Decision, round: Round): readonly MetadataRecor
     const { log, from, to, failures, leaderEpoch } = attempt;
     const difference = differenceBetween(round.jobs.endAt(from, log), round.jobs.endAt(to, log));
     let step: ReturnStep = round.jobs.isDoneBy(from) ? 'move' : 'unknown';
-    if (round.stage === 'trial')
-      step = stepAfterTrial(sickness.reports.isIdempotent(to, log.topic), difference, failures);
+    if (round.stage === 'trial') step = stepAfterTrial(producersOf(decision, attempt), difference, failures);
     else if (round.stage === 'comparing') step = stepAfterComparing(difference, failures);
     if (step === 'move') records.push(leaderChange(attempt, to));
     else if (step === 'pause') {
@@ -126,8 +126,17 @@ function continueRound(decision: Decision, round: Round): readonly MetadataRecor
   return records.length === 0 && queue.round === null ? endStrayPauses(decision) : records;
 }
 
-function hasAllResults({ sickness }: Decision, { stage, attempts, jobs }: Round): boolean {
-  return jobs.areDone && (stage !== 'trial' || attempts.every(({ to }) => sickness.reports.hasRead(to)));
+function hasAllResults(decision: Decision, { stage, attempts, jobs }: Round): boolean {
+  const isRead = (attempt: Attempt): boolean =>
+    decision.sickness.reports.hasRead(attempt.to) && producersOf(decision, attempt).transactions !== 'unread';
+  return jobs.areDone && (stage !== 'trial' || attempts.every(isRead));
+}
+
+function producersOf({ state, sickness: { reports } }: Decision, { to, log: { topic } }: Attempt): Producers {
+  return {
+    areIdempotent: reports.isIdempotent(to, topic),
+    transactions: new OpenTransactions(state, reports).of(topic, [to]),
+  };
 }
 
 /** Whether the attempt can go on. If a sick broker or another election is in the way, it goes back into the queue. */

@@ -21,6 +21,10 @@ export interface Dependents {
   readonly dropping: Partitions;
   /** It must go on leading them, so it cannot be fenced. */
   readonly pinning: Partitions;
+  /** A fencing would leave them without a leader, and that could break their transactions. */
+  readonly transactional: Partitions;
+  /** The same, unless the nodes find no transactions in them. They have yet to look. */
+  readonly unread: Partitions;
   /** The leaderships that could move, up to a limit. */
   readonly leaderships: Leadership[];
   /** What the forced moves would cut off. */
@@ -41,6 +45,8 @@ export function noDependents(wasFenced: boolean): Dependents {
     movable: noPartitions(),
     dropping: noPartitions(),
     pinning: noPartitions(),
+    transactional: noPartitions(),
+    unread: noPartitions(),
     leaderships: [],
     tails: [],
     wasFenced,

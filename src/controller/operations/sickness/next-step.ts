@@ -12,6 +12,7 @@
  * 5. Clients are locked out of an unfenced broker once, and not again until the conditions change.
  * 6. A blocked port keeps its clients out by itself, and replication goes on. Their connections are reset only after
  *    the change. With old metadata they would dial that port again, and wait for a timeout.
+ * 7. No fencing leaves a partition without a leader if that could break a transaction (`open-transactions.ts`).
  */
 import type { Decision } from '../context.ts';
 import type { Dependents } from './dependents.ts';
@@ -34,7 +35,7 @@ export function nextStep(decision: Decision, sick: SickCase, found: Dependents):
   if (!wouldActingHelp(sick, found)) return 'rest';
   const preparation = nextPreparation(decision, sick, found);
   if (preparation !== null) return preparation;
-  if (shouldFence(sick, found)) return 'fence';
+  if (shouldFence(sick, found)) return found.unread.count > 0 ? 'wait' : 'fence'; // invariant 7
   return found.movable.count + found.dropping.count > 0 ? 'move' : 'rest';
 }
 
@@ -100,9 +101,9 @@ function areSuccessorsReading({ sickness, now }: Decision, sick: SickCase, { lea
   return leaderships.some(({ successors }) => successors.some((nodeId) => !sickness.reports.hasRead(nodeId)));
 }
 
-/** Invariant 3. */
+/** Invariants 3 and 7. */
 function shouldFence(sick: SickCase, found: Dependents): boolean {
-  if (found.wasFenced || !couldFence(sick, found)) return false;
+  if (found.wasFenced || !couldFence(sick, found) || found.transactional.count > 0) return false;
   // The partitions that stay would wait without a leader.
   return found.staying.count === 0 || sick.finding.isDown;
 }

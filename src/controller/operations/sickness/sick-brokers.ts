@@ -33,6 +33,7 @@ import {
 import { diagnose } from './diagnosis.ts';
 import { ORDER_TIMEOUT_MS } from './log-comparison.ts';
 import { hasDelay, NodeReports } from './node-reports.ts';
+import { maySkipMarkers } from './open-transactions.ts';
 import { OutsideSigns } from './outside-signs.ts';
 import { RecentPast } from './recent-past.ts';
 import { Relapses } from './relapses.ts';
@@ -143,7 +144,11 @@ export class SickBrokers implements SicknessView {
   needsReadingOf(nodeId: number, nowMs: number): boolean {
     const { state, options } = this.#context;
     const mayLead = (brokerId: number): boolean => brokerId !== nodeId && state.partitions.inIsrOf(brokerId) > 0;
-    return settingRestraintOf(options) === null && this.#past.suspects(nowMs).some(mayLead);
+    if (settingRestraintOf(options) !== null) return false;
+    if (this.#past.suspects(nowMs).some(mayLead)) return true;
+    // A fencing may have to wait until the nodes have looked for transactions. So they begin with the stall.
+    if (this.#past.hasNewStall(nowMs)) return maySkipMarkers(state);
+    return [...this.#cases.values()].some(({ dependents }) => (dependents?.unread.count ?? 0) > 0);
   }
 
   noteReport(report: ReportNodeCommand, now: Now): void {

@@ -25,6 +25,7 @@ import { buildPartitionChange, changeBetween, goalOf } from '../../partitions/pa
 import type { Decision } from '../context.ts';
 import type { Difference, Leadership } from './log-comparison.ts';
 import { type Force, type Move, MoveRisk, STAYS } from './move-risk.ts';
+import { OpenTransactions, type Transactions } from './open-transactions.ts';
 import type { SickCase } from './sick-case.ts';
 import { isHang } from './symptoms.ts';
 
@@ -37,6 +38,8 @@ export class SickReplicas {
   readonly #acceptable: AcceptableReplicas;
   readonly #minimums: RowMinimums;
   readonly #risk: MoveRisk;
+  readonly #transactions: OpenTransactions;
+  readonly #wellBrokers: readonly number[];
 
   constructor(decision: Decision, sick: SickCase) {
     const { state, sickness } = decision;
@@ -45,6 +48,9 @@ export class SickReplicas {
     this.#acceptable = new AcceptableReplicas(state, null, sickness.sidelinedIds);
     this.#minimums = new RowMinimums(state, knownDefaults(decision));
     this.#risk = new MoveRisk(decision);
+    this.#transactions = new OpenTransactions(state, sickness.reports);
+    const brokerIds = state.brokers.all().map(({ brokerId }) => brokerId);
+    this.#wellBrokers = brokerIds.filter((id) => state.brokers.isActive(id) && this.#isWell(id));
   }
 
   /** Whether the partition takes all writes without its sick brokers. */
@@ -69,6 +75,11 @@ export class SickReplicas {
     const { partitions } = this.#decision.state;
     const isLastInSync = partitions.isrOf(row).length === 1 && partitions.replicaCountOf(row) > 1;
     return this.#risk.isLossless(topic) || (isLastInSync && electsUncleanly(this.#decision, topic));
+  }
+
+  /** If no other replica is in sync, the topic's other partitions are the evidence. */
+  transactionsIn({ topic, successors }: Leadership): Transactions {
+    return this.#transactions.of(topic, successors.length > 0 ? successors : this.#wellBrokers);
   }
 
   moveOf(row: number, leadership: Leadership): Move {
@@ -169,9 +180,12 @@ export class SickReplicas {
 
   /** The replicas in sync whose brokers show no symptom. */
   #wellReplicasAt(row: number): readonly number[] {
-    const { state, sickness } = this.#decision;
-    const isWell = (id: number): boolean => id !== this.#sick.brokerId && sickness.caseOf(id)?.hasSymptom !== true;
-    return state.partitions.replicasOf(row).filter((id, at) => this.#acceptable.canLead(row, at) && isWell(id));
+    const { partitions } = this.#decision.state;
+    return partitions.replicasOf(row).filter((id, at) => this.#acceptable.canLead(row, at) && this.#isWell(id));
+  }
+
+  #isWell(brokerId: number): boolean {
+    return brokerId !== this.#sick.brokerId && this.#decision.sickness.caseOf(brokerId)?.hasSymptom !== true;
   }
 
   /** How many replicas must be in sync, whichever leads. */

@@ -48,6 +48,8 @@ const STEP_BACKS: Readonly<Record<StepBackReason, string>> = {
 const AS_ON_KAFKA =
   'As on Kafka, only its session now decides whether it is fenced. It gets leaderships back when the symptom is gone.';
 
+const BREAKS_TRANSACTIONS = 'On Kafka 4.3 and later, that can break transactions.';
+
 const LESS_LOAD = 'Lower the load, as with a quota, or give the brokers more capacity.';
 
 export function storyOf(context: Context, sick: SickCase): Sickness {
@@ -92,7 +94,7 @@ function repairOf({ state }: Context, finding: Finding): string {
 
 function movesOf({ state }: Context, { brokerId, finding, dependents, removal }: SickCase): readonly string[] {
   if (dependents === null) return ['The controller is moving its leaderships to other brokers.'];
-  const { staying, needing, pinning } = dependents;
+  const { staying, needing, pinning, transactional, unread } = dependents;
   const why = 'because another leader could lose messages sent with acks=1';
   if (state.brokers.get(brokerId)?.fenced === true) {
     const waiting = staying.count === 0 ? [] : [`It lets ${partitionsText(staying)} wait for the broker, ${why}.`];
@@ -107,6 +109,11 @@ function movesOf({ state }: Context, { brokerId, finding, dependents, removal }:
   else if (needing.count > 0 && !finding.isDown)
     moves.push(`It is not fenced, because it is needed by ${partitionsText(needing)}.`);
   else if (finding.mayServeBrokers) moves.push('It is not fenced, because other brokers may still reach it.');
+  else if (transactional.count > 0)
+    moves.push(
+      `It is not fenced, because ${partitionsText(transactional)} would have no leader. ${BREAKS_TRANSACTIONS}`,
+    );
+  else if (unread.count > 0) moves.push('It is not fenced yet, because the nodes look for transactions in their logs.');
   else if (isHang(finding) && removal.comparison === null && !Number.isFinite(removal.changedMs))
     moves.push('It is not fenced, because its node cannot lock its clients out; see quorate doctor --cluster.');
   else moves.push('It is not fenced.');

@@ -33,6 +33,8 @@ export function* survey(decision: Decision, sick: SickCase): Survey {
     if (leadership === null) return;
     const isPinned = replicas.forbidsFencing(row, leadership);
     if (isPinned) addPartition(found.pinning, name);
+    const transactions = move.kind === 'stays' && !found.wasFenced ? replicas.transactionsIn(leadership) : 'none';
+    if (transactions !== 'none') addPartition(transactions === 'unread' ? found.unread : found.transactional, name);
     if (leadership.successors.length === 0) return;
     if (!isPinned && found.leaderships.length < MAX_COMPARED_LOGS) found.leaderships.push(leadership);
     if (move.kind === 'stays') addPartition(found.staying, name);

@@ -14,6 +14,8 @@ export const CRC_AT = 17;
 export const CHECKED_FROM = 21;
 export const MAGIC = 2;
 export const CONTROL = 0x20;
+/** The bit of a batch that belongs to a transaction, or ends one. */
+export const TRANSACTIONAL = 0x10;
 /** Number of bytes to reserve for a length: nearly all records and values need two. */
 const LENGTH_BYTES = 2;
 

@@ -2,12 +2,11 @@
 import { crc32c } from '../../../base/crc32c.ts';
 import { WireReader } from '../wire/reader.ts';
 import { WireWriter } from '../wire/writer.ts';
-import { CHECKED_FROM, CONTROL, CRC_AT, HEADER_BYTES, MAGIC } from './batch.ts';
+import { CHECKED_FROM, CONTROL, CRC_AT, HEADER_BYTES, MAGIC, TRANSACTIONAL } from './batch.ts';
 import { type BatchHeader, readHeader } from './checked-batch.ts';
 import { PREFIX_BYTES } from './read-batches.ts';
 
 const COMPRESSION = 0x07;
-const TRANSACTIONAL = 0x10;
 const MAX_TIMESTAMP_AT = 35;
 const MARKER_TYPES = { abort: 0, commit: 1 };
 

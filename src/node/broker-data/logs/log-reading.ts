@@ -1,9 +1,11 @@
 /** Has a thread read the ends of the broker's logs while the active controller asks for that. */
+
 import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { messageOf } from '../../../base/error.ts';
 import type { Log } from '../../../base/log.ts';
 import { packageFile } from '../../../base/package-files.ts';
+import type { RecentProducers } from './recent-producers.ts';
 
 /** Built by `tools/program.config.mjs`. */
 const PROGRAM = fileURLToPath(packageFile('dist/program/log-reading-worker.js'));
@@ -21,7 +23,7 @@ export class LogReading {
   readonly #onNews: () => void;
   #busyTopics: readonly string[] = [];
   #isWanted = false;
-  #topics: readonly string[] | undefined;
+  #topics: RecentProducers | undefined;
   /** Infinite while a thread reads, so that a disk that hangs takes only one. */
   #dueMs = 0;
 
@@ -32,8 +34,8 @@ export class LogReading {
     this.#onNews = onNews;
   }
 
-  /** The idempotent topics to report. */
-  get topics(): readonly string[] | undefined {
+  /** The topics to report. */
+  get topics(): RecentProducers | undefined {
     return this.#isWanted && performance.now() < this.#dueMs ? this.#topics : undefined;
   }
 
@@ -61,11 +63,11 @@ export class LogReading {
     try {
       const worker = new Worker(PROGRAM, { workerData, execArgv: [] });
       worker.on('error', logError).on('exit', noteEnd);
-      worker.on('message', (topics: readonly string[]) => {
+      worker.on('message', (topics: RecentProducers) => {
         this.#topics = topics;
         this.#onNews();
         this.#log('info', 'logs-read', {
-          idempotentTopics: topics.length,
+          idempotentTopics: topics.idempotentTopics.length,
           tookMs: Math.round(performance.now() - startMs),
         });
       });

@@ -54,6 +54,9 @@ export class ReportingNodes {
   readonly starting = new Set<number>();
   /** Topics with producers that are not idempotent. */
   readonly plainTopics = new Set<string>();
+  readonly transactionalTopics = new Set<string>();
+  /** Nodes that have yet to find out who writes to their topics. */
+  readonly stillReading = new Set<number>();
   /** Topics whose leader has messages without a producer id that its followers lack. */
   readonly tails = new Set<string>();
   /** Nodes that try to lock clients out, but cannot, as with an agent in a frozen JVM. */
@@ -155,7 +158,7 @@ export class ReportingNodes {
       );
       return { ...each, address: `broker${each.brokerId}:443`, waitingMs, slowForMs: 0, isUnreachable: waitingMs > 0 };
     });
-    const isAsked = this.replies.get(nodeId)?.needsReading === true;
+    const isAsked = this.replies.get(nodeId)?.needsReading === true && !this.stillReading.has(nodeId);
     const idempotentTopics = this.#topics.filter((name) => !this.plainTopics.has(name));
     return {
       kind: 'ReportNode',
@@ -166,6 +169,7 @@ export class ReportingNodes {
       brokers,
       clientPorts,
       ...(isAsked && { idempotentTopics }),
+      ...(isAsked && !this.withoutPauses.has(nodeId) && { transactionalTopics: [...this.transactionalTopics] }),
       ...this.#resultsOf(nodeId),
     };
   }

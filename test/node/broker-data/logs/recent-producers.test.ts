@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { findIdempotentTopics } from '../../../../src/node/broker-data/logs/idempotent-topics.ts';
+import { findRecentProducers } from '../../../../src/node/broker-data/logs/recent-producers.ts';
 import { NO_PRODUCER, type SegmentOptions, writeSegment } from './written-segments.ts';
 
 let dir: string;
@@ -17,7 +17,7 @@ const segment = (folder: string, producerIds: readonly number[], options: Segmen
   writeSegment(join(dir, folder), producerIds, options);
 
 const found = (laterMs = 0): readonly string[] | undefined =>
-  [...findIdempotentTopics([dir], [], Date.now() + laterMs, vi.fn())].at(-1)?.toSorted();
+  [...findRecentProducers([dir], [], Date.now() + laterMs, vi.fn())].at(-1)?.idempotentTopics.toSorted();
 
 test('one batch without a producer id excludes a topic, wherever it is among the newest', () => {
   segment('a-1-0', [7]);
@@ -54,7 +54,9 @@ test('reads preallocated segments, also beside a directory and a log that cannot
   segment('empty-0', [], { zeros: 100_000 });
   appendFileSync(`${segment('damaged-0', [1])}.log`, Buffer.alloc(200, 7));
   const onError = vi.fn();
-  expect([...findIdempotentTopics([join(dir, 'missing'), dir], [], Date.now(), onError)]).toEqual([['written']]);
+  expect([...findRecentProducers([join(dir, 'missing'), dir], [], Date.now(), onError)]).toEqual([
+    { idempotentTopics: ['written'], transactionalTopics: ['damaged'] },
+  ]);
   expect(onError).toHaveBeenCalledTimes(2);
 });
 
@@ -70,8 +72,18 @@ test('among many logs, names the busy topics before it looks at the others', () 
   for (let partition = 0; partition < 200; partition++) segment(`wide-${partition}`, [1]);
   for (const folder of ['busy-0', 'mixed-0', 'quiet-0']) segment(folder, [1]);
   segment('mixed-1', [NO_PRODUCER]);
-  const rounds = findIdempotentTopics([dir], ['mixed', 'wide', 'deleted', 'busy'], Date.now(), vi.fn());
-  expect(rounds.next().value).toEqual(['busy']);
+  const rounds = findRecentProducers([dir], ['mixed', 'wide', 'deleted', 'busy'], Date.now(), vi.fn());
+  expect(rounds.next().value).toEqual({ idempotentTopics: ['busy'] });
   segment('quiet-0', [NO_PRODUCER]);
-  expect([...rounds]).toEqual([['busy', 'wide']]);
+  expect([...rounds]).toEqual([{ idempotentTopics: ['busy', 'wide'], transactionalTopics: [] }]);
+});
+
+test('finds a transaction in any partition, also behind batches without a producer id', () => {
+  segment('pure-0', [7], { transactional: 7 });
+  segment('mixed-0', [NO_PRODUCER]);
+  segment('mixed-1', [7, ...new Array<number>(100).fill(NO_PRODUCER)], { transactional: 7 });
+  segment('without-0', [1, NO_PRODUCER]);
+  expect([...findRecentProducers([dir], [], Date.now(), vi.fn())]).toEqual([
+    { idempotentTopics: ['pure'], transactionalTopics: ['mixed', 'pure'] },
+  ]);
 });
