@@ -37,10 +37,13 @@ export function findKept(decision: Decision, selector: Selector & { readonly new
 }
 
 export function notKept({ state }: Decision, { name, topicId }: Selector): Failure {
-  const rule =
-    keepMs(state) === 0
-      ? `Deleted topics are not kept, because ${KEEP_DELETED_TOPICS} is 0`
-      : `The nodes keep a deleted topic for ${timeSpanText(keepMs(state))}; \`quorate topics kept\` lists them`;
   const which = topicId === null ? `'${name}'` : `'${name}' with the id ${topicId}`;
-  return failure('UNKNOWN_TOPIC_OR_PARTITION', `no deleted topic ${which} is kept. ${rule}`);
+  return failure('UNKNOWN_TOPIC_OR_PARTITION', `no deleted topic ${which} is kept. ${ruleOf(state)}`);
+}
+
+function ruleOf(state: Decision['state']): string {
+  if (state.brokers.clusterKind() === 'native')
+    return "Only Kafka's brokers can have their deleted topics kept, and this cluster has native ones";
+  if (keepMs(state) === 0) return `Deleted topics are not kept, because ${KEEP_DELETED_TOPICS} is 0`;
+  return `The nodes keep a deleted topic for ${timeSpanText(keepMs(state))}; \`quorate topics kept\` lists them`;
 }

@@ -4,6 +4,8 @@ import { ZERO_UUID } from '../../../../src/base/uuid.ts';
 import type { ControllerService } from '../../../../src/engine/driver/ports.ts';
 import type { Reply } from '../../../../src/schema/commands/commands.ts';
 import { withPolicies } from '../../../../src/server/policies/with-policies.ts';
+import { startBroker } from '../../requests.ts';
+import { activeWorld } from '../../world.ts';
 import { KeptCluster, restoreCommand } from './kept-cluster.ts';
 
 const CREATED = { stage: 'CREATED' };
@@ -121,4 +123,12 @@ test('refuses a purge that no node could remember', () => {
   const cluster = new KeptCluster();
   cluster.stop(...cluster.nodes);
   expect(cluster.world.run(PURGE).reply).toMatchObject({ code: 'BROKER_NOT_AVAILABLE' });
+});
+
+test('promises no kept topics in a cluster of native brokers', () => {
+  const world = activeWorld();
+  startBroker(world, 1);
+  // A new controller first waits for the nodes' reports.
+  world.nowMs += 60_000;
+  expect(JSON.stringify(world.run(restoreCommand()).reply)).toContain('this cluster has native ones');
 });
