@@ -26,7 +26,7 @@ const COMMANDS: Readonly<Record<string, TopCommand>> = {
   },
   shadow: {
     isSingle: true,
-    what: "watch Kafka's own controllers, read-only: console, health, metrics, and whether they can migrate",
+    what: "watch Kafka's own controllers without changing anything: show their health, and whether they can migrate",
     load: async () => (await import('./migration/shadow-command.ts')).SHADOW_COMMAND,
   },
   adopt: {
@@ -58,7 +58,7 @@ const COMMANDS: Readonly<Record<string, TopCommand>> = {
   },
   doctor: {
     isSingle: true,
-    what: "check a node's configuration, Java, disks and network, or a whole cluster; changes nothing",
+    what: "check a node's configuration, Java, disks and network, or with --cluster a whole cluster; changes nothing",
     load: async () => (await import('./node/doctor-command.ts')).DOCTOR_COMMAND,
   },
   cluster: {
@@ -66,11 +66,11 @@ const COMMANDS: Readonly<Record<string, TopCommand>> = {
     load: async () => (await import('./quorum/cluster-commands.ts')).CLUSTER_COMMANDS,
   },
   quorum: {
-    what: 'show controllers; add, replace and remove voters',
+    what: 'show the controllers, change the voters or the leader, and recover a quorum that has lost its majority',
     load: async () => (await import('./quorum/quorum-commands.ts')).QUORUM_COMMANDS,
   },
   topics: {
-    what: 'create, list, describe, alter and delete topics',
+    what: 'create, list, describe, alter, delete and restore topics',
     load: async () => (await import('./topics/topics-commands.ts')).TOPICS_COMMANDS,
   },
   partitions: {
@@ -78,7 +78,7 @@ const COMMANDS: Readonly<Record<string, TopCommand>> = {
     load: async () => (await import('./topics/partitions-commands.ts')).PARTITIONS_COMMANDS,
   },
   brokers: {
-    what: 'list, describe, explain, demote, decommission and unregister brokers',
+    what: 'list, describe, explain, demote, promote, decommission and unregister brokers',
     load: async () => (await import('./quorum/brokers-commands.ts')).BROKERS_COMMANDS,
   },
   jobs: {
@@ -131,7 +131,7 @@ const COMMANDS: Readonly<Record<string, TopCommand>> = {
   },
   'check-broker': {
     isSingle: true,
-    what: 'test a broker of your own under crashes, pauses and cut links',
+    what: 'test a broker that you have written, by crashing it, pausing it and cutting its network links',
     load: async () => (await import('./node/check-broker-command.ts')).CHECK_BROKER_COMMAND,
   },
   audit: {

@@ -6,7 +6,8 @@ import { option } from './options.ts';
 
 export const TRUST_ISR = option(
   '--trust-isr',
-  'keep leaders and in-sync replicas without asking the brokers; loses messages if any of them has changed since',
+  'use the leaders and in-sync replicas in the metadata without asking the brokers; ' +
+    'messages can be lost if a leader or the in-sync replicas changed after this metadata was written',
 );
 
 /** How the partitions get their leaders. */

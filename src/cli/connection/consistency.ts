@@ -10,7 +10,8 @@ import { withAdmin } from './cluster-access.ts';
 
 export const CONSISTENCY = option(
   '--consistency <which>',
-  'local: any controller answers from its own state, which may be old; works without a leader (default: linearizable)',
+  'linearizable (the default): the answer is up to date; local: any controller answers from its own copy of the ' +
+    'metadata, which may be out of date, but this works even if the quorum has no leader',
 ).choices(['linearizable', 'local']);
 
 /** The options of commands that read metadata. */

@@ -29,7 +29,10 @@ import type { StepReport } from './step-report.ts';
 
 const ADOPT = [
   YES,
-  argument('[file]', "the node's server.properties; default: -c, or the variables of Kafka's images"),
+  argument(
+    '[file]',
+    "the node's server.properties (default: the file given with -c, or the KAFKA_… environment variables)",
+  ),
   option('--rolling', 'migrate or hand back one node at a time, while the other nodes keep running'),
   option('--back', "hand the node back to Kafka's own controller"),
   option('--dry-run', 'read and check everything, write nothing; the node may be running'),

@@ -28,7 +28,7 @@ const DEFAULT_LISTEN = { host: '127.0.0.1', port: 9183 };
 const DEFAULT_TIMEOUT_SECONDS = 10;
 
 const SHADOW = [
-  option('--check', 'only say whether the cluster can migrate (exit code 0 or 10), and open no port'),
+  option('--check', 'only check whether the cluster can migrate, then exit with 0 if it can, or 10 if it cannot'),
   option(
     '--http <host:port>',
     `serve the console, metrics and probes here (default: ${addressText(DEFAULT_HTTP)})`,
@@ -36,7 +36,7 @@ const SHADOW = [
   ),
   option(
     '--listen <host:port>',
-    `serve the commands of quorate here (default: ${addressText(DEFAULT_LISTEN)})`,
+    `answer read-only quorate commands at this address (default: ${addressText(DEFAULT_LISTEN)})`,
     listenAddress,
   ),
   option('--cluster-id <id>', 'follow only the cluster with this id'),

@@ -18,15 +18,19 @@ import { option, wholeNumber } from '../options.ts';
 const CHECK = [
   option(
     '--broker <command>',
-    'starts a broker; has {id}, {bootstrap}, {listener}, {dir}, and may have {advertised} and {lagMs}',
+    'the command that starts your broker; it must contain the placeholders {id}, {bootstrap}, {listener} ' +
+      'and {dir}, and may contain {advertised} and {lagMs}',
   ),
-  option('--client <command>', 'starts a client that takes requests as lines of JSON; may have {bootstrap}'),
+  option(
+    '--client <command>',
+    'the command that starts your client, which takes requests as lines of JSON; it may contain {bootstrap}',
+  ),
   option('--model <model>', 'what the broker offers: a log of messages, or a store of keys').choices(MODELS),
   option('--seconds <n>', 'how long the faults go on', wholeNumber(5, 3_600)).default(120),
   option('--seed <n>', 'the same seed gives the same faults', wholeNumber(0, Number.MAX_SAFE_INTEGER)).default(1),
   option(
     '--dir <directory>',
-    'keep the data, the logs and the history here (default: only after a failure, in a temporary directory)',
+    'keep the data, logs and history here (default: a temporary directory, which is kept only if the test fails)',
   ),
   option('--history <file>', 'run nothing, and check the history in this file').conflicts([
     'broker',

@@ -16,7 +16,7 @@ import { RUN } from './controller-command.ts';
 const SERVER = [
   CONFIG_FILE,
   ...RUN,
-  option('--daemon', 'run in the background, with the output in LOG_DIR/kafkaServer.out; also -daemon'),
+  option('--daemon', 'run in the background, and write the output to LOG_DIR/kafkaServer.out; -daemon works too'),
 ] as const;
 type ServerOptions = OptionsOf<typeof SERVER>;
 

@@ -29,8 +29,11 @@ const WAIT = option(
   `wait at most this long until the leaders have moved; 0: do not wait (default: ${DEFAULT_WAIT_SECONDS})`,
   wholeNumber(0, MAX_WAIT_SECONDS),
 );
-const REASON = option('--reason <text>', 'why, for others to read');
-const FORCE = option('--force', 'also if most brokers, or all that serve, are demoted afterwards');
+const REASON = option('--reason <text>', 'a note that tells other operators why the brokers are demoted');
+const FORCE = option(
+  '--force',
+  'demote even if more than half of all brokers would then be demoted, or no healthy broker is left to take over',
+);
 const DEMOTE = [RACK, REASON, FORCE, WAIT, DRY_RUN, YES, IDS] as const;
 const PROMOTE = [RACK, WAIT, DRY_RUN, IDS] as const;
 

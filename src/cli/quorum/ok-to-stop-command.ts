@@ -18,13 +18,14 @@ import { repeatCheck, WAIT } from './wait-option.ts';
 
 export const MIN_INSYNC_REPLICAS_OPTION = option(
   '--min-insync-replicas <n>',
-  "the value in the brokers' files (default: ask the brokers)",
+  "the min.insync.replicas that is set in the brokers' configuration files (default: ask the brokers)",
   wholeNumber(1, MAX_INT32),
 );
 
 export const ACCEPT_NO_SPARE_OPTION = option(
   '--accept-no-spare <topics>',
-  "accept the outage of these topics (a,b), or of 'all', if they never have a replica to spare",
+  'accept an outage of topics that have too few replicas to keep working while a broker is stopped; ' +
+    "give their names, separated by commas, or 'all'",
   gatherAccepted,
 );
 

@@ -18,7 +18,7 @@ import { whereToAsk, withAdmin } from '../connection/cluster-access.ts';
 import { idNumber, option } from '../options.ts';
 
 const TRIAL = option('--dry-run', 'check whether the change is allowed, change nothing');
-const CONTROLLER = option('--controller-id <id>', 'the controller', idNumber).makeOptionMandatory();
+const CONTROLLER = option('--controller-id <id>', "the controller's node id", idNumber).makeOptionMandatory();
 const DIRECTORY = option(
   '--controller-directory-id <uuid>',
   'its directory id, if several controllers have that id',
@@ -41,8 +41,13 @@ const TRANSFER = [
 export const QUORUM_CHANGE_COMMANDS = group(
   command('add-controller', 'make an observer a voter', ADD, add),
   command('remove-controller', 'remove a voter, running or not', REMOVE, remove),
-  command('replace-controller', 'replace a voter by another controller, or by itself on a new disk', REPLACE, replace),
-  command('transfer-leader', 'hand leadership to another voter', TRANSFER, transfer),
+  command(
+    'replace-controller',
+    'replace a voter with another controller, or give a controller its vote back after a repair or a new disk',
+    REPLACE,
+    replace,
+  ),
+  command('transfer-leader', 'make another voter the leader of the quorum (the active controller)', TRANSFER, transfer),
 );
 
 function parseDirectoryId(text: string): Uuid {

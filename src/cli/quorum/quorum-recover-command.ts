@@ -25,7 +25,10 @@ export const RECOVER = [
   option('--dry-run', 'show what the directory holds, what may be lost and what would be done'),
   ALLOW_OLDER,
   TRUST_ISR,
-  option('--accept-data-loss', 'recover the quorum, and lose the changes that only the lost controllers had'),
+  option(
+    '--accept-data-loss',
+    'carry out the recovery; metadata changes that only the lost controllers had are lost for good',
+  ),
 ] as const;
 
 export async function recover({ io, print }: CliContext, options: OptionsOf<typeof RECOVER>): Promise<void> {

@@ -18,7 +18,7 @@ import { gather, option } from '../options.ts';
 const PATTERN_CHOICES = ['literal', 'prefixed', 'match', 'any'] as const;
 
 export const RESOURCE = [
-  option('--topic <name>', "a topic, or '*' for all; repeatable, like the options below", gather),
+  option('--topic <name>', "a topic, or '*' for all topics; repeat an option to name several resources", gather),
   option('--group <name>', 'a consumer group', gather),
   option('--cluster', 'the cluster itself'),
   option('--transactional-id <id>', 'a transactional id', gather),
@@ -26,7 +26,8 @@ export const RESOURCE = [
   option('--user-principal <User:name>', 'a user whose tokens others may create or describe', gather),
   option(
     '--resource-pattern-type <type>',
-    'literal: exactly this name; prefixed: names that begin with it. For list and remove also: match (all ACLs that apply to this name) and any',
+    'literal: exactly this name; prefixed: all names that begin with it. The commands list and remove also take ' +
+      'match (all ACLs that apply to this name) and any (ACLs with exactly this name, whether literal or prefixed)',
   ).choices(PATTERN_CHOICES),
 ] as const;
 type ResourceOptions = OptionsOf<typeof RESOURCE>;

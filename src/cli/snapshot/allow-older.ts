@@ -2,5 +2,6 @@ import { option } from '../options.ts';
 
 export const ALLOW_OLDER = option(
   '--allow-older',
-  "continue although this node's broker has newer metadata; it may lose the partitions that only it knows",
+  "continue even if this node's broker has newer metadata; " +
+    'the broker may then lose the partitions that are missing from the older metadata',
 );

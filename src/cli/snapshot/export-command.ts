@@ -10,7 +10,7 @@ import { argument } from '../options.ts';
 import { contentText } from '../storage/state-text.ts';
 
 export const EXPORT = [
-  argument('<from>', 'the directory of the stopped controller that led last, or a saved file'),
+  argument('<from>', 'the directory of the controller that was the last leader (stop it first), or a saved file'),
   argument('<kafka-directory>', 'a directory that kafka-storage has formatted, and that was never used'),
   YES,
 ] as const;

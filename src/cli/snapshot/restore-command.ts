@@ -14,16 +14,23 @@ import { restoredJobText } from '../unfinished-moves.ts';
 import { ALLOW_OLDER } from './allow-older.ts';
 
 export const RESTORE = [
-  argument('[file]', 'a saved file, the same for every controller'),
-  option('--from-brokers <directory...>', "instead of a file: use the newest copy in these brokers' directories"),
+  argument('[file]', 'a saved snapshot; restore the same file on every controller'),
+  option(
+    '--from-brokers <directory...>',
+    "instead of a file, restore the newest copy of the metadata that is found in these brokers' directories",
+  ),
   option('--without-brokers <id,…>', 'with --from-brokers: continue without the copies of these brokers', brokerIds),
   NODE,
-  option('-t, --cluster-id <id>', "the old cluster's id, if the file of an earlier release does not have it"),
+  option(
+    '-t, --cluster-id <id>',
+    "the old cluster's id; needed if the file was saved by an earlier release and does not contain it",
+  ),
   option('--change-cluster-id', "accept a different cluster id; the old cluster's brokers then cannot join"),
   ...FIRST_VOTERS,
   option(
     '--above <offset-epoch>',
-    'last known position of the old cluster, if it was recovered or restored after the file was saved',
+    "start the new log above this position, such as 1048724-1003; give the old cluster's last known " +
+      'offset and epoch if that cluster was recovered or restored after the file was saved',
     position,
   ),
   option('--without-secrets', 'accept metadata that lacks passwords; set them again afterwards'),

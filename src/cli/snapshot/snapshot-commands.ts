@@ -17,7 +17,7 @@ export const SNAPSHOT_COMMANDS = group(
   command('export', 'write the metadata into the directory of a Kafka controller', EXPORT, exportToKafka),
   command(
     'restore',
-    "format a controller's directory with the brokers' newest metadata, or a saved file",
+    "format a controller's directory with the metadata from a saved file, or from the brokers' newest copy",
     RESTORE,
     restore,
   ),

@@ -2,14 +2,17 @@
 import { gather, NODE, option, storedAs } from '../options.ts';
 
 export const FIRST_VOTERS = [
-  option('-s, --standalone', 'make this the only voter; add others later'),
-  option('-I, --initial-controllers <id@host:port:dirId,…>', 'the first voters, with their directory ids'),
+  option('-s, --standalone', 'start a new quorum with this controller as its only voter; you can add others later'),
+  option(
+    '-I, --initial-controllers <id@host:port:dirId,…>',
+    'start a new quorum with these voters; give the same list on each of them',
+  ),
 ] as const;
 
 /** Under its usual name, commander would take it for the opposite of --initial-controllers. */
 export const JOINS_LATER = storedAs(
   'noInitialControllers',
-  option('-N, --no-initial-controllers', 'not one of the first voters; joins later'),
+  option('-N, --no-initial-controllers', 'do not start a new quorum: this controller joins an existing one'),
 );
 
 export const FORMAT = [
@@ -18,7 +21,11 @@ export const FORMAT = [
   option('-g, --ignore-formatted', 'do nothing if the directory is already formatted'),
   option('-r, --release-version <release>', 'start with the feature levels of this Kafka release, such as 3.9'),
   option('-f, --feature <name=level>', 'start with this level of a feature; repeatable', gather),
-  option('-S, --add-scram <mechanism=[name=…,password=…]>', 'start with this user; repeatable', gather),
+  option(
+    '-S, --add-scram <mechanism=[name=…,password=…]>',
+    'create this SCRAM user in the new cluster; repeatable',
+    gather,
+  ),
   ...FIRST_VOTERS,
   JOINS_LATER,
   option('--dry-run', 'check everything, write nothing'),

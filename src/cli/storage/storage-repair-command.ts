@@ -18,7 +18,7 @@ const MAX_LISTED_DAMAGE = 5;
 export const REPAIR = [
   option('--node-id <id>', 'the controller to repair; it must be stopped', idNumber),
   option('--dry-run', 'show what the directory holds, whether it may be repaired and what would be done'),
-  option('--yes', 'do it'),
+  option('--yes', 'carry out the repair; you must give either this or --dry-run'),
 ] as const;
 type RepairOptions = OptionsOf<typeof REPAIR>;
 

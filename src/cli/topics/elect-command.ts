@@ -22,7 +22,11 @@ const TYPES = ['preferred', 'unclean'] as const;
 
 export const ELECT = [
   YES,
-  option('--type <type>', 'unclean: allow leaders that are out of sync, which may lose data').choices(TYPES),
+  option(
+    '--type <type>',
+    'preferred: move leadership back to the first replica of each partition; ' +
+      'unclean: let a replica that is out of sync lead a partition that has no leader, which may lose messages',
+  ).choices(TYPES),
   option('--election-type <type>', 'the same as --type').choices(TYPES).conflicts('type'),
   option('--topic <name>', 'all partitions of this topic; unclean elections also need --partition'),
   option('--partition <n>', 'with --topic: only this partition', idNumber),

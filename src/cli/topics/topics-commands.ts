@@ -35,7 +35,11 @@ const INTERNAL_TOPICS: readonly string[] = ['__consumer_offsets', '__transaction
  */
 const TOPIC_CONFIG = storedAs(
   'configs',
-  option('-c, --config <file|name=value>', 'configuration file; with =, a setting of the topic; repeatable', gather),
+  option(
+    '-c, --config <file|name=value>',
+    'a setting of the topic, as name=value (repeatable); a value without = names the configuration file',
+    gather,
+  ),
 );
 
 const CREATE = [
@@ -43,7 +47,11 @@ const CREATE = [
   option('--topic <name>', 'the new topic').makeOptionMandatory(),
   option('--partitions <n>', "number of partitions (default: the cluster's)", wholeNumber(1, MAX_INT32)),
   option('--replication-factor <n>', "replicas of each partition (default: the cluster's)", wholeNumber(1, 32_767)),
-  option('--replica-assignment <1:2,2:3,…>', 'brokers of each partition, instead of the two options above'),
+  option(
+    '--replica-assignment <1:2,2:3,…>',
+    'the brokers of each partition, with colons between brokers and commas between partitions; ' +
+      'use it instead of --partitions and --replication-factor',
+  ),
   option('--if-not-exists', 'do nothing if the topic exists'),
   DRY_RUN,
 ] as const;

@@ -68,7 +68,9 @@ export type TakeBoundPort = (address: string) => Server | null;
 
 const EITHER_WANTED =
   'Use a certificate from an authority of this listener, or a user and a password (security.listeners of the controllers)';
-const PASSWORD_WANTED = 'Use a user and a password (sasl in security.listeners of the controllers)';
+const PASSWORD_WANTED =
+  'Use a user and a password. The controllers accept the mechanisms of sasl.enabled.mechanisms in their ' +
+  'server.properties, or of sasl under security.listeners in a cluster.yaml';
 
 export class ControllerPorts {
   readonly budget: ConnectionBudget;
@@ -284,11 +286,16 @@ function warnOpen(port: PortConfig, config: NodeConfig, log: Log): void {
   const { protocol } = port.security;
   const [listener = ''] = port.names;
   const secrecy = protocol === 'plaintext' ? ', and others on the network can read and change the traffic' : '';
+  const remedy =
+    config.hasKafkaKey === undefined
+      ? `set security.listeners.${listener}.protocol to mtls`
+      : 'give this listener the protocol SSL in listener.security.protocol.map, and set ssl.client.auth=required';
+  const risk = `every client that reaches this listener may do everything, even change the quorum${secrecy}`;
   log('warn', 'listener-open', {
     listener,
     address: addressText(port),
     protocol,
     principal: config.security.anonymousPrincipal,
-    message: `every client that reaches this listener may do everything, even change the quorum${secrecy}; set security.listeners.${listener}.protocol to mtls unless you trust the network`,
+    message: `${risk}; unless you trust the network, ${remedy}`,
   });
 }
