@@ -36,6 +36,12 @@ async function example(text: string): Promise<Program> {
   return program;
 }
 
+test('the page on building a broker begins with the same broker, under an id that `npm start` leaves free', () => {
+  const [, skeleton = ''] = EXAMPLES.find(([, body]) => body?.includes('onBecomeLeader')) ?? [];
+  expect(skeleton).toContain('brokerId: 101');
+  expect(readFileSync('docs/build-a-broker.md', 'utf8')).toContain(skeleton.replace('brokerId: 101', 'brokerId: 105'));
+});
+
 test('every example in docs/node-library.md does what the page says', async () => {
   const controller = await example("config: 'cluster.yaml'");
   const broker = await example('onBecomeLeader');

@@ -1,0 +1,34 @@
+/** The example of docs/outages.md, on the cluster of `quorate dev --kafka`. It uses the ports of `npm start`. */
+import { delimiter, resolve } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { must } from '../../src/base/assert.ts';
+import { Program } from '../e2e/program.ts';
+import { scratchForEachTest } from '../fixtures/scratch.ts';
+import { runExample } from './examples.ts';
+import { shellIn } from './shell.ts';
+
+const PAGE = 'docs/outages.md';
+const START_MS = 180_000;
+/** The load generator prints one such line every five seconds. */
+const FOUR_LINES = /(?:.* records sent.*\n){4}/;
+
+const cwd = scratchForEachTest();
+const shell = shellIn(cwd, { ...process.env, PATH: `${resolve('bin')}${delimiter}${process.env.PATH}` });
+
+test('the page on outages measures the crash of a broker', { timeout: 2 * START_MS }, async () => {
+  const dev = Program.quorate(['dev', '--kafka'], { cwd });
+  onTestFinished(async () => void (await dev.stop('SIGINT')));
+  await dev.prints(/^Kafka's clients and tools/m, START_MS);
+  const pid = Number(must(/^broker-102: pid (\d+)/m.exec(dev.stderr)?.[1], 'dev has started broker 102'));
+  const output = await runExample(PAGE, 'load', async (command) => {
+    if (!command.startsWith('java')) return shell(command);
+    const load = Program.shell(command);
+    onTestFinished(async () => void (await load.stop('SIGKILL')));
+    await load.prints(FOUR_LINES, START_MS);
+    process.kill(pid, 'SIGKILL');
+    expect(await load.ended).toEqual({ code: 0, signal: null });
+    return load.stdout;
+  });
+  expect(output).toContain('20000 records sent');
+  expect(await runExample(PAGE, 'explain', shell)).toContain('Broker 102 is fenced');
+});
