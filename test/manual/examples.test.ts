@@ -22,6 +22,11 @@ test('ids, numbers, units and line breaks do not outdate an output', () => {
   expect(outdatedLines(shown, 'Cluster _k-3OEVBNTcwNTJENDM2Qg has 12 partitions, since 1.5 s')).toEqual([]);
 });
 
+test('the id in the name of a file does not outdate an output', () => {
+  const [shown, output] = ['in before-repair-vPeOCWypqUOSepEvx0cbog', 'in before-repair-_k-3OEVBNTcwNTJENDM2Qg'];
+  expect(outdatedLines([shown], output)).toEqual([]);
+});
+
 test('the order of a list does not outdate an output', () => {
   expect(outdatedLines(['Voters: 1 leader, 2 in-step'], 'Voters: 1 in-step, 2 leader')).toEqual([]);
 });

@@ -14,7 +14,7 @@ function partsOf(line: string): readonly string[] {
 /** The words of a text, without ids, numbers, units and the endings of plurals. */
 function outline(text: string): string {
   return text
-    .replace(/(?<![\w-])[\w-]{22}(?![\w-])|\b[\da-f]{8,}\b/g, '')
+    .replace(/(?<=^|[^\w-]|repair-)[\w-]{22}(?![\w-])|\b[\da-f]{8,}\b/g, '')
     .replace(/\b(?:ms|s|min|bytes|[KMG]?i?B)\b/g, '')
     .replace(/s\b|[^A-Za-z]/g, '');
 }
