@@ -25,13 +25,16 @@ test.each([
   [29, true, false],
   [30, false, false],
   [30, true, true],
-])('expects skipped markers only from Kafka 4.3 on, and with coordinators (%i, %s)', (level, hasCoordinators, expected) => {
-  const world = activeWorld();
-  startKafkaBroker(world, 1, 29);
-  startKafkaBroker(world, 2, level);
-  if (hasCoordinators) createCoordinators(world, [1]);
-  expect(maySkipMarkers(world.state)).toBe(expected);
-});
+])(
+  'expects skipped markers only from Kafka 4.3 on, and with coordinators (%i, %s)',
+  (level, hasCoordinators, expected) => {
+    const world = activeWorld();
+    startKafkaBroker(world, 1, 29);
+    startKafkaBroker(world, 2, level);
+    if (hasCoordinators) createCoordinators(world, [1]);
+    expect(maySkipMarkers(world.state)).toBe(expected);
+  },
+);
 
 test('fences a lost broker only when the nodes have read their logs, however long that takes', () => {
   const nodes = cluster();
