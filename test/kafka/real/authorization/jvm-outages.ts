@@ -11,10 +11,14 @@ const LOAD_INTERVAL_MS = 100;
 export async function expectToOutliveOutages(cluster: MigratingCluster): Promise<void> {
   const brokers = cluster.brokers.split(',');
   const responses: string[] = [];
+  const directFailures = new Set<string>();
   const create = async (user: User, address: string): Promise<void> => {
     const request = creation([`alice-by-${user}`], user === 'alice');
     const { topics } = await asKafkaClient(user, address, (to) => to.request('CreateTopics', request));
-    responses.push(`${user} ${topics[0]?.errorCode} ${topics[0]?.errorMessage}`);
+    const response = `${user} ${topics[0]?.errorCode} ${topics[0]?.errorMessage}`;
+    responses.push(response);
+    // If a controller refuses a forwarded request as a whole, the broker passes no message on.
+    if (topics[0]?.errorCode === -1 && !brokers.includes(address)) directFailures.add(response);
   };
   const quorum = () => asAdmin('node', cluster.controllers, (admin) => admin.describeQuorum());
   const { leaderId, leaderEpoch } = await quorum();
@@ -49,8 +53,8 @@ export async function expectToOutliveOutages(cluster: MigratingCluster): Promise
   expect(new Set(responses.map((line) => line.split(' ', 2).join(' ')))).toEqual(
     new Set(['alice 0', 'alice -1', 'eve 29', 'eve 41', 'eve -1']),
   );
-  for (const line of responses.filter((each) => each.includes(' -1 ')))
-    expect(line).toMatch(/TestPlugins|OpaAuthorizer/);
+  expect(directFailures).not.toEqual(new Set());
+  for (const line of directFailures) expect(line).toMatch(/TestPlugins|OpaAuthorizer/);
   const { topics } = await asAdmin('node', cluster.controllers, (admin) => admin.listTopics());
   expect(topics.map(({ name }) => name)).not.toContain('alice-by-eve');
   expect(await quorum()).toMatchObject({ leaderId, leaderEpoch });

@@ -29,6 +29,8 @@ describe.skipIf(kafkaProblem() !== null)('a real broker', () => {
   test('at its limit of connections is healthy again after the command that health shows', async () => {
     const node = await SingleNode.create(KAFKA_VERSION);
     const health = async (): Promise<string> => (await node.quorate('cluster health')).out;
+    // A listener that has never worked raises no alarm.
+    await until(async () => /Listeners: +2 working/.test(await health()), 'the first check of the listeners');
     await node.quorate('configs alter --broker-defaults --add-config max.connections=1');
     const advice = /its limit max.connections=1\. To lift that, run `quorate ([^`]+)`/;
     let output = '';

@@ -1,5 +1,5 @@
 /** What becomes of stored configs that a real broker cannot apply. */
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { KAFKA_VERSION, kafkaProblem } from '../../../../src/jvm/kafka-release.ts';
@@ -7,6 +7,7 @@ import { until } from '../../../e2e/until.ts';
 import { SingleNode } from './single-node.ts';
 
 const ALTER = 'configs alter --broker-defaults';
+const DELETE_REPORTERS = `${ALTER} --delete-config metric.reporters`;
 const MISSING = 'com.example.Missing';
 const RETENTION = 'log.retention.ms=2592000000';
 
@@ -41,37 +42,53 @@ describe.skipIf(kafkaProblem() !== null)('a real broker', { timeout: 300_000 }, 
     },
   );
 
-  test.each([KAFKA_VERSION, '3.9.2'])(
-    'of Kafka %s that a config in its snapshot keeps from starting comes back after one command',
-    async (version) => {
-      const node = await SingleNode.create(version, ['metadata.log.max.snapshot.interval.ms=1000']);
-      expect((await node.quorate(`${ALTER} --add-config metric.reporters=${MISSING}`)).exitCode).not.toBe(0);
-      const stored = await node.quorate(
-        `${ALTER} --add-config ${RETENTION},metric.reporters=${MISSING} --skip-broker-check`,
-      );
-      expect(stored.exitCode).toBe(0);
-      const copy = join(node.dir, 'data', '__cluster_metadata-3', '__cluster_metadata-0');
-      const hasIt = (name: string): boolean =>
-        name.endsWith('.checkpoint') && readFileSync(join(copy, name)).includes(MISSING);
-      await until(() => readdirSync(copy).some(hasIt), 'a snapshot with the config');
+  test('of Kafka 4 that a config in its snapshot keeps from starting comes back after one command', async () => {
+    const { node, snapshot } = await stoppedWithMissingClass(KAFKA_VERSION);
+    // This is what a node leaves that is killed while it corrects the snapshot.
+    const part = `${snapshot}.part`;
+    writeFileSync(part, 'half a snapshot');
+    node.start();
+    // Without a suspect, the node would end after the third start.
+    await node.untilLogged('kafka-broker-config-suspected', 3);
+    const [, command = ''] = /run: quorate (configs alter [\w .-]+)/.exec(node.log) ?? [];
+    expect(command).toBe(DELETE_REPORTERS);
+    expect((await node.quorate(command)).exitCode).toBe(0);
+    await node.untilLogged('kafka-broker-ready');
+    expect(existsSync(part)).toBe(false);
+    await expectUsesItsConfigs(node);
+  });
 
-      await node.stop();
-      // This is what a node leaves that is killed while it corrects the snapshot.
-      const part = join(copy, `${readdirSync(copy).filter(hasIt).sort().at(-1)}.part`);
-      writeFileSync(part, 'half a snapshot');
-      node.start();
-      // Without a suspect, the node would end after the third start.
-      await node.untilLogged('kafka-broker-config-suspected', 3);
-      const [, command = ''] = /run: quorate (configs alter [\w .-]+)/.exec(node.log) ?? [];
-      expect(command).toBe(`${ALTER} --delete-config metric.reporters`);
-      expect((await node.quorate(command)).exitCode).toBe(0);
-      await node.untilLogged('kafka-broker-ready');
-      expect(readdirSync(copy).map((name) => join(copy, name))).not.toContain(part);
-      expect(await node.quorate('cluster health')).toMatchObject({ exitCode: 0 });
-      expect(await node.quorate('configs describe --broker 1 --all')).toMatchObject({
-        out: expect.stringContaining(RETENTION),
-        err: '',
-      });
-    },
-  );
+  // This release reads no configs from its snapshot before it has started.
+  test('of Kafka 3.9 starts with such a config, and is reported until the same command has run', async () => {
+    const { node } = await stoppedWithMissingClass('3.9.2');
+    node.start();
+    await node.untilLogged('kafka-broker-ready');
+    expect((await node.quorate('cluster health')).out).toMatch(/broker 1 does not use the stored values/);
+    expect((await node.quorate(DELETE_REPORTERS)).exitCode).toBe(0);
+    await expectUsesItsConfigs(node);
+  });
 });
+
+/** A node whose broker has a snapshot that names a missing class. */
+async function stoppedWithMissingClass(version: string): Promise<{ node: SingleNode; snapshot: string }> {
+  const node = await SingleNode.create(version, ['metadata.log.max.snapshot.interval.ms=1000']);
+  expect((await node.quorate(`${ALTER} --add-config metric.reporters=${MISSING}`)).exitCode).not.toBe(0);
+  const stored = await node.quorate(
+    `${ALTER} --add-config ${RETENTION},metric.reporters=${MISSING} --skip-broker-check`,
+  );
+  expect(stored.exitCode).toBe(0);
+  const copy = join(node.dir, 'data', '__cluster_metadata-3', '__cluster_metadata-0');
+  const hasIt = (name: string): boolean =>
+    name.endsWith('.checkpoint') && readFileSync(join(copy, name)).includes(MISSING);
+  await until(() => readdirSync(copy).some(hasIt), 'a snapshot with the config');
+  await node.stop();
+  return { node, snapshot: join(copy, `${readdirSync(copy).filter(hasIt).sort().at(-1)}`) };
+}
+
+async function expectUsesItsConfigs(node: SingleNode): Promise<void> {
+  expect(await node.quorate('cluster health')).toMatchObject({ exitCode: 0 });
+  expect(await node.quorate('configs describe --broker 1 --all')).toMatchObject({
+    out: expect.stringContaining(RETENTION),
+    err: '',
+  });
+}
