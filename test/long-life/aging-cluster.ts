@@ -12,6 +12,7 @@ import {
   createTopics,
   expandIsrs,
   LASTING_TOPIC,
+  limitKeptTopics,
   MOVED_TOPIC,
   moveReplicas,
 } from './changes.ts';
@@ -66,6 +67,7 @@ export class AgingCluster {
   async start(): Promise<void> {
     for (const node of this.#nodes) node.start();
     await Promise.all(this.#brokers.map((broker) => broker.start()));
+    await retry('the limit of kept topics', () => limitKeptTopics(this.#admin));
     await retry('the first topic', () => createTopics(this.#admin, [LASTING_TOPIC], 60));
     await retry('the second topic', () => createTopics(this.#admin, [MOVED_TOPIC], 3));
   }

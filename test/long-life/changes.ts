@@ -4,12 +4,14 @@
  */
 import { must } from '../../src/base/assert.ts';
 import { errorOf, type Failure, isFailure } from '../../src/base/error.ts';
+import { MAX_KEPT_TOPICS } from '../../src/base/settings/kept-topics.ts';
 import type { AdminClient } from '../../src/client/admin-client.ts';
 import { waitFor } from './wait.ts';
 
 export const LASTING_TOPIC = 'lasting';
 export const MOVED_TOPIC = 'moved';
 const TOPICS_PER_ROUND = 200;
+const KEPT_TOPICS = 2 * TOPICS_PER_ROUND;
 
 function succeeded<T extends object>(result: T | undefined): Exclude<T, Failure> {
   const found = must(result, 'each item has a result');
@@ -24,6 +26,15 @@ export async function createTopics(admin: AdminClient, names: readonly string[],
   );
   for (const { result } of topics)
     if (isFailure(result) && result.code !== 'TOPIC_ALREADY_EXISTS') throw errorOf(result);
+}
+
+/** The default would be reached only after a hundred rounds. */
+export async function limitKeptTopics(admin: AdminClient): Promise<void> {
+  const configs = [{ name: MAX_KEPT_TOPICS, operation: 'SET', value: `${KEPT_TOPICS}` } as const];
+  const { resources } = await admin.incrementalAlterConfigs([{ resourceType: 'BROKER', resourceName: '', configs }], {
+    skipBrokerCheck: true,
+  });
+  for (const { failure } of resources) if (failure !== null) throw errorOf(failure);
 }
 
 export async function churnTopics(admin: AdminClient, round: number): Promise<void> {

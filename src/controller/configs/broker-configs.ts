@@ -9,7 +9,7 @@ import { type Failure, failure } from '../../base/error.ts';
 import { isTopicPattern, LOSSLESS_TOPICS } from '../../base/lossless-topics.ts';
 import { isSecretConfig } from '../../base/secret-configs.ts';
 import { ACCEPTED_RISKS, RISKS } from '../../base/settings/accepted-risks.ts';
-import { KEEP_DELETED_TOPICS } from '../../base/settings/kept-topics.ts';
+import { KEEP_DELETED_TOPICS, MAX_KEPT_TOPICS } from '../../base/settings/kept-topics.ts';
 import { PROTECTED_TOPICS, UNPROTECTED_TOPICS } from '../../base/settings/protected-topics.ts';
 import { sortedByKey } from '../../base/text/text-order.ts';
 import { isListenerPattern, UNCHECKED_LISTENERS } from '../../base/unchecked-listeners.ts';
@@ -66,6 +66,7 @@ const CLUSTER_CONFIGS: ReadonlyMap<string, ConfigValues> = new Map([
   [HEALING_PAUSED, BOOLEAN],
   [DISK_RESERVE, int(NO_DISK_CHECKS, MAX_RESERVE_PERCENT)],
   [KEEP_DELETED_TOPICS, long(0n)],
+  [MAX_KEPT_TOPICS, int(1)],
   [LOSSLESS_TOPICS, TOPIC_PATTERNS],
   [PROTECTED_TOPICS, TOPIC_PATTERNS],
   [UNPROTECTED_TOPICS, TOPIC_PATTERNS],

@@ -5,8 +5,8 @@ import { bytesText, timeSpanText } from '../../../base/text/amount-text.ts';
 import { timeText } from '../../../base/text/time-text.ts';
 import type { Uuid } from '../../../base/uuid.ts';
 import type { Decision } from '../context.ts';
+import { keepMs, maxKeptTopics } from './kept-limits.ts';
 import type { KeptEntry } from './kept-table.ts';
-import { keepMs } from './recent-deletions.ts';
 
 interface Selector {
   readonly name: string;
@@ -45,5 +45,6 @@ function ruleOf(state: Decision['state']): string {
   if (state.brokers.clusterKind() === 'native')
     return "Only Kafka's brokers can have their deleted topics kept, and this cluster has native ones";
   if (keepMs(state) === 0) return `Deleted topics are not kept, because ${KEEP_DELETED_TOPICS} is 0`;
-  return `The nodes keep a deleted topic for ${timeSpanText(keepMs(state))}; \`quorate topics kept\` lists them`;
+  const rule = `The nodes keep the last ${maxKeptTopics(state)} deleted topics for ${timeSpanText(keepMs(state))}`;
+  return `${rule}; \`quorate topics kept\` lists them`;
 }

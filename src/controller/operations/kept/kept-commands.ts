@@ -6,8 +6,8 @@ import { reserveOf } from '../../configs/disk-reserve.ts';
 import { failed, type Outcome, replyOnly } from '../../outcome.ts';
 import type { Decision } from '../context.ts';
 import { matchingKept, notKept } from './find-kept.ts';
+import { keepMs } from './kept-limits.ts';
 import { hasFiles } from './kept-table.ts';
-import { keepMs } from './recent-deletions.ts';
 
 const NO_ORDERS = { keep: [], purge: [], inspect: [], stage: [], settle: [] } as const;
 
@@ -18,7 +18,14 @@ export function keptOrders(decision: Decision, brokerId: number, report: KeptRep
   const { state, kept, restores, now, random } = decision;
   const { sessionId, isCurrent } = kept.note(brokerId, report, now, random);
   const directoryIds = state.brokers.get(brokerId)?.logDirs ?? [];
-  const terms = { sessionId, directoryIds, keepMs: keepMs(state), reservePercent: reserveOf(decision) ?? 0 };
+  const { displacedUntilMs } = kept;
+  const terms = {
+    sessionId,
+    directoryIds,
+    keepMs: keepMs(state),
+    displacedUntilMs,
+    reservePercent: reserveOf(decision) ?? 0,
+  };
   if (!isCurrent) return { ...terms, ...NO_ORDERS };
   restores.noteResults(brokerId, report.results);
   return { ...terms, ...kept.ordersFor(brokerId, now), ...restores.ordersFor(brokerId, now) };

@@ -5,6 +5,7 @@
  * 1. No node is asked to keep a topic that exists.
  * 2. A topic that one node has purged is purged by all, also by one that was down.
  * 3. A report never replaces what a later report of the same node has said.
+ * 4. If more topics are deleted than may be kept, the oldest go, from this table and from all nodes.
  */
 import type { Random } from '../../../base/random.ts';
 import { randomUuid, type Uuid } from '../../../base/uuid.ts';
@@ -20,7 +21,8 @@ import {
 } from '../../../schema/commands/reports/kept-reports.ts';
 import type { Now } from '../../outcome.ts';
 import { reportIntervalMs } from '../sickness/watch-plan.ts';
-import { keepMs, type RecentDeletions } from './recent-deletions.ts';
+import { areTooMany, keepMs } from './kept-limits.ts';
+import type { RecentDeletions } from './recent-deletions.ts';
 
 /** A node that has not reported for this many intervals is not waited for. */
 const AWAITED_INTERVALS = 6;
@@ -55,6 +57,7 @@ export class KeptTable {
   #deletionsVersion = 0;
   #version = 0;
   #prunedMs = Number.NEGATIVE_INFINITY;
+  #displacedUntilMs = 0;
 
   constructor(state: ReadonlyState, deletions: RecentDeletions, nowMs: number) {
     this.#state = state;
@@ -64,6 +67,11 @@ export class KeptTable {
 
   get keptForMs(): number {
     return this.hasNodes ? keepMs(this.#state) : 0;
+  }
+
+  /** The topics that were deleted until then have had to make room for newer ones (invariant 4). */
+  get displacedUntilMs(): number {
+    return this.#displacedUntilMs;
   }
 
   /** Whether any node keeps deleted topics. */
@@ -99,7 +107,7 @@ export class KeptTable {
   /** The deleted topics whose time has not run out. */
   entries(now: Now): readonly KeptEntry[] {
     this.#refresh(now);
-    const earliestMs = now.wallMs - keepMs(this.#state);
+    const earliestMs = this.#earliestMs(now.wallMs);
     return [...this.#entries.values()].filter(
       ({ topic }) => topic.deletedMs > earliestMs && this.#state.topics.byId(topic.topicId) === undefined, // invariant 1
     );
@@ -213,8 +221,26 @@ export class KeptTable {
     }
     if (monotonicMs - this.#prunedMs < reportIntervalMs(this.#state.brokers)) return;
     this.#prunedMs = monotonicMs;
-    const earliestMs = wallMs - keepMs(this.#state);
+    this.#displaceOldest();
+    const earliestMs = this.#earliestMs(wallMs);
     for (const [topicId, { topic }] of this.#entries) if (topic.deletedMs <= earliestMs) this.#entries.delete(topicId);
+  }
+
+  /** Invariant 4. Topics that were deleted at the same moment stay together. */
+  #displaceOldest(): void {
+    const topics = Array.from(this.#entries.values(), ({ topic }) => topic);
+    let partitions = topics.reduce((sum, topic) => sum + topic.partitions.length, 0);
+    if (!areTooMany(this.#state, topics.length, partitions)) return;
+    for (const [gone, topic] of topics.sort((a, b) => a.deletedMs - b.deletedMs).entries()) {
+      this.#displacedUntilMs = Math.max(this.#displacedUntilMs, topic.deletedMs - 1);
+      if (!areTooMany(this.#state, topics.length - gone, partitions)) return;
+      partitions -= topic.partitions.length;
+    }
+  }
+
+  /** Only the topics that were deleted later are kept. */
+  #earliestMs(wallMs: number): number {
+    return Math.max(wallMs - keepMs(this.#state), this.#displacedUntilMs);
   }
 }
 

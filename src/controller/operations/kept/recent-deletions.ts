@@ -2,22 +2,14 @@
  * What the metadata said about the topics that were deleted lately. Every controller notes that as it applies the log,
  * so the nodes learn it even if the active controller dies right after a deletion. Later, only the nodes remember it.
  */
-import { KEEP_DELETED_TOPICS, keepMsOf } from '../../../base/settings/kept-topics.ts';
 import type { Uuid } from '../../../base/uuid.ts';
-import { DEFAULT_BROKER_RESOURCE } from '../../../metadata/configs.ts';
 import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
 import type { Topic } from '../../../metadata/topics.ts';
 import type { DeletedPartition, DeletedTopic } from '../../../schema/commands/reports/kept-reports.ts';
 import { partitionAt } from '../../lookups.ts';
+import { areTooMany, keepMs, MAX_PARTITIONS } from './kept-limits.ts';
 
 const REMEMBERED_MS = 10 * 60_000;
-/** These limit the memory of a controller, and the size of a node's report. */
-const MAX_PARTITIONS = { ofAllTopics: 200_000, ofOneTopic: 20_000 };
-
-/** How long the nodes keep a deleted topic. */
-export function keepMs({ configs }: Pick<ReadonlyState, 'configs'>): number {
-  return keepMsOf(configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, KEEP_DELETED_TOPICS));
-}
 
 export class RecentDeletions {
   readonly #state: ReadonlyState;
@@ -49,12 +41,12 @@ export class RecentDeletions {
     const topic = state.topics.byId(topicId);
     if (topic === undefined || keepMs(state) === 0 || state.brokers.clusterKind() !== 'kafka') return;
     this.#forget(topicId);
+    if (topic.partitionCount > MAX_PARTITIONS.ofOneTopic) return;
     for (const { topicId: oldId, deletedMs } of this.#topics.values()) {
-      if (wallMs - deletedMs < REMEMBERED_MS) break;
+      const isFull = areTooMany(state, this.#topics.size + 1, this.#partitions + topic.partitionCount);
+      if (!isFull && wallMs - deletedMs < REMEMBERED_MS) break;
       this.#forget(oldId);
     }
-    if (topic.partitionCount > Math.min(MAX_PARTITIONS.ofOneTopic, MAX_PARTITIONS.ofAllTopics - this.#partitions))
-      return;
     const configs = Array.from(state.configs.configsOf('TOPIC', topic.name), ([name, value]) => ({ name, value }));
     const partitions = partitionsOf(state, topic);
     this.#topics.set(topicId, { topicId, name: topic.name, deletedMs: Math.floor(wallMs), configs, partitions });

@@ -11,6 +11,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { type DiskSize, reservePercentOf } from '../../../base/disk-reserve.ts';
 import { messageOf } from '../../../base/error.ts';
 import type { Log } from '../../../base/log.ts';
+import { MAX_KEPT_TOPICS } from '../../../base/settings/kept-topics.ts';
 import { firstNames } from '../../../base/text/sentences.ts';
 import type { Uuid } from '../../../base/uuid.ts';
 import type { DeletedTopic, KeptOrders, KeptReport } from '../../../schema/commands/reports/kept-reports.ts';
@@ -52,6 +53,7 @@ export class TopicKeeper {
   readonly #restores: RestoreTasks;
   /** Until a controller names it, nothing expires. */
   #keepMs = Number.POSITIVE_INFINITY;
+  #displacedUntilMs = 0;
   #reservePercent = reservePercentOf(null) ?? 0;
   #onlineIds: readonly Uuid[] = [];
   #isLoaded = false;
@@ -94,6 +96,7 @@ export class TopicKeeper {
   follow(report: KeptReport, orders: KeptOrders): void {
     if (!this.#copies.acknowledge(report, orders)) return;
     this.#keepMs = orders.keepMs;
+    this.#displacedUntilMs = orders.displacedUntilMs;
     this.#onlineIds = orders.directoryIds;
     this.#reservePercent = orders.reservePercent;
     for (const topic of orders.keep) if (this.#copies.get(topic.topicId) === undefined) this.#copies.set(begun(topic));
@@ -148,7 +151,9 @@ export class TopicKeeper {
     const earliestMs = isWithKafka ? Number.POSITIVE_INFINITY : this.#options.wallMs() - this.#keepMs;
     const expired = this.#copies.all().filter(({ topic }) => topic.deletedMs <= earliestMs);
     this.#release(expired, 'NO_SPACE', isWithKafka ? 'Kafka runs the cluster' : 'their time has run out');
-    for (const { topic, staged } of expired) {
+    const displaced = this.#copies.all().filter(({ topic }) => topic.deletedMs <= this.#displacedUntilMs);
+    this.#release(displaced, 'NO_SPACE', `too many topics were deleted after them; see ${MAX_KEPT_TOPICS}`);
+    for (const { topic, staged } of [...expired, ...displaced]) {
       if (isWithKafka && staged?.isPending) this.#restores.settle(staged.topicId, false);
       const manifest = this.#copies.get(topic.topicId);
       if (manifest !== undefined && !staged?.isPending) this.#copies.forget(manifest);

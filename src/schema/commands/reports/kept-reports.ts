@@ -165,6 +165,8 @@ export interface KeptOrders {
   readonly sessionId: Uuid;
   /** How long after its deletion a topic is kept. */
   readonly keepMs: number;
+  /** The topics that were deleted until then must make room for newer ones. */
+  readonly displacedUntilMs: number;
   /** The part of each disk that should stay free. */
   readonly reservePercent: number;
   /** The broker's directories that have not failed; empty: it names none. It gives up no folder in a failed one. */
@@ -261,6 +263,7 @@ const stageOrder = message<StageOrder>({
 export const keptOrders = message<KeptOrders>({
   sessionId: [1, uuid],
   keepMs: [2, uint64],
+  displacedUntilMs: [10, uint64],
   reservePercent: [3, uint32],
   directoryIds: [9, repeated(uuid)],
   keep: [4, repeated(deletedTopic)],

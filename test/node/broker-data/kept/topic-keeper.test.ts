@@ -14,7 +14,7 @@ import { DELETED_MS, deleted, GIVEN_UP, NEW_ID, newDirectory, OLD_ID, writeFolde
 const GIB = 2 ** 30;
 const KEEP_MS = 3_600_000;
 const NO_ORDERS: KeptOrders = {
-  ...{ sessionId: ONE_UUID, keepMs: KEEP_MS, reservePercent: 10, directoryIds: [] },
+  ...{ sessionId: ONE_UUID, keepMs: KEEP_MS, displacedUntilMs: 0, reservePercent: 10, directoryIds: [] },
   ...{ keep: [], purge: [], inspect: [], stage: [], settle: [] },
 };
 const LOG = { partition: 0, directoryId: DIRECTORY_UNASSIGNED, startOffset: 0, endOffset: 40, isInSync: true };
@@ -122,17 +122,16 @@ test('the oldest topic goes first when a disk nears its reserve, also without a 
   expect([OLD_ID, NEW_ID].map((topicId) => node.heard.get(topicId)?.state)).toEqual(['NO_SPACE', 'KEPT']);
 });
 
-test.for(['its time runs out', 'it is purged', 'Kafka runs the cluster'])(
+test.for(['its time runs out', 'it is purged', 'newer ones displace it', 'Kafka runs the cluster'])(
   'no file of a topic stays when %s',
   async (why) => {
     const { dir, node } = await nodeWithOrders();
     if (why === 'its time runs out') node.wallMs = DELETED_MS + KEEP_MS;
     node.isWithKafka = why === 'Kafka runs the cluster';
-    await node.runUntil(
-      () => countKeptTopics([dir]) === 0,
-      'the files to go',
-      why === 'it is purged' ? { purge: [OLD_ID] } : {},
-    );
+    await node.runUntil(() => countKeptTopics([dir]) === 0, 'the files to go', {
+      purge: why === 'it is purged' ? [OLD_ID] : [],
+      displacedUntilMs: why === 'newer ones displace it' ? DELETED_MS : 0,
+    });
     expect(readdirSync(dir)).toEqual([`orders-0${GIVEN_UP}-delete`]);
   },
 );

@@ -1,0 +1,66 @@
+import { expect, test } from 'vitest';
+import { must } from '../../../../src/base/assert.ts';
+import { MAX_KEPT_TOPICS } from '../../../../src/base/settings/kept-topics.ts';
+import { RecentDeletions } from '../../../../src/controller/operations/kept/recent-deletions.ts';
+import type { ListKeptTopicsReply } from '../../../../src/schema/commands/kept-topics.ts';
+import { changeSettings } from '../../requests.ts';
+import { KeptCluster, restoreCommand } from './kept-cluster.ts';
+
+const CLUSTER = { resourceType: 'BROKER', resourceName: '' } as const;
+
+function keepingAtMost(topics: number): KeptCluster {
+  const cluster = new KeptCluster();
+  expect(changeSettings(cluster.world, CLUSTER, { [MAX_KEPT_TOPICS]: `${topics}` })).toBeNull();
+  return cluster;
+}
+
+function createAndDelete(cluster: KeptCluster, names: readonly string[]): void {
+  for (const name of names) cluster.create(name, [[1]]);
+  cluster.world.run({ kind: 'DeleteTopics', topics: names.map((name) => ({ name })) });
+  cluster.pass(2_000);
+}
+
+function expectKept({ world, nodes }: KeptCluster, names: readonly string[]): void {
+  const { topics } = world.run({ kind: 'ListKeptTopics' }).reply as ListKeptTopicsReply;
+  expect(topics.map(({ name }) => name).sort()).toEqual(names);
+  for (const { copies } of nodes) expect([...copies.values()].map(({ topic }) => topic.name).sort()).toEqual(names);
+}
+
+test('the oldest deleted topics make room for newer ones, and a restore says so', () => {
+  const cluster = keepingAtMost(2);
+  createAndDelete(cluster, ['a']);
+  expectKept(cluster, ['a', 'orders']);
+  createAndDelete(cluster, ['b']);
+  expectKept(cluster, ['a', 'b']);
+  expect(cluster.restore(restoreCommand())).toMatchObject({
+    message: expect.stringContaining('The nodes keep the last 2 deleted topics for 6 hours'),
+  });
+});
+
+test('a node that was down during a fail-over brings no displaced topic back', () => {
+  const cluster = keepingAtMost(2);
+  cluster.stop(cluster.nodes[2]);
+  for (const name of ['a', 'b']) createAndDelete(cluster, [name]);
+  cluster.failOver();
+  cluster.resume(cluster.nodes[2]);
+  cluster.pass(4_000);
+  expectKept(cluster, ['a', 'b']);
+});
+
+test('the topics of one request stay together', () => {
+  const cluster = keepingAtMost(2);
+  createAndDelete(cluster, ['a', 'b']);
+  createAndDelete(cluster, ['c']);
+  expectKept(cluster, ['a', 'b', 'c']);
+  createAndDelete(cluster, ['d']);
+  expectKept(cluster, ['c', 'd']);
+});
+
+test('a follower remembers no more deletions than may be kept', () => {
+  const cluster = keepingAtMost(2);
+  const { state } = cluster.world;
+  const deletions = new RecentDeletions(state);
+  for (const name of ['a', 'b', 'c']) cluster.create(name, [[1]]);
+  for (const name of ['a', 'b', 'c']) deletions.note(must(state.topics.byName(name), 'it exists').id, 1_000);
+  expect([...deletions.all()].map(({ name }) => name)).toEqual(['b', 'c']);
+});
