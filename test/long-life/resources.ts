@@ -15,8 +15,10 @@ export async function resourcesOf(node: ServerProcess): Promise<Readonly<Record<
     'resident memory, MiB': statusOf(node.pid, 'VmRSS') / 1024,
     'resident memory of children, MiB': sum(children.map((pid) => statusOf(pid, 'VmRSS'))) / 1024,
     ...handlesOf(node),
-    // Old snapshots are removed by the clock, so their number follows the machine's speed. Their space counts.
-    'files other than snapshots': files.filter(({ path }) => !path.endsWith('.checkpoint')).length,
+    // The number of old snapshots and of kept topics follows the machine's speed. Their space counts.
+    'files other than snapshots and kept topics': files.filter(
+      ({ path }) => !/\.checkpoint$|\/quorate-kept\./.test(path),
+    ).length,
     'disk space, MiB': sum(files.map(({ size }) => size)) / MIB,
   };
 }
