@@ -1,6 +1,6 @@
 // `npm run generate`: rewrites the generated files that are committed.
 import { FETCH_KAFKA } from './kafka-steps.mjs';
-import { BUILD, BUILD_FOR_TESTS, program } from './steps.mjs';
+import { BUILD, BUILD_FOR_TESTS, PYTHON_STORE, program } from './steps.mjs';
 import { runTask } from './tasks.mjs';
 
 /** @type {import('./run-steps.mjs').Step} */
@@ -21,8 +21,8 @@ await runTask('npm run generate', {
   },
   commands: { help: 'only the lists of commands, which needs no build', steps: () => [COMMANDS] },
   examples: {
-    help: 'the output of commands and the pictures in the manual (needs Java, Maven and Chromium)',
-    steps: (args) => [BUILD, FETCH_KAFKA, ['examples', `REWRITE=1 vitest run --project manual ${args}`]],
+    help: 'the output of commands and the pictures in the manual (needs Java, Maven, Python and Chromium)',
+    steps: (args) => [BUILD, FETCH_KAFKA, PYTHON_STORE, ['examples', `REWRITE=1 vitest run --project manual ${args}`]],
   },
   jars: {
     help: 'the jars in bin, from their source in java (needs a build, a JDK and Maven)',

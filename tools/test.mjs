@@ -57,8 +57,8 @@ await runTask('npm test', {
     steps: (args) => [BUILD, FETCH_KAFKA, ['Kafka brokers', `vitest run --project kafka ${args}`]],
   },
   manual: {
-    help: 'the examples of the manual; the arguments go to vitest (needs Java, Maven and Chromium)',
-    steps: (args) => [BUILD, FETCH_KAFKA, ['the manual', `vitest run --project manual ${args}`]],
+    help: 'the examples of the manual; the arguments go to vitest (needs Java, Maven, Python and Chromium)',
+    steps: (args) => [BUILD, FETCH_KAFKA, PYTHON_STORE, ['the manual', `vitest run --project manual ${args}`]],
   },
   machines: {
     help: "Kafka's clients on three nodes that fail at random; --help lists the options (needs root, Java and Maven)",

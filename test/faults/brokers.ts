@@ -6,7 +6,7 @@ import type { RunOptions } from '../../src/checker/run.ts';
 import type { Scenario } from './scenario.ts';
 
 /** tools/python-store.mjs installs it. */
-const PYTHON = resolve('node_modules', '.cache', 'python-store', 'bin', 'python');
+export const PYTHON: string = resolve('node_modules', '.cache', 'python-store', 'bin', 'python');
 const FLAGS =
   '--id {id} --bootstrap {bootstrap} --listener {listener} --advertised {advertised} --dir {dir} --replica-lag-ms {lagMs}';
 

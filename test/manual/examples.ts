@@ -29,7 +29,8 @@ export async function runExample(
   if (block === undefined) throw new Error(`${page} has no example "${name}"`);
   const runs: { readonly command: string; readonly output: string }[] = [];
   for (const step of block.split(/^\$ /m).slice(1)) {
-    const [written = '', ...shown] = step.split('\n');
+    // A backslash at the end of a line continues the command.
+    const [written = '', ...shown] = step.split(/(?<!\\)\n/);
     const command = edit(written);
     const output = (await shell(command)).trimEnd();
     if (!REWRITES) expect.soft(outdatedLines(shown, output), `${page}: ${command}\n${output}`).toEqual([]);
