@@ -58,6 +58,14 @@ test('the page on security admits a new user', async () => {
   expect(await runExample(page, 'no certificate', on(1))).toContain('error:');
 });
 
+test('the page on the console hides a topic from that user', async () => {
+  expect(await runExample('docs/console.md', 'denied topic', on(1))).toContain('AUTHORIZATION_FAILED');
+});
+
+test('the page on operating shows what a shorter retention destroys', async () => {
+  expect(await runExample('docs/operate.md', 'default retention', on(1))).toMatch(/7 days to 1 hour.*orders/);
+});
+
 test('the pages on failures and on the console follow a frozen broker', async () => {
   const page = 'docs/broker-failures.md';
   const baseURL = `https://${nodes.host(1)}:${nodes.port(9190)}`;
