@@ -1,4 +1,4 @@
-/** Three machines with systemd, on which the commands of docs/production.md run. They have no SSH, so podman copies. */
+/** Three machines with systemd, on which the commands of the manual run. They have no SSH, so podman copies. */
 import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { basename, posix } from 'node:path';
@@ -31,7 +31,7 @@ export function stepsOf(heading: string): readonly Step[] {
 }
 
 export class ManualCluster {
-  readonly #hosts = new Hosts();
+  readonly hosts: Hosts = new Hosts();
   readonly #machines: Readonly<Record<Id, Container>>;
   #clusterId = '';
 
@@ -45,10 +45,10 @@ export class ManualCluster {
   }
 
   private constructor() {
-    for (const id of NODE_IDS) this.#hosts.addName(`kafka-${id}`, id);
+    for (const id of NODE_IDS) this.hosts.addName(`kafka-${id}`, id);
     const flags = ['--systemd=always', '--cap-add=SYS_ADMIN', `--volume=${ARCHIVE}:/root/${basename(ARCHIVE)}:ro`];
     const start = (id: Id): Container =>
-      this.#hosts.start(id, { hostname: `kafka-${id}`, image: MACHINE_IMAGE, flags, args: [] });
+      this.hosts.start(id, { hostname: `kafka-${id}`, image: MACHINE_IMAGE, flags, args: [] });
     this.#machines = { 1: start(1), 2: start(2), 3: start(3) };
   }
 
@@ -89,7 +89,7 @@ export class ManualCluster {
   }
 
   get #onClients(): readonly string[] {
-    return ['nsenter', `--net=${this.#hosts.site.network.path('clients')}`];
+    return ['nsenter', `--net=${this.hosts.site.network.path('clients')}`];
   }
 
   async #type(id: Id, written: string): Promise<void> {
@@ -105,7 +105,7 @@ export class ManualCluster {
 
   /** The host's Prometheus runs on the clients' machine, where it gets an /etc/hosts of its own. */
   #typeForPrometheus(command: string): void {
-    const { dir } = this.#hosts.site;
+    const { dir } = this.hosts.site;
     const [, paths] = /^scp root@kafka-1:(\S+) \.$/.exec(command) ?? [];
     if (paths !== undefined) {
       for (const path of runCommand(['bash', '-c', `echo ${paths}`])

@@ -3,17 +3,17 @@ import type { Container } from './container.ts';
 import type { Hosts } from './hosts.ts';
 import { CONTROLLER_IMAGE } from './images.ts';
 
-const TOPIC = 'numbers';
-const PARTITIONS = 6;
+export const TOPIC = 'numbers';
+export const PARTITIONS = 6;
 
 export class Producer {
   readonly #container: Container;
 
-  /** `quorate`: runs that command on a node. */
-  constructor(hosts: Hosts, brokers: readonly string[], quorate: (...args: readonly string[]) => string) {
+  /** `quorate`: runs that command on a node; null: the caller has created the topic. */
+  constructor(hosts: Hosts, brokers: readonly string[], quorate: ((...args: readonly string[]) => string) | null) {
     // For this compression, a broker loads a library that it has unpacked into /tmp.
     const config = ['--config', 'compression.type=zstd'];
-    quorate('topics', 'create', '--topic', TOPIC, '--partitions', `${PARTITIONS}`, ...config);
+    quorate?.('topics', 'create', '--topic', TOPIC, '--partitions', `${PARTITIONS}`, ...config);
     this.#container = hosts.start('clients', {
       hostname: 'producer',
       // Its Node runs TypeScript.

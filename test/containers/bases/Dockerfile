@@ -30,7 +30,7 @@ FROM ${KAFKA_IMAGE} AS release
 
 # A machine for the archive: it has systemd, Java and Kafka, but no Node.
 FROM ${DEBIAN_IMAGE} AS machine
-RUN apt-get update && apt-get install -y --no-install-recommends systemd openjdk-17-jre-headless
+RUN apt-get update && apt-get install -y --no-install-recommends systemd sudo openjdk-17-jre-headless
 COPY --from=release /opt/kafka /opt/kafka
 STOPSIGNAL SIGRTMIN+3
 CMD ["/lib/systemd/systemd"]
