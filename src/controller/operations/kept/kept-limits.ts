@@ -5,7 +5,7 @@ import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
 
 type WithConfigs = Pick<ReadonlyState, 'configs'>;
 
-/** The second one limits the size of a node's report. */
+/** A larger topic than `ofOneTopic` would make a node's report too large. */
 export const MAX_PARTITIONS = { ofAllTopics: 200_000, ofOneTopic: 20_000 } as const;
 
 export function keepMs({ configs }: WithConfigs): number {
