@@ -72,8 +72,8 @@ export interface RunsView {
 
 /** The deleted topics whose files the nodes keep. */
 export interface KeptView {
-  /** How long a topic that is deleted now would be kept; 0: not at all. */
-  readonly keptForMs: number;
+  /** How long topics of these sizes are kept if one request deletes them now; 0: some of them are not kept at all. */
+  keptForMs(partitionCounts: readonly number[]): number;
 }
 
 /** Healing waits while a client moves replicas. */

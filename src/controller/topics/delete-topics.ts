@@ -20,8 +20,9 @@ export function deleteTopics(decision: Decision, command: DeleteTopicsCommand): 
   }
   const results: Deletion[] = [];
   const allowance = allowanceOf(decision, command);
-  const { keptForMs } = decision.kept;
-  return unit('deletion of topics', steps(decision, command, results, allowance), () => ({
+  const found = command.topics.map((selector) => findTopic(decision.state, selector));
+  const keptForMs = decision.kept.keptForMs(found.flatMap((topic) => (isFailure(topic) ? [] : topic.partitionCount)));
+  return unit('deletion of topics', steps(decision, command, found, results, allowance), () => ({
     kind: 'DeleteTopics',
     topics: results,
     ...(keptForMs > 0 && { keptForMs }),
@@ -29,10 +30,15 @@ export function deleteTopics(decision: Decision, command: DeleteTopicsCommand): 
   }));
 }
 
-function* steps(decision: Decision, command: DeleteTopicsCommand, results: Deletion[], allowance: Allowance): Steps {
+function* steps(
+  decision: Decision,
+  command: DeleteTopicsCommand,
+  found: readonly (Topic | Failure)[],
+  results: Deletion[],
+  allowance: Allowance,
+): Steps {
   const builder = new BatchBuilder(decision.options);
   const protection = new TopicProtection(decision);
-  const found = command.topics.map((selector) => findTopic(decision.state, selector));
   const times = new Map<Topic, number>();
   for (const topic of found) if (!isFailure(topic)) times.set(topic, (times.get(topic) ?? 0) + 1);
   for (const [index, topic] of found.entries()) {

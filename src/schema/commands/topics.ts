@@ -150,7 +150,7 @@ export interface DeleteTopicsReply {
     readonly topicId: Uuid | null;
     readonly failure: Failure | null;
   }[];
-  /** For how long the nodes keep the files, if their disks have the space. Left out: no node keeps them. */
+  /** For how long the nodes keep the files, if their disks have the space. Left out: not all topics are kept. */
   readonly keptForMs?: number | undefined;
   /**
    * How long the client must wait before its next request, if it has exceeded its quota. Only for requests in the Kafka

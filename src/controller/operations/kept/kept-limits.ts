@@ -19,3 +19,10 @@ export function maxKeptTopics({ configs }: WithConfigs): number {
 export function areTooMany(state: WithConfigs, topics: number, partitions: number): boolean {
   return topics > maxKeptTopics(state) || partitions > MAX_PARTITIONS.ofAllTopics;
 }
+
+/** Whether topics of these sizes fit within the limits, once older ones have made room. */
+export function canAllBeKept(state: WithConfigs, partitionCounts: readonly number[]): boolean {
+  const partitions = partitionCounts.reduce((sum, count) => sum + count, 0);
+  if (areTooMany(state, partitionCounts.length, partitions)) return false;
+  return partitionCounts.every((count) => count <= MAX_PARTITIONS.ofOneTopic);
+}

@@ -21,7 +21,7 @@ import {
 } from '../../../schema/commands/reports/kept-reports.ts';
 import type { Now } from '../../outcome.ts';
 import { reportIntervalMs } from '../sickness/watch-plan.ts';
-import { areTooMany, keepMs } from './kept-limits.ts';
+import { areTooMany, canAllBeKept, keepMs } from './kept-limits.ts';
 import type { RecentDeletions } from './recent-deletions.ts';
 
 /** A node that has not reported for this many intervals is not waited for. */
@@ -65,8 +65,8 @@ export class KeptTable {
     this.#startedMs = nowMs;
   }
 
-  get keptForMs(): number {
-    return this.hasNodes ? keepMs(this.#state) : 0;
+  keptForMs(partitionCounts: readonly number[]): number {
+    return this.hasNodes && canAllBeKept(this.#state, partitionCounts) ? keepMs(this.#state) : 0;
   }
 
   /** The topics that were deleted until then have had to make room for newer ones (invariant 4). */

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { must } from '../../../../src/base/assert.ts';
 import { MAX_KEPT_TOPICS } from '../../../../src/base/settings/kept-topics.ts';
+import { canAllBeKept } from '../../../../src/controller/operations/kept/kept-limits.ts';
 import { RecentDeletions } from '../../../../src/controller/operations/kept/recent-deletions.ts';
+import type { DeleteTopicsReply } from '../../../../src/schema/commands/commands.ts';
 import type { ListKeptTopicsReply } from '../../../../src/schema/commands/kept-topics.ts';
 import { changeSettings } from '../../requests.ts';
 import { KeptCluster, restoreCommand } from './kept-cluster.ts';
@@ -54,6 +56,23 @@ test('the topics of one request stay together', () => {
   expectKept(cluster, ['a', 'b', 'c']);
   createAndDelete(cluster, ['d']);
   expectKept(cluster, ['c', 'd']);
+});
+
+test.each([
+  [['a', 'b'], 6 * 3_600_000],
+  [['a', 'b', 'c'], undefined],
+])('a deletion promises to keep %j only if all of them fit', (names, keptForMs) => {
+  const cluster = keepingAtMost(2);
+  for (const name of names) cluster.create(name, [[1]]);
+  const { reply } = cluster.world.run({ kind: 'DeleteTopics', topics: names.map((name) => ({ name })) });
+  expect((reply as DeleteTopicsReply).keptForMs).toBe(keptForMs);
+});
+
+test('a topic with too many partitions cannot be kept', () => {
+  const { state } = new KeptCluster().world;
+  expect(canAllBeKept(state, [1, 20_000])).toBe(true);
+  expect(canAllBeKept(state, [1, 20_001])).toBe(false);
+  expect(canAllBeKept(state, new Array(11).fill(20_000))).toBe(false);
 });
 
 test('a follower remembers no more deletions than may be kept', () => {
