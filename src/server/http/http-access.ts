@@ -33,11 +33,24 @@ const MAX_ATTEMPTS = 5;
 /** Consults the Java plug-ins, if there are any. Probes have no role, and never wait for them. */
 export async function admit(client: Caller | null, route: Route, node: GuardedNode | undefined): Promise<Admission> {
   if (client === null || route.role === null) return { caller: client, refused: null };
-  const api = `${route.method} ${route.path}`;
+  const api = apiOf(route);
   const check = (caller: Caller): Failure | null => caller.authorizeRequest(api, route.role);
   const caller = await consulted(client.atConsole(), { api }, check);
   const why = check(caller);
   return { caller, refused: why && refusalOf(why, caller, route, node) };
+}
+
+/**
+ * The login that decides what a route may ask the brokers. It has only the client's own rights. The caller of `admit`
+ * must not stand in for it, because there a right on the cluster counts for all topics and groups.
+ */
+export async function loginAtBrokers(login: HttpRequest['login'], route: Route): Promise<HttpRequest['login']> {
+  if (route.role === null || login === null || !('certificateOf' in login)) return login;
+  return { certificateOf: await consulted(login.certificateOf, { api: apiOf(route) }, () => null) };
+}
+
+function apiOf({ method, path }: Route): string {
+  return `${method} ${path}`;
 }
 
 function refusalOf(

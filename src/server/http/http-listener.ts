@@ -22,7 +22,7 @@ import type { Log } from '../../base/log.ts';
 import { accountOf, mostIdle } from '../../net/budget/connection-budget.ts';
 import { clientOf } from '../../net/port/port.ts';
 import type { Caller } from '../access/caller.ts';
-import { admit, type GuardedNode, runRoute } from './http-access.ts';
+import { admit, type GuardedNode, loginAtBrokers, runRoute } from './http-access.ts';
 import { type HttpEvents, type HttpRequest, type HttpResponse, parametersOf, REST, type Route } from './http-route.ts';
 import { failureResponse, logFault, nothingAt, refusal } from './json-response.ts';
 import { foreignChange } from './same-site.ts';
@@ -204,8 +204,7 @@ export class HttpListener {
     if (refused !== null) return refused;
     const body = route.method === 'POST' ? await this.#readChange(request) : { json: null };
     if (!('json' in body)) return body;
-    // With plug-ins, only the caller that was consulted has a name.
-    const login = caller && known.login && 'certificateOf' in known.login ? { certificateOf: caller } : known.login;
+    const login = await loginAtBrokers(known.login, route);
     const sender = { principal: caller?.name ?? null, login, address: clientOf(request.socket) };
     const result = await runRoute(route, { ...target, body: body.json, ...sender }, caller, node);
     if (!('events' in result)) return result;

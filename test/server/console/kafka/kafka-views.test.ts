@@ -1,5 +1,7 @@
 /** What the console asks the brokers for a user with a certificate, for whom it has only the node's login. */
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { once } from 'node:events';
+import { type AddressInfo, createServer } from 'node:net';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import type { Uuid } from '../../../../src/base/uuid.ts';
 import { BrokerQueries } from '../../../../src/brokers/broker-queries.ts';
 import { BrokerThread } from '../../../../src/brokers/console/broker-thread.ts';
@@ -11,6 +13,9 @@ import { Authorizer } from '../../../../src/server/access/authorizer.ts';
 import type { ConsoleNode } from '../../../../src/server/console/console-node.ts';
 import { KafkaViews } from '../../../../src/server/console/kafka/kafka-views.ts';
 import { Query } from '../../../../src/server/console/query.ts';
+import { HttpListener } from '../../../../src/server/http/http-listener.ts';
+import { type HttpRequest, ONLY_THE_ROLE, type Route } from '../../../../src/server/http/http-route.ts';
+import { json } from '../../../../src/server/http/json-response.ts';
 import { RequestRights } from '../../../../src/server/http/request-rights.ts';
 
 const YAML = 'controllers: [{id: 1, dir: c1, listeners: {QUORATE: "127.0.0.1:9093"}}]';
@@ -68,6 +73,31 @@ test('rights on the cluster show no messages, groups or configs of topics', asyn
   await expect(views.group('shop', alice)).rejects.toMatchObject({ code: 'GROUP_AUTHORIZATION_FAILED' });
   expect(await views.configs({ resourceType: 'TOPIC', resourceName: 'orders' }, alice)).toContain('DESCRIBE_CONFIGS');
   expect(asked).toEqual([]);
+});
+
+test('the listener passes on the rights that a broker would give, and not the wider ones of the console', async () => {
+  const [views, alice] = consoleOf('alice');
+  const route = (path: string, view: (request: HttpRequest) => Promise<unknown>): Route => ({
+    ...{ method: 'GET', path, role: 'readOnly', needs: ONLY_THE_ROLE },
+    handle: async (request) => json(await view(request)),
+  });
+  const routes = [
+    route('/groups', (request) => views.groups(QUERY, request)),
+    route('/messages', (request) => views.messages('orders', 0, QUERY, request)),
+  ];
+  const http = new HttpListener({ routes, names: new Set(), log: () => undefined });
+  const server = createServer((socket) => http.take(socket, alice.login.certificateOf)).listen(0, '127.0.0.1');
+  onTestFinished(() => {
+    http.close();
+    server.close();
+  });
+  await once(server, 'listening');
+  const get = async (path: string): Promise<string> =>
+    (await fetch(`http://127.0.0.1:${(server.address() as AddressInfo).port}${path}`)).text();
+
+  expect(await get('/messages')).toContain('TOPIC_AUTHORIZATION_FAILED');
+  await get('/groups');
+  expect(asked).toEqual([expect.objectContaining({ visible: { groups: new Set(), topics: new Set() } })]);
 });
 
 test('asks only for the groups and topics that the ACLs of the user allow', async () => {
