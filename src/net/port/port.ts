@@ -6,6 +6,8 @@
  * 2. A client without a valid certificate passes the handshake; the handler then refuses it with an error message.
  * 3. TLS sessions are not resumed: each connection's certificate is checked against the authorities that are trusted at
  *    that time.
+ * 4. The connection of a refused client ends after a timeout. A Kafka broker would otherwise repeat its requests on it
+ *    for ever, and never present a certificate that it has loaded since.
  */
 
 import { lookup } from 'node:dns/promises';
@@ -60,7 +62,7 @@ export interface PortOptions {
   /** Limits the connections of all ports together. If left out, there is no limit. */
   readonly budget?: ConnectionBudget;
   readonly log: Log;
-  /** Timeout for the handshake, and then for the first bytes (default 10,000). */
+  /** Timeout for the handshake, then for the first bytes, and then for a refused client (default 10,000). */
   readonly timeoutMs?: number;
 }
 
@@ -163,12 +165,20 @@ export class Port {
     socket.on('error', () => {});
     detectProtocol(socket, this.#timeoutMs, (protocol) => {
       this.#waiting.delete(client);
+      // Probes need no certificate, and HTTP ends idle connections by itself.
+      if (certificateProblem !== null && protocol !== 'http') this.#endAfterTimeout(socket);
       const take = protocol === 'tls' ? undefined : this.#options.handlers[protocol];
       if (take !== undefined) take({ socket, certificateProblem, user: null });
       else if (protocol === 'tls') this.#failures.noteTlsOnPlainPort(socket);
       else if (protocol === 'http') socket.end(NO_HTTP);
       else socket.destroy();
     });
+  }
+
+  /** Invariant 4. */
+  #endAfterTimeout(socket: Socket): void {
+    const timer = setTimeout(() => socket.destroy(), this.#timeoutMs).unref();
+    socket.once('close', () => clearTimeout(timer));
   }
 }
 

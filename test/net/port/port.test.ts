@@ -211,6 +211,22 @@ describe('a TLS port', () => {
     expect(await taken).toEqual({ handler: 'grpc', certificateProblem: null, text: HTTP2 });
   });
 
+  test.each([
+    ['Kafka', KAFKA],
+    ['gRPC', HTTP2],
+  ])('disconnects a %s client whose certificate was not accepted, but no other', async (_protocol, firstBytes) => {
+    const { port, taken } = await open({ tls: source, mutual: true, timeoutMs: 2_000 });
+    const address = { port: port.number, host: '127.0.0.1' };
+    const accepted = connect({ ...address, ...source.context });
+    onTestFinished(() => void accepted.destroy());
+    accepted.resume().write(firstBytes, 'latin1');
+    expect((await taken).certificateProblem).toBeNull();
+    const rejected = connect({ ...address, ...trusting() });
+    rejected.write(firstBytes, 'latin1');
+    await end(rejected);
+    expect(accepted.readyState).toBe('open');
+  });
+
   test('disconnects a silent client after the timeout', async () => {
     const { port } = await open({ tls: source, timeoutMs: SHORT_TIMEOUT_MS });
     await end(await connected(port));
