@@ -12,7 +12,7 @@ import {
   metadataV12,
   offsetFetchV9,
 } from '@platformatic/kafka';
-import { QuorateError } from '../../base/error.ts';
+import { ERROR_NUMBERS, QuorateError } from '../../base/error.ts';
 import { naturalOrder } from '../../base/text/natural-order.ts';
 import type { BrokerAddress } from '../broker-login.ts';
 import type { Group, GroupMember, GroupPartition, GroupRow, Groups, MessageRange, TopicSize } from '../readings.ts';
@@ -75,7 +75,7 @@ export class BrokerReader {
     const { text, offset, limit, visible = null } = query;
     const wanted = text.toLowerCase();
     const { groups, silent } = await this.#listed(visible);
-    const fitting = groups.filter(({ id }) => id.toLowerCase().includes(wanted));
+    const fitting = await this.#describable(groups.filter(({ id }) => id.toLowerCase().includes(wanted)));
     const shown = await this.#known(fitting.slice(offset, offset + limit), visible);
     return { total: fitting.length, items: shown.map(({ group }) => group), silent };
   }
@@ -108,6 +108,23 @@ export class BrokerReader {
     });
     const groups = responses.flat().filter(({ id }) => visible?.groups.has(id) ?? true);
     return { groups: groups.sort((a, b) => naturalOrder(a.id, b.id)), silent };
+  }
+
+  /**
+   * A broker lists all groups for a user who may describe the cluster, but describes only those that the user has a
+   * right to. A request for the offsets of no topic shows which these are.
+   */
+  async #describable(groups: readonly ListedGroup[]): Promise<readonly ListedGroup[]> {
+    const refused = new Set<string>();
+    const askCoordinator = async (broker: BrokerAddress): Promise<void> => {
+      const own = groups.filter(({ coordinator }) => coordinator === broker);
+      const request = own.map(({ id }) => ({ groupId: id, memberEpoch: NONE, topics: [] }));
+      const response = await this.#brokers.askWithErrors(broker, offsetFetchV9, request, false);
+      for (const { groupId, errorCode } of response.groups)
+        if (errorCode === ERROR_NUMBERS.GROUP_AUTHORIZATION_FAILED) refused.add(groupId);
+    };
+    await Promise.all([...new Set(groups.map(({ coordinator }) => coordinator))].map(askCoordinator));
+    return groups.filter(({ id }) => !refused.has(id));
   }
 
   async #known(groups: readonly ListedGroup[], visible: Visible | null): Promise<readonly Group[]> {

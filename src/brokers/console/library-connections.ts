@@ -39,6 +39,20 @@ export class LibraryConnections {
     }
   }
 
+  /** Returns the response whatever error codes it contains. */
+  async askWithErrors<A extends unknown[], R>(
+    broker: BrokerAddress,
+    request: { readonly api: API<A, R> },
+    ...args: A
+  ): Promise<R> {
+    try {
+      return await this.ask(broker, request, ...args);
+    } catch (thrown) {
+      if (!(thrown instanceof ResponseError)) throw thrown;
+      return thrown.response as R;
+    }
+  }
+
   /** The broker that has this id; undefined: it is not active. */
   broker(id: number): BrokerAddress | undefined {
     return this.#brokers.find((broker) => broker.id === id);

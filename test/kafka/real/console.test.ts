@@ -69,7 +69,7 @@ describe.skipIf(kafkaProblem() !== null)('console with passwords and TLS', () =>
       );
     await allow('--operation', 'Describe', '--cluster');
     await allow('--operation', 'Read', '--topic', 'orders');
-    await allow('--operation', 'Describe', '--group', '*');
+    await allow('--operation', 'Describe', '--group', 'billing');
     await writeAndRead();
   }, 180_000);
   afterAll(async () => {
@@ -77,7 +77,7 @@ describe.skipIf(kafkaProblem() !== null)('console with passwords and TLS', () =>
     certificates?.remove();
   });
 
-  /** One message in each topic, and a group that has read one of them. */
+  /** One message in each topic, and for each topic a group that has read it. */
   async function writeAndRead(): Promise<void> {
     const topics = ['orders', 'salaries'];
     for (const topic of topics) await createTopic(cluster.brokers, topic, 1, 1);
@@ -86,6 +86,7 @@ describe.skipIf(kafkaProblem() !== null)('console with passwords and TLS', () =>
       const messages = topics.map((topic) => ({ topic, key: 'k', value: `<b>${topic}</b>` }));
       await producer.send({ messages, acks: ProduceAcks.ALL });
       await readInGroup(cluster.brokers, 'billing', 'orders', 1);
+      await readInGroup(cluster.brokers, 'payroll', 'salaries', 1);
       await send(producer, 'orders', ['unread']);
     });
   }
@@ -112,6 +113,8 @@ describe.skipIf(kafkaProblem() !== null)('console with passwords and TLS', () =>
   test('shows groups with their lag, and topics with their message counts and sizes', async () => {
     const { body } = await ask<GroupList>('groups', 'alice');
     expect(body.items).toEqual([{ id: 'billing', type: 'classic', state: 'Empty', members: 0, topics: 1, lag: 1 }]);
+    expect(body.total).toBe(1);
+    expect((await ask('groups/payroll', 'alice')).status).toBe(403);
     const group = (await ask<GroupDetail>('groups/billing', 'alice')).body;
     expect(group.partitions).toEqual([{ topic: 'orders', partition: 0, committed: 1, end: 2, lag: 1 }]);
     const [size] = (await ask<TopicSizes>('sizes/orders', 'alice')).body.topics;
