@@ -113,8 +113,9 @@ describe.skipIf(kafkaProblem() !== null)('a Java authorizer', () => {
     const tls = ['listener.security.protocol.map=CONTROLLER:SSL', 'ssl.client.auth=required', ...stores];
     const cluster = await start([...tls, ...ACL_LINES]);
     await expect(cluster.quorate('topics', 'describe', '--topic', 'throw', '-c', cluster.file(1))).rejects.toThrow(
-      '[Staff:CN=node, TLSv1.3, /127.0.0.1, CONTROLLER, SSL,',
+      "the controller's log says why",
     );
+    await expect.poll(() => cluster.log(1)).toContain('[Staff:CN=node, TLSv1.3, /127.0.0.1, CONTROLLER, SSL,');
   });
 
   test("of Strimzi, for Keycloak, applies the cluster's ACLs to users without a token", async () => {
