@@ -8,11 +8,10 @@ import { until } from '../e2e/until.ts';
 import { ProductionNodes } from '../kafka/real/production/production-nodes.ts';
 import { runExample, type Shell } from './examples.ts';
 import { openTab, savePicture } from './pictures.ts';
-import { withErrors } from './shell.ts';
+import { shellOn } from './production-shell.ts';
 
 const DATA = '/var/lib/quorate/data';
 const CONTROLLER_DIR = `${DATA}/__cluster_metadata-1`;
-const PORTS = [9092, 9093, 9094, 9190];
 let nodes: ProductionNodes;
 
 beforeAll(async () => {
@@ -23,16 +22,8 @@ beforeAll(async () => {
 
 afterAll(() => nodes?.destroy());
 
-/** The page has the host names, ports and paths of three machines. */
 function on(id: number): Shell {
-  return async (command) => {
-    const local = command.replace(/kafka-(\d)/g, '@HOST$1@');
-    let { stdout } = await nodes.shell(id, `export KAFKA_HOME=/opt/kafka; ${withErrors(local)}`);
-    for (const each of nodes.ids)
-      stdout = stdout.replaceAll(nodes.host(each), `kafka-${each}`).replaceAll(nodes.path(each, ''), '');
-    for (const port of PORTS) stdout = stdout.replaceAll(`:${nodes.port(port)}`, `:${port}`);
-    return stdout;
-  };
+  return shellOn(nodes, id);
 }
 
 async function describeBroker(id: number): Promise<BrokerDescription> {
