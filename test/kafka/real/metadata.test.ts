@@ -6,13 +6,14 @@ import { KafkaProcesses } from './kafka-processes.ts';
 
 const BROKERS = [101, 102, 103];
 const PARTITIONS = 30_000;
+const LARGE_REQUESTS = ['quorate.limits.maxPartitionsPerRequest=100000'];
 
 describe.skipIf(kafkaProblem() !== null)('metadata and real brokers', () => {
   let cluster: KafkaProcesses;
   afterEach(() => cluster?.destroy());
 
   test(`creating ${PARTITIONS} partitions with three brokers causes no election and no missed heartbeat`, async () => {
-    cluster = await KafkaProcesses.start(3);
+    cluster = await KafkaProcesses.start(3, LARGE_REQUESTS);
     // A broker opens files and threads for each of its partitions.
     await Promise.all(BROKERS.map((id) => cluster.startBroker(id, { heap: '1g' })));
     const before = cluster.elections();
@@ -24,7 +25,7 @@ describe.skipIf(kafkaProblem() !== null)('metadata and real brokers', () => {
   });
 
   test('no broker shows an unfinished metadata transaction, even one that starts later', async () => {
-    cluster = await KafkaProcesses.start(3);
+    cluster = await KafkaProcesses.start(3, LARGE_REQUESTS);
     await cluster.startBroker(101);
     // The transaction is long enough to be interrupted. The broker is paused meanwhile, so that it costs no time.
     let undone: string | null = null;
