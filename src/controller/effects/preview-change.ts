@@ -21,6 +21,7 @@ import { addedPartitions, deletedTopics, lossOf, removedAcls, removedPassword } 
 import type { Decision } from '../context.ts';
 import { checkedUnit, type Outcome, type Steps } from '../outcome.ts';
 import { featureLosses } from './feature-losses.ts';
+import { keepingLoss } from './keeping-loss.ts';
 import { concernsRetention, RetentionChanges } from './retention-changes.ts';
 import { retentionLosses } from './retention-losses.ts';
 import { endsTiering, tieringLoss } from './tiering-loss.ts';
@@ -47,7 +48,7 @@ function* previewOf(
 ): Pausing<PreviewChangeReply | Failure> {
   const { state } = decision;
   const writes: ConfigRecord[] = [];
-  const ofTiering: Loss[] = [];
+  const ofSingleConfigs: Loss[] = [];
   // Only a change of configs is read from its records.
   const validateOnly = command.kind !== 'AlterConfigs' && command.kind !== 'IncrementalAlterConfigs';
   const outcome = decide('validateOnly' in command ? { ...command, validateOnly } : command);
@@ -56,14 +57,16 @@ function* previewOf(
     if (concernsRetention(record)) writes.push(record);
     const { resourceType, resourceName, name } = record;
     const before = state.configs.valueOf(resourceType, resourceName, name);
-    if (endsTiering({ ...record, before })) ofTiering.push(lossOf(tieringLoss(resourceName)));
+    if (endsTiering({ ...record, before })) ofSingleConfigs.push(lossOf(tieringLoss(resourceName)));
+    const ofKeeping = keepingLoss({ ...record, before });
+    if (ofKeeping !== null) ofSingleConfigs.push(lossOf(ofKeeping));
   });
   if (isFailure(reply)) return reply;
   switch (command.kind) {
     case 'AlterConfigs':
     case 'IncrementalAlterConfigs':
       return previewWith([
-        ...ofTiering,
+        ...ofSingleConfigs,
         ...(yield* retentionLosses(new RetentionChanges(decision, writes), state.topics)),
       ]);
     case 'AlterUserScramCredentials': {

@@ -17,6 +17,7 @@ import { CONFIG_DEFINITIONS } from '../configs/config-resources.ts';
 import type { Decision } from '../context.ts';
 import type { Outcome, Steps } from '../outcome.ts';
 import { featureLosses } from './feature-losses.ts';
+import { keepingLoss } from './keeping-loss.ts';
 import { type ConfigWrite, concernsRetention, RetentionChanges } from './retention-changes.ts';
 import { defaultLosses, ownLosses } from './retention-losses.ts';
 import { endsTiering, tieringLoss } from './tiering-loss.ts';
@@ -115,6 +116,8 @@ export class ValueChanges {
       const write = { resourceType, resourceName, name, value, before };
       if (concernsRetention(write)) this.#retentionWrites.push(write);
       if (endsTiering(write)) this.#of(`TOPIC/${resourceName}`).losses.push(tieringLoss(resourceName));
+      const ofKeeping = keepingLoss(write);
+      if (ofKeeping !== null) this.#of(`BROKER/${resourceName}`).losses.push(ofKeeping);
     } else if (record.kind === 'ClientQuota') {
       const { entity, key, value } = record;
       this.#add(quotaKey(entity), key, state.clientQuotas.valuesOf(entity).get(key) ?? null, value);

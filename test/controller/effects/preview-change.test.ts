@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { KEEP_DELETED_TOPICS, MAX_KEPT_TOPICS } from '../../../src/base/settings/kept-topics.ts';
 import type { Client } from '../../../src/controller/access/client.ts';
 import { GuardedController } from '../../../src/controller/access/guarded-controller.ts';
 import { ValueChanges, type WatchedCommand } from '../../../src/controller/effects/value-changes.ts';
@@ -78,6 +79,32 @@ describe('a change of configs', () => {
     const watched: WatchedCommand = { ...turnOff, valueChanges };
     world.run(watched);
     expect(valueChanges.ofConfigs(ORDERS)?.losses).toEqual([loss]);
+  });
+
+  test.each([
+    [KEEP_DELETED_TOPICS, '0', /^deleted topics will not be kept/],
+    [KEEP_DELETED_TOPICS, '3600000', /^deleted topics will be kept for 1 hour instead of 6 hours\./],
+    [MAX_KEPT_TOPICS, '10', /^number of deleted topics that are kept: 20000 to 10\./],
+  ])('loses deleted topics through %s=%s', (name, value, loss) => {
+    const world = cluster();
+    const change = setting(ALL_BROKERS, name, value);
+    expect(lossesOf(change, world)).toEqual([expect.stringMatching(loss)]);
+    const valueChanges = new ValueChanges();
+    const watched: WatchedCommand = { ...change, valueChanges };
+    world.run(watched);
+    expect(valueChanges.ofConfigs(ALL_BROKERS)?.losses).toEqual([expect.stringMatching(loss)]);
+  });
+
+  test.each([
+    [KEEP_DELETED_TOPICS, '86400000', /6 hours instead of 1 day/],
+    [MAX_KEPT_TOPICS, '50000', /50000 to 20000/],
+  ])('loses no deleted topics through %s=%s, until that value is left out', (name, value, loss) => {
+    const world = cluster();
+    const raise = setting(ALL_BROKERS, name, value);
+    expect(lossesOf(raise, world)).toEqual([]);
+    world.run(raise);
+    const resources = [{ ...ALL_BROKERS, configs: [] }];
+    expect(lossesOf({ kind: 'AlterConfigs', resources, validateOnly }, world)).toEqual([expect.stringMatching(loss)]);
   });
 
   test("names the topics that lose messages through the brokers' default", () => {
