@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { must } from '../../../../src/base/assert.ts';
-import { MAX_KEPT_TOPICS } from '../../../../src/base/settings/kept-topics.ts';
+import { KEEP_DELETED_TOPICS, MAX_KEPT_TOPICS } from '../../../../src/base/settings/kept-topics.ts';
 import { canAllBeKept } from '../../../../src/controller/operations/kept/kept-limits.ts';
 import { RecentDeletions } from '../../../../src/controller/operations/kept/recent-deletions.ts';
 import type { DeleteTopicsReply } from '../../../../src/schema/commands/commands.ts';
@@ -36,6 +36,20 @@ test('the oldest deleted topics make room for newer ones, and a restore says so'
   expectKept(cluster, ['a', 'b']);
   expect(cluster.restore(restoreCommand())).toMatchObject({
     message: expect.stringContaining('The nodes keep the last 2 deleted topics for 6 hours'),
+  });
+});
+
+test('with a time of 0, no topic can be restored, and the nodes keep no further one', () => {
+  const cluster = new KeptCluster();
+  createAndDelete(cluster, ['a']);
+  expectKept(cluster, ['a', 'orders']);
+  expect(changeSettings(cluster.world, CLUSTER, { [KEEP_DELETED_TOPICS]: '0' })).toBeNull();
+  createAndDelete(cluster, ['b']);
+  expect(cluster.world.run({ kind: 'ListKeptTopics' }).reply).toMatchObject({ keepMs: 0, topics: [] });
+  for (const { copies } of cluster.nodes)
+    expect([...copies.values()].map(({ topic }) => topic.name)).not.toContain('b');
+  expect(cluster.restore(restoreCommand())).toMatchObject({
+    message: expect.stringContaining(`because ${KEEP_DELETED_TOPICS} is 0`),
   });
 });
 

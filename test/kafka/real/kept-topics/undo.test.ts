@@ -4,6 +4,7 @@
  */
 import { setTimeout } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { KEEP_DELETED_TOPICS } from '../../../../src/base/settings/kept-topics.ts';
 import { kafkaProblem } from '../../../../src/jvm/kafka-release.ts';
 import { until } from '../../../e2e/until.ts';
 import { STEP_MS } from '../migrating-cluster.ts';
@@ -152,6 +153,23 @@ describe.skipIf(kafkaProblem() !== null).for(VERSIONS)('a deleted topic on Kafka
       /min.insync.replicas=2.*retention.ms=2592000000/,
     );
     expect((await orders.execute('verify', 'second-orders', 'orders')).read).toBe(6);
+  });
+
+  test('leaves no file while the time is 0', TIMEOUT, async () => {
+    const { nodes } = cluster;
+    const keptFiles = (): readonly string[] => nodes.ids.flatMap((id) => cluster.keptFiles(id));
+    const alter = (...args: readonly string[]): Promise<string> =>
+      nodes.quorate('configs', 'alter', '--broker-defaults', ...args, ...nodes.atControllers());
+    await cluster.topics('delete', '--topic', 'absent');
+    await until(() => keptFiles().length > 0, 'absent to be kept', STEP_MS);
+    const turnOff = ['--add-config', `${KEEP_DELETED_TOPICS}=0`];
+    expect(await alter(...turnOff, '--dry-run')).toContain('cannot be restored any more');
+    await alter(...turnOff);
+    await until(() => keptFiles().length === 0, 'the files to be removed', STEP_MS);
+    expect(await cluster.topics('delete', '--topic', 'early')).not.toContain('restore');
+    await expect(cluster.topics('restore', '--topic', 'early')).rejects.toThrow(`${KEEP_DELETED_TOPICS} is 0`);
+    expect(keptFiles()).toEqual([]);
+    await alter('--delete-config', KEEP_DELETED_TOPICS);
   });
 
   test('leaves no file after a purge, and none after the way back to Kafka', TIMEOUT, async () => {
