@@ -3,6 +3,7 @@
  * a preview, as from a controller of release 0.5.0.
  */
 import { assertNever } from '../base/assert.ts';
+import { KEEP_DELETED_TOPICS, MAX_KEPT_TOPICS } from '../base/settings/kept-topics.ts';
 import { firstNames } from '../base/text/sentences.ts';
 import { METADATA_VERSION, QUORATE_VERSION } from '../metadata/features.ts';
 import type { Acl, ScramMechanism } from '../metadata/security/security-records.ts';
@@ -10,6 +11,7 @@ import type { FeatureUpdate } from './commands/features.ts';
 import type { DestructiveCommand, Loss } from './commands/previews.ts';
 import type { TopicSelector } from './commands/topics.ts';
 
+export const TIERED = 'remote.storage.enable';
 const RETENTION_CONFIG = /^(log\.)?(retention\.(ms|bytes)|cleanup\.policy)$/;
 /** Further names are only counted. */
 const MAX_TOPICS = 20;
@@ -18,6 +20,11 @@ const MAX_ACLS = 100;
 /** Whether this config of a topic or a broker decides which messages are deleted. */
 export function isRetentionConfig(name: string): boolean {
   return RETENTION_CONFIG.test(name);
+}
+
+/** A client asks for a preview only if a change names such a config. */
+function mayDeleteMessages(name: string): boolean {
+  return isRetentionConfig(name) || [TIERED, KEEP_DELETED_TOPICS, MAX_KEPT_TOPICS].includes(name);
 }
 
 export function lossOf(text: string): Loss {
@@ -71,7 +78,7 @@ export function possibleLosses(command: DestructiveCommand): readonly Loss[] {
         if (resourceType !== 'TOPIC' && resourceType !== 'BROKER') return [];
         // AlterConfigs deletes the keys that it leaves out.
         const names =
-          command.kind === 'AlterConfigs' ? ['the configs'] : configs.map(({ name }) => name).filter(isRetentionConfig);
+          command.kind === 'AlterConfigs' ? ['the configs'] : configs.map(({ name }) => name).filter(mayDeleteMessages);
         const whose = resourceName === '' ? 'all brokers' : `${resourceType.toLowerCase()} ${resourceName}`;
         const why = 'the controller has not said what the old value is';
         return names.map((name) => lossOf(`changing ${name} of ${whose} may delete messages; ${why}`));

@@ -24,7 +24,11 @@ async function typed(line: string, environment: RunEnvironment = {}, controller:
   admin.controller = controller;
   const { world } = admin;
   for (const name of line.startsWith('features') ? [] : ['orders', 'other']) createTopic(world, name, [[1]]);
-  changeSettings(world, { resourceType: 'TOPIC', resourceName: 'orders' }, { 'retention.ms': '2592000000' });
+  changeSettings(
+    world,
+    { resourceType: 'TOPIC', resourceName: 'orders' },
+    { 'retention.ms': '2592000000', 'remote.storage.enable': 'true' },
+  );
   const before = world.endOffset;
   const args = [...line.split(' '), '--bootstrap-server', '127.0.0.1:19091'];
   const outcome = await run(args, { ...environment, openAdmin: async () => admin });
@@ -41,6 +45,12 @@ describe.each([
   ],
   ['configs alter --topic orders --delete-config retention.ms', 'retention of orders: 30 days to 7 days', true],
   ['configs alter --broker-defaults --add-config log.cleanup.policy=compact', 'applies to orders, other', true],
+  [
+    'configs alter --topic orders --add-config remote.storage.enable=false',
+    'tiered storage of orders: on to off',
+    true,
+  ],
+  ['configs alter --broker-defaults --add-config quorate.keep.deleted.topics.ms=0', 'cannot be restored', true],
   ['topics alter --topic o.* --partitions 4', 'partitions of other: 1 to 4', true],
   ['topics alter --topic orders --partitions 4', 'partitions of orders: 1 to 4', false],
   ['topics delete --topic o.*', 'Topics orders, other will be deleted', true],

@@ -1,7 +1,6 @@
 /** Whether a change of configs turns off a topic's tiered storage. The brokers then delete its remote segments. */
+import { TIERED } from '../../schema/loss-text.ts';
 import type { ConfigWrite } from './retention-changes.ts';
-
-export const TIERED = 'remote.storage.enable';
 
 /** The write must have its old value. */
 export function endsTiering({ resourceType, name, before, value }: ConfigWrite): boolean {

@@ -19,6 +19,7 @@ import {
 import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
 import type { ConfigRecord } from '../../metadata/records.ts';
 import type { ConfigResource, TopicSelector } from '../../schema/commands/commands.ts';
+import { TIERED } from '../../schema/loss-text.ts';
 import { itemsOf } from '../configs/config-types.ts';
 import type { ControllerContext } from '../context.ts';
 import {
@@ -28,7 +29,7 @@ import {
   RetentionChanges,
   UNLIMITED,
 } from '../effects/retention-changes.ts';
-import { endsTiering, TIERED } from '../effects/tiering-loss.ts';
+import { endsTiering } from '../effects/tiering-loss.ts';
 import { wayOut } from '../risks.ts';
 
 type Context = Pick<ControllerContext, 'state' | 'options' | 'fileDefaults'>;

@@ -6,7 +6,7 @@ import { ValueChanges, type WatchedCommand } from '../../../src/controller/effec
 import type { Acl } from '../../../src/metadata/security/security-records.ts';
 import type { ConfigResource } from '../../../src/schema/commands/commands.ts';
 import type { DestructiveCommand, PreviewChangeReply } from '../../../src/schema/commands/previews.ts';
-import { lossText } from '../../../src/schema/loss-text.ts';
+import { lossText, possibleLosses } from '../../../src/schema/loss-text.ts';
 import { allow, client, deny } from '../access/clients.ts';
 import { createTopics, topic, worldOf } from '../requests.ts';
 import { activeWorld, type World } from '../world.ts';
@@ -36,7 +36,9 @@ function setting(resource: ConfigResource, name: string, value: string): Destruc
 function preview(world: World, change: DestructiveCommand): PreviewChangeReply {
   const { batches, reply } = world.run({ kind: 'PreviewChange', change });
   expect(batches.flat().filter(({ kind }) => !kind.endsWith('Transaction'))).toEqual([]);
-  return reply as PreviewChangeReply;
+  const found = reply as PreviewChangeReply;
+  if (found.losses?.length > 0) expect(possibleLosses(change), 'or no client asks for a preview').not.toEqual([]);
+  return found;
 }
 
 function lossesOf(change: DestructiveCommand, world: World = cluster()): readonly string[] {

@@ -158,13 +158,14 @@ describe.skipIf(kafkaProblem() !== null).for(VERSIONS)('a deleted topic on Kafka
   test('leaves no file while the time is 0', TIMEOUT, async () => {
     const { nodes } = cluster;
     const keptFiles = (): readonly string[] => nodes.ids.flatMap((id) => cluster.keptFiles(id));
+    const command = ['configs', 'alter', '--broker-defaults', ...nodes.atControllers()];
     const alter = (...args: readonly string[]): Promise<string> =>
-      nodes.quorate('configs', 'alter', '--broker-defaults', ...args, ...nodes.atControllers());
+      nodes.quorateWith({ QUORATE_CONFIRM: 'always' }, ...command, ...args);
     await cluster.topics('delete', '--topic', 'absent');
     await until(() => keptFiles().length > 0, 'absent to be kept', STEP_MS);
     const turnOff = ['--add-config', `${KEEP_DELETED_TOPICS}=0`];
-    expect(await alter(...turnOff, '--dry-run')).toContain('cannot be restored any more');
-    await alter(...turnOff);
+    await expect(alter(...turnOff)).rejects.toThrow('cannot be restored any more');
+    await alter(...turnOff, '--yes');
     await until(() => keptFiles().length === 0, 'the files to be removed', STEP_MS);
     expect(await cluster.topics('delete', '--topic', 'early')).not.toContain('restore');
     await expect(cluster.topics('restore', '--topic', 'early')).rejects.toThrow(`${KEEP_DELETED_TOPICS} is 0`);
