@@ -57,11 +57,16 @@ export interface SpaceView {
 
 export type MachineReport = Pick<ReportNodeCommand, 'strayPartitions' | 'savedTails' | 'nearLimits'>;
 
+export interface MeasuredFiles extends LimitUse {
+  /** The number of the broker's replicas when the measurement arrived. */
+  readonly replicas: number;
+}
+
 /** What the node of each broker has reported about its machine. null: nothing since the broker registered. */
 export interface MachinesView {
   of(broker: BrokerRegistration): MachineReport | null;
   /** The open files of the broker, which limit its partitions. */
-  filesOf(broker: BrokerRegistration): LimitUse | null;
+  filesOf(broker: BrokerRegistration): MeasuredFiles | null;
 }
 
 /** The processes of the nodes. */

@@ -25,7 +25,8 @@ export interface ReadonlyState extends StateView {
   readonly features: FeaturesView & Pick<FeatureTable, 'metadataVersion'>;
   readonly brokers: BrokersView & Pick<BrokerTable, 'active' | 'isActive' | 'ownerOf' | 'usable'>;
   readonly topics: TopicsView & Pick<TopicTable, 'collidingName' | 'additions' | 'comparedNames' | 'freeze'>;
-  readonly partitions: PartitionRows & Pick<PartitionTable, 'inIsrOf' | 'leaderless' | 'leadsOf' | 'liveRows' | 'read'>;
+  readonly partitions: PartitionRows &
+    Pick<PartitionTable, 'assignedTo' | 'inIsrOf' | 'leaderless' | 'leadsOf' | 'liveRows' | 'read'>;
   readonly acls: MapView<StoredAcl> & { readonly index: ReadonlyAclIndex; readonly changeCount: number };
   readonly clientQuotas: StateView['clientQuotas'] & Pick<ClientQuotaTable, 'isUsed' | 'valuesOf'>;
   readonly scramCredentials: StateView['scramCredentials'] & Pick<ScramCredentialTable, 'of'>;

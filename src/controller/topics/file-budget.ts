@@ -5,7 +5,8 @@
  * Invariants:
  * 1. Only a limit that the node has reported for the present registration of its broker counts.
  * 2. The topics or partitions of a request share what is left. A refused one takes nothing.
- * 3. No sequence of new topics and partitions takes a broker above its usable share, also between two measurements.
+ * 3. No sequence of new topics, partitions and reassignments takes a broker above its usable share, also between two
+ *    measurements.
  */
 import type { Failure } from '../../base/error.ts';
 import { counted } from '../../base/text/sentences.ts';
@@ -33,7 +34,8 @@ export class FileBudget {
       const files = machines.filesOf(broker);
       if (files === null) continue;
       // The measurement may be a minute old, and miss the partitions of earlier requests.
-      const used = Math.max(files.used, FILES_WITHOUT_PARTITIONS + state.partitions.inIsrOf(broker.brokerId));
+      const replicas = state.partitions.assignedTo(broker.brokerId);
+      const used = Math.max(files.used + Math.max(0, replicas - files.replicas), FILES_WITHOUT_PARTITIONS + replicas);
       this.#files.set(broker.brokerId, { used, limit: files.limit });
     }
   }

@@ -1,6 +1,6 @@
 /**
  * Counts over the live rows, updated with every write: the partitions that each broker leads, the ISRs that it is in,
- * and the partitions without a leader. They save a scan that would find nothing.
+ * its replicas, and the partitions without a leader. They save a scan that would find nothing.
  */
 
 import { NO_LEADER } from '../records.ts';
@@ -10,6 +10,7 @@ import { INLINE_REPLICAS, type PartitionChunk } from './partition-chunk.ts';
 export class PartitionCounts {
   readonly leads: BrokerCounts = new BrokerCounts();
   readonly inIsr: BrokerCounts = new BrokerCounts();
+  readonly assigned: BrokerCounts = new BrokerCounts();
   leaderless = 0;
   liveRows = 0;
 
@@ -21,19 +22,22 @@ export class PartitionCounts {
   /** Adds (1) or subtracts (−1) rows [from, to). */
   countMany(chunk: PartitionChunk, from: number, to: number, by: number): void {
     const { leaders, isr, replicas } = chunk;
-    const [leads, inIsr] = [this.leads, this.inIsr];
+    const { leads, inIsr, assigned } = this;
     const hasLongLists = chunk.longLists.size > 0;
     let leaderless = 0;
     for (let i = from; i < to; i++) {
       const leader = leaders[i] as number;
       if (leader === NO_LEADER) leaderless++;
       else leads.add(leader, by);
-      if (hasLongLists && (chunk.replicaCounts[i] as number) > INLINE_REPLICAS) {
+      const width = chunk.replicaCounts[i] as number;
+      if (hasLongLists && width > INLINE_REPLICAS) {
+        for (const broker of chunk.longLists.get(i)?.replicas ?? []) assigned.add(broker, by);
         this.#countIsr(chunk, i, isr[i] as number, by);
         continue;
       }
       const mask = isr[i] as number;
       const first = i * INLINE_REPLICAS;
+      for (let k = 0; k < width; k++) assigned.add(replicas[first + k] as number, by);
       if ((mask & 1) !== 0) inIsr.add(replicas[first] as number, by);
       if ((mask & 2) !== 0) inIsr.add(replicas[first + 1] as number, by);
       if ((mask & 4) !== 0) inIsr.add(replicas[first + 2] as number, by);

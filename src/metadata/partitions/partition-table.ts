@@ -4,7 +4,7 @@
  *
  * Invariants:
  * 1. A chunk that a frozen view holds is never written. The first write after a freeze copies it.
- * 2. `leads`, `inIsr`, `leaderless` and `liveRows` are correct for the live rows.
+ * 2. `leads`, `inIsr`, `assigned`, `leaderless` and `liveRows` are correct for the live rows.
  * 3. The columns of a free row are not read. A killed row keeps its columns until it is released, so that it can be
  *    revived.
  */
@@ -80,6 +80,11 @@ export class PartitionTable extends PartitionRows {
   /** The number of ISRs that the broker is in. */
   inIsrOf(broker: number): number {
     return this.#counts.inIsr.of(broker);
+  }
+
+  /** The number of replicas that the broker has, whether or not they are in sync. */
+  assignedTo(broker: number): number {
+    return this.#counts.assigned.of(broker);
   }
 
   /** The number of partitions without a leader. */

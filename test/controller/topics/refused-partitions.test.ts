@@ -89,6 +89,16 @@ test('counts the partitions that were created since the node measured its open f
   expect(grow(world, ['a'], 772)).toEqual(['done']);
 });
 
+test('counts them also beside many other open files, until the next measurement', () => {
+  const world = threeBrokers();
+  reportFiles(world, 2, 800);
+  expect(create(world, [everywhere('a', 100)])).toEqual(['done']);
+  reportFiles(world, 2, 800);
+  expect(create(world, [everywhere('b', 100)])).toEqual([expect.stringContaining('for only 72:')]);
+  reportFiles(world, 2, 901);
+  expect(create(world, [everywhere('b', 100)])).toEqual([expect.stringContaining('for only 71:')]);
+});
+
 test('counts only the replicas that a broker gets', () => {
   const world = threeBrokers();
   reportFiles(world, 2, 300);
@@ -149,6 +159,7 @@ test('reassigns only the partitions that a broker has open files for, until the 
   };
   const results = reassign([2], [1, 2], [2], [3]);
   expect(results).toEqual(['done', 'done', expect.stringContaining('broker 2 would get 1 new replica'), 'done']);
+  expect(reassign([2], [2, 1], [2])).toEqual(['done', 'done', results[2]]);
   reportFiles(world, 2, 972);
   expect(reassign([2], [2, 1], [2])).toEqual(['done', 'done', results[2]]);
   takeWayOut(world, results[2]);

@@ -61,6 +61,7 @@ test('scanning in steps of any size finds the same partitions as a full scan', (
         expect(rows.inIsrOf(broker)).toBe(inIsr.length);
         const replicas = scanAll((from, max, out) => rows.scanReplicas(broker, from, max, out), rows, step, capacity);
         expect(named(replicas)).toEqual(expected(({ view }) => view.replicas.includes(broker)));
+        expect(rows.assignedTo(broker)).toBe(replicas.length);
         expect(rows.leadsOf(broker)).toBe(expected(({ view }) => view.leader === broker).length);
       }
       const leaderless = scanAll((from, max, out) => rows.scanLeaderless(from, max, out), rows, step, capacity);

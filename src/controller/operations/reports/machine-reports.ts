@@ -4,9 +4,9 @@ import type { BrokerRegistration } from '../../../metadata/brokers.ts';
 import type { ReportNodeCommand } from '../../../schema/commands/node-reports.ts';
 import { MAX_TAIL_NAMES, type SavedTails } from '../../../schema/commands/reports/saved-tails.ts';
 import { MAX_STRAY_NAMES, type StrayPartitions } from '../../../schema/commands/reports/stray-partitions.ts';
-import { type LimitUse, nearLimitsOf } from '../../../schema/machine-limits.ts';
+import { nearLimitsOf } from '../../../schema/machine-limits.ts';
 import { ByRegistration } from '../../brokers/by-registration.ts';
-import type { MachineReport, MachinesView } from '../../operations-view.ts';
+import type { MachineReport, MachinesView, MeasuredFiles } from '../../operations-view.ts';
 
 /** The limit of file systems for the name of a folder. */
 const MAX_NAME_LENGTH = 255;
@@ -14,10 +14,17 @@ const MAX_TAIL_TEXT_LENGTH = 1_024;
 
 export class MachineReports implements MachinesView {
   readonly #entries = new ByRegistration<MachineReport>();
-  readonly #files = new ByRegistration<LimitUse | null>();
+  readonly #files = new ByRegistration<MeasuredFiles | null>();
 
-  note(broker: BrokerRegistration, { strayPartitions, savedTails, nearLimits, brokerFiles }: ReportNodeCommand): void {
-    this.#files.set(broker, brokerFiles ?? null);
+  /** `replicas`: how many the broker has now. */
+  note(
+    broker: BrokerRegistration,
+    replicas: number,
+    { strayPartitions, savedTails, nearLimits, brokerFiles }: ReportNodeCommand,
+  ): void {
+    // Every report repeats the last measurement.
+    if (brokerFiles?.used !== this.filesOf(broker)?.used || brokerFiles?.limit !== this.filesOf(broker)?.limit)
+      this.#files.set(broker, brokerFiles === undefined ? null : { ...brokerFiles, replicas });
     const report = {
       ...(strayPartitions && { strayPartitions: shortened(strayPartitions) }),
       ...(savedTails && { savedTails: shortenedTails(savedTails) }),
@@ -32,7 +39,7 @@ export class MachineReports implements MachinesView {
   }
 
   /** The open files of the broker; null: they are not known. */
-  filesOf(broker: BrokerRegistration): LimitUse | null {
+  filesOf(broker: BrokerRegistration): MeasuredFiles | null {
     return this.#files.get(broker) ?? null;
   }
 }

@@ -15,7 +15,7 @@ export function reportNode(decision: Decision, report: ReportNodeCommand): Outco
   const { state, options, sickness, returnQueue, now } = decision;
   const { nodeId, hasBroker } = report;
   const own = hasBroker ? state.brokers.get(nodeId) : undefined;
-  if (own !== undefined) decision.machines.note(own, report);
+  if (own !== undefined) decision.machines.note(own, state.partitions.assignedTo(nodeId), report);
   if (decision.isController(nodeId)) sickness.reports.noteRelease(report);
   const isEnabled = options.sickBrokers.enabled;
   const planned = isEnabled ? watchedBy(state.brokers, report) : [];
