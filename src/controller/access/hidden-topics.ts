@@ -9,11 +9,14 @@ export interface Sight {
   readonly topics: Pick<KnownTopics, 'byName'>;
 }
 
+const HIDDEN_TOPIC = '(a hidden topic)';
 const HIDDEN_PARTITION = '(a hidden partition)';
 /** A word such as `orders-0`. Host names look the same, but go on with a port or a domain. */
 const PARTITION = /(?<![\w.-])([\w.-]+)-\d+(?![\w-]|[.:]\w)/g;
 /** In the reason of a move job. */
 const TOPIC = /(?<=replication factor \d+ for )topic ([\w.-]*[\w-])/g;
+/** In a command that a sentence advises. */
+const TOPIC_OPTION = /(?<=--topic )[\w.-]*[\w-]/g;
 /** The file of a saved tail, or of one that could not be saved. */
 const TAIL_FILE = /\d{20}\.([\w.-]+)-\d+\.[\w-]+\.tail\./;
 
@@ -39,6 +42,7 @@ const LISTINGS: { readonly [K in Reply['kind']]?: Filter<K> } = {
   }),
   DescribeMoveJobs: (reply, sight) => ({
     ...reply,
+    healing: withoutHiddenNames(reply.healing, sight),
     jobs: reply.jobs.map((job) => ({
       ...withoutHiddenNames(job, sight),
       problems: job.problems.filter(({ topic }) => sight.maySee(topic)),
@@ -85,6 +89,7 @@ export function withoutHiddenNames<T>(value: T, { maySee, topics }: Sight): T {
   return withTexts(value, (text) =>
     text
       .replace(TOPIC, (words, topic: string) => (maySee(topic) ? words : 'a hidden topic'))
+      .replace(TOPIC_OPTION, (topic) => (topics.byName(topic) === undefined || maySee(topic) ? topic : HIDDEN_TOPIC))
       .replace(PARTITION, (word, topic: string) => {
         const isVisibleTopic = topics.byName(word) !== undefined && maySee(word);
         return isVisibleTopic || topics.byName(topic) === undefined || maySee(topic) ? word : HIDDEN_PARTITION;

@@ -1,5 +1,6 @@
 /** Replies that are about brokers or the cluster, and name topics only as examples. */
 import { expect, test } from 'vitest';
+import { must } from '../../../src/base/assert.ts';
 import { isFailure } from '../../../src/base/error.ts';
 import { authorizeCommand } from '../../../src/controller/access/authorize-command.ts';
 import type {
@@ -7,6 +8,7 @@ import type {
   CheckHealthReply,
   Command,
   DescribeBrokersReply,
+  DescribeMoveJobsReply,
   ExplainReply,
   Reply,
 } from '../../../src/schema/commands/commands.ts';
@@ -72,4 +74,18 @@ test('a health check keeps the risks of racks, without their hidden examples', (
   expect(asSeenByAlice({ kind: 'CheckHealth' }, { ...reply, rackRisks: [risk] }).rackRisks).toEqual([
     { ...risk, examples: ['orders-0', HIDDEN] },
   ]);
+});
+
+test('the reason why healing waits names no hidden topic, not even in a command', () => {
+  const command: Command = { kind: 'DescribeMoveJobs', jobIds: null };
+  const reply = world.run(command).reply as DescribeMoveJobsReply;
+  const seen = (name: string): unknown => {
+    const waitReason = `${name}-0 is offline: quorate partitions elect --topic ${name} --partition 0`;
+    return asSeenByAlice(command, { ...reply, healing: { ...must(reply.healing, 'it is active'), waitReason } }).healing
+      ?.waitReason;
+  };
+  expect(seen('salaries')).toBe(
+    `${HIDDEN} is offline: quorate partitions elect --topic (a hidden topic) --partition 0`,
+  );
+  expect(seen('orders')).toBe('orders-0 is offline: quorate partitions elect --topic orders --partition 0');
 });
