@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { usageError } from '../../base/common-errors.ts';
 import { messageOf } from '../../base/error.ts';
+import { isApplicationConfig } from '../../base/settings/application-prefix.ts';
 import { readProperties } from '../../config/kafka/properties-text.ts';
 import { plainNumber } from '../suggestions.ts';
 
@@ -26,7 +27,7 @@ function configsOfFile(file: string): readonly TypedConfig[] {
 
 /** Throws INVALID_ARGUMENT for a number with a unit, and suggests the plain number. */
 export function checkUnit(name: string, value: string): void {
-  const number = plainNumber(name, value);
+  const number = isApplicationConfig(name) ? null : plainNumber(name, value);
   if (number !== null) throw usageError(`'${name}=${value}': settings are plain numbers; write ${name}=${number}`);
 }
 

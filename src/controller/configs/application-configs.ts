@@ -1,16 +1,12 @@
 /** An application's own values on a topic, such as a range of keys. The controller stores them and never reads them. */
 import { type Failure, failure } from '../../base/error.ts';
+import { APPLICATION_PREFIX } from '../../base/settings/application-prefix.ts';
 import { utf8Length } from '../../base/utf8.ts';
 import { missingValue } from './config-types.ts';
 
-export const APPLICATION_PREFIX = 'app.';
 const NAME = /^app\.[\w.-]{1,245}$/;
 /** Every controller and broker keeps all values in memory. */
 const MAX_VALUE_BYTES = 32_767;
-
-export function isApplicationConfig(name: string): boolean {
-  return name.startsWith(APPLICATION_PREFIX);
-}
 
 /** Why this value cannot be stored, or null. */
 export function applicationConfigProblem(name: string, value: string | null): Failure | null {

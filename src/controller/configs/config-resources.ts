@@ -1,11 +1,11 @@
 /** The resources that can have configs, and which configs each type has. */
 import { assertNever } from '../../base/assert.ts';
 import { type Failure, failure } from '../../base/error.ts';
+import { isApplicationConfig } from '../../base/settings/application-prefix.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
 import type { ConfigResourceType } from '../../metadata/records.ts';
 import type { ConfigResource } from '../../schema/commands/commands.ts';
 import type { ReadContext } from '../query-steps.ts';
-import { isApplicationConfig } from './application-configs.ts';
 import { BROKER_CONFIGS } from './broker-configs.ts';
 import type { ConfigDefinitions } from './config-types.ts';
 import { CLIENT_METRICS_CONFIGS, GROUP_CONFIGS, otherConfigProblem } from './other-configs.ts';

@@ -5,6 +5,7 @@
 
 import { assertNever } from '../../base/assert.ts';
 import { isSecretConfig } from '../../base/secret-configs.ts';
+import { isApplicationConfig } from '../../base/settings/application-prefix.ts';
 import { isHarmless } from '../../base/settings/shown-value.ts';
 import { sortedByKey } from '../../base/text/text-order.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
@@ -21,7 +22,6 @@ import type {
 import { type Items, inParts, type QuerySteps, type ReadContext, StepWork } from '../query-steps.ts';
 import { ResponseSizeBudget } from '../response-size-budget.ts';
 import { listed } from '../values-in-order.ts';
-import { isApplicationConfig } from './application-configs.ts';
 import { SINGLE_BROKER_CONFIGS } from './broker-config-definitions.ts';
 import { BROKER_CONFIGS } from './broker-configs.ts';
 import { CONFIG_DEFINITIONS, resourceProblem } from './config-resources.ts';

@@ -1,9 +1,10 @@
 /** The configs of topics, and the values that each accepts. Names, ranges and defaults are those of Kafka 4.4. */
 
 import { type Failure, failure } from '../../base/error.ts';
+import { APPLICATION_PREFIX, isApplicationConfig } from '../../base/settings/application-prefix.ts';
 import { didYouMean } from '../../base/text/closest-name.ts';
 import { valueSizeProblem } from '../kafka-size.ts';
-import { APPLICATION_PREFIX, applicationConfigProblem, isApplicationConfig } from './application-configs.ts';
+import { applicationConfigProblem } from './application-configs.ts';
 import {
   BOOLEAN,
   type ConfigDefinition,
