@@ -1,6 +1,7 @@
 /** `topics restore` says what will be missing before it starts, and accepts nothing else. */
 
 import { expect, test } from 'vitest';
+import { ONE_UUID } from '../../src/base/uuid.ts';
 import type { GroupObstacle, GroupOffsets } from '../../src/brokers/group-offsets.ts';
 import type { CliIo } from '../../src/cli/cli-io.ts';
 import type { Command, Replies } from '../../src/schema/commands/commands.ts';
@@ -142,4 +143,13 @@ test('a deletion says that the messages are still there', async () => {
   const { err } = await runOn(admin, 'topics delete --topic orders --yes');
   expect(err).toContain('The messages are still on the disks. The nodes keep them for 6 hours');
   expect(err).toContain('quorate topics restore --topic orders');
+});
+
+test('a purge asks at a terminal, and says how many topics have had the name', async () => {
+  const reply = { topics: [TOPIC, { ...TOPIC, topicId: ONE_UUID }], remainingBrokerIds: [], silentBrokerIds: [] };
+  const admin = new FakeAdmin({ PurgeTopic: () => ({ kind: 'PurgeTopic', ...reply }) });
+  const args = ['topics', 'purge', '--topic', 'orders', '--bootstrap-server', '127.0.0.1:19091'];
+  const { err } = await run(args, { inputs: 'n', openAdmin: async () => admin });
+  expect(err).toContain('the 2 deleted topics with this name can never be restored');
+  expect(admin.asked).toMatchObject([{ kind: 'PurgeTopic', validateOnly: true }]);
 });

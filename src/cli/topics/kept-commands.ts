@@ -130,8 +130,10 @@ async function purge({ io, print }: CliContext, options: OptionsOf<typeof PURGE>
     const size = bytesText(plan.topics.reduce((sum, { bytes }) => sum + bytes, 0));
     const what = `the kept files of ${selector.name} (${size})`;
     const isOnlyNotice = io.ask === null && !io.mustConfirm;
-    if (!dryRun && !isOnlyNotice && plan.topics.length > 0)
-      await confirm(io, options, `${what} will be removed, and it can never be restored`, true);
+    const count = plan.topics.length;
+    const which = count === 1 ? 'it' : `the ${count} deleted topics with this name`;
+    if (!dryRun && !isOnlyNotice && count > 0)
+      await confirm(io, options, `${what} will be removed, and ${which} can never be restored`);
     const { topics, silentBrokerIds } = dryRun ? plan : await purgeKept(hostOf(io), admin, selector, false);
     if (silentBrokerIds.length > 0)
       io.err(`warning: the files on ${brokersText(silentBrokerIds)} stay until the node runs again\n`);
