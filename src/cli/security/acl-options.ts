@@ -1,6 +1,7 @@
 /** Converts the flags of Kafka's ACL tool into ACLs or filters. */
 
 import { usageError } from '../../base/common-errors.ts';
+import { hasUsualOperation, OPERATIONS_OF } from '../../metadata/security/acl-operations.ts';
 import {
   ACL_OPERATIONS,
   ACL_WILDCARD,
@@ -48,26 +49,26 @@ type EntryOptions = OptionsOf<typeof ENTRY>;
 type Resource = Pick<Acl, 'resourceType' | 'resourceName'>;
 type Entry = Pick<Acl, 'principal' | 'host' | 'operation' | 'permissionType'>;
 
-/** The operations on each type of resource. ALL exists for every type. */
-const OPERATIONS_OF: Readonly<Record<AclResourceType, readonly AclOperation[]>> = {
-  TOPIC: ['READ', 'WRITE', 'CREATE', 'DELETE', 'ALTER', 'DESCRIBE', 'DESCRIBE_CONFIGS', 'ALTER_CONFIGS'],
-  GROUP: ['READ', 'DESCRIBE', 'DELETE', 'DESCRIBE_CONFIGS', 'ALTER_CONFIGS'],
-  CLUSTER: ['CREATE', 'CLUSTER_ACTION', 'DESCRIBE', 'ALTER', 'DESCRIBE_CONFIGS', 'ALTER_CONFIGS', 'IDEMPOTENT_WRITE'],
-  TRANSACTIONAL_ID: ['DESCRIBE', 'WRITE', 'TWO_PHASE_COMMIT'],
-  DELEGATION_TOKEN: ['DESCRIBE'],
-  USER: ['CREATE_TOKENS', 'DESCRIBE_TOKENS'],
-};
-
 /** The ACLs that the flags describe; empty: no principal or no resource is given. */
 export function aclsOf(options: EntryOptions): readonly Acl[] {
   const patternType = options.resourcePatternType ?? 'literal';
   if (patternType !== 'literal' && patternType !== 'prefixed') {
     throw usageError(`'${patternType}' only works with list and remove: use literal or prefixed`);
   }
-  return entriesOf(options).map(([resource, entry]) => ({ ...resource, ...entry, patternType: upper(patternType) }));
+  const acls = entriesOf(options).map(([resource, entry]) => ({
+    ...resource,
+    ...entry,
+    patternType: upper(patternType),
+  }));
+  const unusual = acls.find((acl) => !hasUsualOperation(acl));
+  if (unusual === undefined) return acls;
+  const { operation, resourceType } = unusual;
+  throw usageError(
+    `${operation} is not an operation on a ${resourceType}; allowed: ALL, ${OPERATIONS_OF[resourceType].join(', ')}`,
+  );
 }
 
-/** Filters for the ACLs to remove. */
+/** Filters for the ACLs to remove. They may have any operation, because other clients can add such ACLs. */
 export function removalsOf(options: EntryOptions): readonly AclFilter[] {
   const patternType = filterPattern(options);
   const entries = entriesOf(options);
@@ -131,15 +132,9 @@ function entriesOf(options: EntryOptions): readonly (readonly [Resource, Entry])
     producer === true || consumer === true
       ? convenient(options)
       : resourcesOf(options).flatMap((resource) => operations.map((each) => [resource, each] as const));
-  return wanted.flatMap(([resource, each]) => {
-    const allowed = OPERATIONS_OF[resource.resourceType];
-    if (each !== 'ALL' && !allowed.includes(each)) {
-      throw usageError(
-        `${each} is not an operation on a ${resource.resourceType}; allowed: ALL, ${allowed.join(', ')}`,
-      );
-    }
-    return principals.map((who) => [resource, { ...who, operation: each }] as const);
-  });
+  return wanted.flatMap(([resource, each]) =>
+    principals.map((who) => [resource, { ...who, operation: each }] as const),
+  );
 }
 
 /** The operations that a producer or a consumer needs. */

@@ -60,6 +60,12 @@ export class ValueChanges {
     return this.#byResource.get(`${resourceType}/${resourceName}`);
   }
 
+  /** The brokers whose configs have changed, by their resource name. */
+  *ofBrokers(): Generator<readonly [string, ResourceChange]> {
+    for (const [key, change] of this.#byResource)
+      if (key.startsWith('BROKER/')) yield [key.slice('BROKER/'.length), change];
+  }
+
   ofQuotas(entity: QuotaEntity): ResourceChange | undefined {
     return this.#byResource.get(quotaKey(entity));
   }

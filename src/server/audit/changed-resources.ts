@@ -103,10 +103,16 @@ const DESCRIBERS: Describers = {
       const entity = command.entries[at]?.entity ?? [];
       return effectsOf(changes?.ofQuotas(entity), (change) => revertOfQuotas(entity, change));
     }),
-  UpdateFeatures: (command, reply, changes) =>
-    asLogged(command, reply, 'feature ', (at) =>
+  *UpdateFeatures(command, reply, changes) {
+    yield* asLogged(command, reply, 'feature ', (at) =>
       effectsOf(changes?.ofFeature(command.updates[at]?.feature ?? ''), revertOfFeature),
-    ),
+    );
+    // No single command reverts these, because the new level depends on them.
+    for (const [resourceName, change] of changes?.ofBrokers() ?? []) {
+      const resource = resourceOf({ resourceType: 'BROKER', resourceName });
+      yield { resource, detail: 'changed with the feature level', ...effectsOf(change, () => null) };
+    }
+  },
   CreateDelegationToken: (command, reply) => asLogged(command, reply, 'token '),
   RenewDelegationToken: (command, reply) => asLogged(command, reply, 'token '),
   ExpireDelegationToken: (command, reply) => asLogged(command, reply, 'token '),

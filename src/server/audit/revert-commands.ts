@@ -8,6 +8,7 @@
 import { HIDDEN } from '../../base/secret-configs.ts';
 import { shellWord } from '../../base/text/shell-word.ts';
 import type { ResourceChange } from '../../controller/effects/value-changes.ts';
+import { hasUsualOperation } from '../../metadata/security/acl-operations.ts';
 import type { Acl, AclResourceType, QuotaEntity } from '../../metadata/security/security-records.ts';
 import type { ValueChange } from '../../schema/audit.ts';
 import type { ConfigResource } from '../../schema/commands/commands.ts';
@@ -58,6 +59,7 @@ export function revertOfFeature({ values: [level], losses }: ResourceChange): st
 
 /** `verb`: what the revert does. */
 export function revertOfAcl(verb: 'add' | 'remove', acl: Acl): string | null {
+  if (verb === 'add' && !hasUsualOperation(acl)) return null;
   return commandOf(['acls', verb, ...aclFlags(acl)]);
 }
 

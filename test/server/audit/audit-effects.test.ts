@@ -1,6 +1,7 @@
 /** The values in the audit log, from the real controller logic. Each revert runs through a real shell. */
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
+import { ELR_FEATURE } from '../../../src/metadata/features.ts';
 import type { AuditEntry } from '../../../src/schema/audit.ts';
 import type { Command, ConfigResource, Reply } from '../../../src/schema/commands/commands.ts';
 import { withAudit } from '../../../src/server/audit/audited-service.ts';
@@ -116,6 +117,31 @@ test('reverts a quota and an ACL whose names have every sign of a shell', async 
   expect([...world.state.acls.values()]).toMatchObject([acl]);
   await revert(world, created);
   expect(world.state.acls.size).toBe(0);
+});
+
+test('removes an ACL with an unusual operation, but has no command that adds it again', async () => {
+  const world = cluster();
+  const acl = allow('DELETE', null);
+  const creation: Command = { kind: 'CreateAcls', acls: [acl], validateOnly };
+  await revert(world, (await entriesOf(world, creation))[0]);
+  expect(world.state.acls.size).toBe(0);
+  world.run(creation);
+  const [removed] = await entriesOf(world, { kind: 'DeleteAcls', filters: [acl], validateOnly });
+  expect([removed?.resource, removed?.effects?.revert ?? null]).toEqual([expect.any(String), null]);
+});
+
+test('has the minimums that change with eligible leader replicas', async () => {
+  const world = worldWith([]);
+  const upgrade = (feature: string, maxVersionLevel: number): Command => ({
+    kind: 'UpdateFeatures',
+    updates: [{ feature, maxVersionLevel, upgradeType: 'UPGRADE' }],
+    validateOnly,
+  });
+  world.run(upgrade('metadata.version', 25));
+  expect(await entriesOf(world, upgrade(ELR_FEATURE, 1))).toMatchObject([
+    { resource: `feature ${ELR_FEATURE}=1` },
+    { resource: 'broker (default)', effects: { values: [{ name: 'min.insync.replicas', before: null, after: '1' }] } },
+  ]);
 });
 
 test.each(['a\nb', 'a\u001b[2J', 'a\u202eb', 'x'.repeat(3_000)])(
