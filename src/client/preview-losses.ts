@@ -25,3 +25,16 @@ export async function previewLosses(admin: Previewer, change: DestructiveCommand
     throw thrown;
   }
 }
+
+/**
+ * The dry run of a command that has no `validateOnly`, so that the preview is its only check. Throws if the client
+ * lacks a right.
+ */
+export async function previewAsDryRun(admin: Previewer, change: DestructiveCommand): Promise<Preview> {
+  try {
+    return await admin.execute({ kind: 'PreviewChange', change });
+  } catch (thrown) {
+    if (thrown instanceof QuorateError && needsUpgrade(thrown)) return { losses: possibleLosses(change), refusals: [] };
+    throw thrown;
+  }
+}

@@ -1,6 +1,7 @@
 /** Commands show what they would destroy, as the real controller logic says it. */
 import { describe, expect, test } from 'vitest';
 import { errorOf, failure } from '../../src/base/error.ts';
+import { exitCodeOf } from '../../src/cli/exit-codes.ts';
 import type { Command, Replies } from '../../src/schema/commands/commands.ts';
 import { changeSettings } from '../controller/requests.ts';
 import { FakeAdmin } from './fake-admin.ts';
@@ -77,7 +78,10 @@ describe.each([
     'works and is guarded with a controller %s',
     async (which) => {
       expect(await typed(line, {}, which)).toMatchObject({ exitCode: 0, isChanged: true });
-      expect(await typed(`${line} --dry-run`, {}, which)).toMatchObject({ exitCode: 0, isChanged: false });
+      // The preview is all that checks a deletion.
+      const isDenied = which === 'that denies a preview' && line.startsWith('topics delete');
+      const { exitCode, isChanged } = await typed(`${line} --dry-run`, {}, which);
+      expect([exitCode, isChanged]).toEqual([isDenied ? exitCodeOf('CLUSTER_AUTHORIZATION_FAILED') : 0, false]);
       expect(await typed(line, ALWAYS, which)).toMatchObject({ exitCode: 2, isChanged: false });
     },
   );
@@ -91,4 +95,8 @@ test('a longer retention needs no confirmation', async () => {
 test('a change that cannot destroy anything costs no preview', async () => {
   const { asked } = await typed('configs alter --topic orders --add-config segment.ms=60000', ALWAYS);
   expect(asked).toEqual(['IncrementalAlterConfigs']);
+});
+
+test("an application's value may look like a number with a unit", async () => {
+  expect(await typed('configs alter --topic orders --add-config app.flush.ms=5s')).toMatchObject({ isChanged: true });
 });

@@ -8,7 +8,7 @@ import { usageError } from '../../base/common-errors.ts';
 import { isFailure, QuorateError, throwFailure } from '../../base/error.ts';
 import { textTable } from '../../base/text/text-table.ts';
 import type { Admin } from '../../client/admin.ts';
-import { previewLosses } from '../../client/preview-losses.ts';
+import { previewAsDryRun } from '../../client/preview-losses.ts';
 import { fileText } from '../../config/file-text.ts';
 import { SCRAM_MECHANISMS, type ScramMechanism } from '../../metadata/security/security-records.ts';
 import { newCredential } from '../../net/sasl/scram-keys.ts';
@@ -69,14 +69,17 @@ async function list({ io, print }: CliContext, options: ReadOptions): Promise<vo
 async function add({ io, print }: CliContext, options: OptionsOf<typeof ADD>, user: string): Promise<void> {
   const { mechanism, iterations } = options;
   const credential = await newCredential({ name: user, mechanism }, readPassword(options.passwordFile), iterations);
+  const change = { kind: 'AlterUserScramCredentials', deletions: [], upsertions: [credential] } as const;
   if (options.dryRun === true) {
-    const has = await withAdmin(io, options, (admin) => hasPassword(admin, user, mechanism));
+    const has = await withAdmin(io, options, async (admin) => {
+      throwFailure((await previewAsDryRun(admin, change)).refusals[0]);
+      return hasPassword(admin, user, mechanism);
+    });
     const text = `User ${user} can be given a password for ${mechanism}${has ? ', replacing the old one' : ''}.`;
     print({ user, mechanism, iterations, replaces: has, dryRun: true }, () => [text]);
     return;
   }
-  const upsertions = [credential];
-  const { results } = await execute(io, options, { kind: 'AlterUserScramCredentials', deletions: [], upsertions });
+  const { results } = await execute(io, options, change);
   throwFailure(results[0]?.failure);
   print({ user, mechanism, iterations }, () => [`User ${user} can log in with ${mechanism}.`]);
 }
@@ -92,7 +95,7 @@ async function remove({ io, print }: CliContext, options: OptionsOf<typeof REMOV
     await withAdmin(io, options, async (admin) => {
       if (!(await hasPassword(admin, user, mechanism)))
         throw new QuorateError('RESOURCE_NOT_FOUND', `${user} has no password for ${mechanism}`);
-      const { losses, refusals } = await previewLosses(admin, removal);
+      const { losses, refusals } = await previewAsDryRun(admin, removal);
       throwFailure(refusals[0]);
       io.err(`${lossLines(losses)}\n`);
     });

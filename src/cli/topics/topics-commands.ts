@@ -7,7 +7,7 @@ import { parseUuid, uuidProblem } from '../../base/uuid.ts';
 import type { Admin } from '../../client/admin.ts';
 import { defaultsRequests } from '../../client/broker-requests.ts';
 import { findMinIsr } from '../../client/minimums/partition-minimums.ts';
-import { previewLosses } from '../../client/preview-losses.ts';
+import { previewAsDryRun, previewLosses } from '../../client/preview-losses.ts';
 import type { NewTopic, TopicDescription, TopicSelector } from '../../schema/commands/commands.ts';
 import { possibleLosses } from '../../schema/loss-text.ts';
 import type { CliContext } from '../cli-context.ts';
@@ -216,7 +216,7 @@ async function remove({ io, print }: CliContext, options: OptionsOf<typeof REMOV
     const matched = `--topic '${options.topic}' matches ${names.length} topic(s)`;
     const command = { kind: 'DeleteTopics', topics: names.map((name) => ({ name })) } as const;
     if (options.dryRun === true) {
-      const { losses, refusals } = await previewLosses(admin, command);
+      const { losses, refusals } = await previewAsDryRun(admin, command);
       throwFailure(refusals.find(({ code }) => code !== 'UNKNOWN_TOPIC_OR_PARTITION'));
       if (isPattern) io.err(`${matched}\n`);
       if (losses.length > 0) io.err(`${lossLines(losses)}\n`);

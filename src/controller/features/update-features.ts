@@ -20,6 +20,7 @@ import {
   SUPPORTED_FEATURES,
 } from '../../metadata/features.ts';
 import { MIN_INSYNC_REPLICAS } from '../../metadata/min-isr.ts';
+import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { ConfigRecord, MetadataRecord } from '../../metadata/records.ts';
 import type { DescribeFeaturesReply, FeatureUpdate, UpdateFeaturesCommand } from '../../schema/commands/features.ts';
 import { BatchBuilder } from '../batch-builder.ts';
@@ -86,6 +87,14 @@ function* levelSteps(decision: Decision, after: ReadonlyMap<string, number>): St
       records.push({ kind: 'RegisterBroker', ...broker, cordonedLogDirs: [] });
   }
   yield* inBatches(decision.options, records);
+}
+
+/** Whether {@link commonMinimum} would leave every broker's value as it is. */
+export function hasCommonMinimum({ configs }: Pick<ReadonlyState, 'configs'>): boolean {
+  const [first, ...others] = [...configs.all()].filter(
+    ({ resourceType, values }) => resourceType === 'BROKER' && values.has(MIN_INSYNC_REPLICAS),
+  );
+  return first?.resourceName === DEFAULT_BROKER_RESOURCE && others.length === 0;
 }
 
 /** The ELR depends on one minimum, which brokers and controllers must agree on. */

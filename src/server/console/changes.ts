@@ -11,10 +11,12 @@ import { counted, sentence } from '../../base/text/sentences.ts';
 import { shellWord } from '../../base/text/shell-word.ts';
 import { describeBrokers } from '../../client/health/observe-nodes.ts';
 import { refusedCaller } from '../../client/health/survey.ts';
-import { previewLosses } from '../../client/preview-losses.ts';
+import { mayTurnOnElr } from '../../client/minimums/common-minimum.ts';
+import { previewAsDryRun, previewLosses } from '../../client/preview-losses.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
 import { topicMinimum } from '../../controller/configs/known-minimums.ts';
 import { electsUncleanly } from '../../controller/configs/replication-rules.ts';
+import { hasCommonMinimum } from '../../controller/features/update-features.ts';
 import { partitionAt } from '../../controller/lookups.ts';
 import { ELR_FEATURE } from '../../metadata/features.ts';
 import { minIsrOf } from '../../metadata/min-isr.ts';
@@ -294,7 +296,8 @@ function partitionNamed(state: ReadonlyState, name: string, partition: number): 
 
 /** The sentences to add to the message of a dry run. Throws if the command would be refused. */
 async function lossesOf(execute: ChangeContext['execute'], command: DestructiveCommand): Promise<string> {
-  const { losses, refusals } = await previewLosses({ execute }, command);
+  const preview = 'validateOnly' in command ? previewLosses : previewAsDryRun;
+  const { losses, refusals } = await preview({ execute }, command);
   throwFailure(refusals[0]);
   return losses.map((loss) => ` Warning: ${lossText(loss)}.`).join('');
 }
@@ -309,17 +312,27 @@ async function setFeature(
   const upgradeType = isUp ? 'UPGRADE' : 'SAFE_DOWNGRADE';
   const updates = [{ feature, maxVersionLevel: level, upgradeType }] as const;
   const update = { kind: 'UpdateFeatures', updates, validateOnly: dryRun } as const;
+  const verb = isUp ? 'upgrade' : 'downgrade';
+  const command = line('features', verb, '--feature', `${feature}=${level}`);
+  if (mayTurnOnElr(update)) checkCommonMinimum(client.node.driver.inspect().state, command);
   await execute(update);
   const losses = dryRun ? await lossesOf(execute, update) : '';
-  const verb = isUp ? 'upgrade' : 'downgrade';
   const more =
     feature === ELR_FEATURE && isUp && level > 0
       ? ` With it, all brokers have the same min.insync.replicas, whatever their own files say.`
       : '';
   return {
-    command: line('features', verb, '--feature', `${feature}=${level}`),
+    command,
     message: `${feature} ${dryRun ? 'can be' : 'was'} ${verb}d to ${level}.${more}${losses}`,
   };
+}
+
+/** Unlike the command line, the console does not ask the brokers for the minimum in their files. */
+function checkCommonMinimum(state: ReadonlyState, command: string): void {
+  if (state.features.levelOf(ELR_FEATURE) > 0 || state.brokers.clusterKind() !== 'kafka' || hasCommonMinimum(state))
+    return;
+  const risk = `${ELR_FEATURE} gives all brokers one min.insync.replicas, which could be lower than their present one`;
+  throw new QuorateError('INVALID_UPDATE_VERSION', `${risk}. This command keeps the value that they use: ${command}`);
 }
 
 async function setSetting(change: Change<'set-setting'>, { execute, line }: ChangeContext): Promise<ChangeResult> {
@@ -347,7 +360,9 @@ async function setPassword(
   const { user, password, dryRun } = change;
   const isKnown = await hasPassword(client, user);
   const credential = await newCredential({ name: user, mechanism: MECHANISM } as const, password);
-  if (!dryRun) await alterUsers(execute, { deletions: [], upsertions: [credential] });
+  const addition = { deletions: [], upsertions: [credential] } as const;
+  if (dryRun) await lossesOf(execute, { kind: 'AlterUserScramCredentials', ...addition });
+  else await alterUsers(execute, addition);
   const replaced = isKnown ? ', in place of the old one' : '';
   return {
     command: line('users', 'add', user, '--password-file', '-'),

@@ -4,6 +4,7 @@ import { createHmac, pbkdf2Sync } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { failure } from '../../../src/base/error.ts';
 import { scratchForEachTest } from '../../fixtures/scratch.ts';
 import { FakeAdmin, runOn } from '../fake-admin.ts';
 
@@ -80,6 +81,15 @@ test('a dry run checks whether the user has a password, and changes nothing', as
   const other = `users remove alice --mechanism SCRAM-SHA-256 --dry-run`;
   expect((await runOn(admin, other)).exitCode).toBe(4);
   expect(new Set(admin.asked.map(({ kind }) => kind))).toEqual(new Set(['DescribeUserScramCredentials']));
+});
+
+test("the dry run of a new password shows the controller's refusal", async () => {
+  const file = join(dir, 'password');
+  writeFileSync(file, 'secret\n');
+  const refusals = [failure('POLICY_VIOLATION', 'broker 1 logs in as node')];
+  const admin = new FakeAdmin({ PreviewChange: () => ({ kind: 'PreviewChange', losses: [], refusals }) });
+  const { exitCode, err } = await runOn(admin, 'users add node --dry-run --password-file', file);
+  expect([exitCode > 0, err]).toEqual([true, expect.stringContaining('broker 1 logs in as node')]);
 });
 
 test('a missing or empty password file is a usage error', async () => {

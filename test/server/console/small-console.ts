@@ -3,8 +3,10 @@
 import { rmSync } from 'node:fs';
 import { SeededRandom } from '../../../src/base/random.ts';
 import { randomUuid } from '../../../src/base/uuid.ts';
+import { ELR_FEATURE } from '../../../src/metadata/features.ts';
 import type { Command, Replies } from '../../../src/schema/commands/commands.ts';
 import { type RunningController, startController } from '../../../src/server/runtime/start-controller.ts';
+import { kafkaFeatures } from '../../controller/requests.ts';
 import { freePorts } from '../../e2e/cluster.ts';
 import { until } from '../../e2e/until.ts';
 import { formattedNode } from '../runtime/formatted-node.ts';
@@ -81,6 +83,22 @@ export class SmallConsole {
     });
     await this.heartbeat(brokerId, brokerEpoch, { wantFence: staysFenced });
     return brokerEpoch;
+  }
+
+  /** It stays fenced. */
+  async addKafkaBroker(brokerId: number): Promise<void> {
+    await this.run({
+      kind: 'RegisterBroker',
+      brokerKind: 'kafka',
+      clusterId: this.#running.service.status().clusterId,
+      brokerId,
+      incarnationId: randomUuid(this.#random),
+      listeners: [{ name: 'PLAINTEXT', host: '127.0.0.1', port: 0, securityProtocol: 'PLAINTEXT' }],
+      features: [...kafkaFeatures(), { name: ELR_FEATURE, minVersion: 0, maxVersion: 1 }],
+      rack: null,
+      logDirs: [randomUuid(this.#random)],
+      previousBrokerEpoch: null,
+    });
   }
 
   heartbeat(
