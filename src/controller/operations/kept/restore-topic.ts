@@ -16,7 +16,9 @@ import type { GroupOffset, RestoreTopicCommand, RestoreTopicReply } from '../../
 import type { DeletedTopic, KeptTaskResult } from '../../../schema/commands/reports/kept-reports.ts';
 import { failed, inBatches, type Outcome, replyOnly, unit } from '../../outcome.ts';
 import { creationProblem } from '../../topics/create-topics.ts';
+import { FileBudget } from '../../topics/file-budget.ts';
 import { reservationProblem, reservations, reserve } from '../../topics/reserved-names.ts';
+import { usableBrokers } from '../../topics/usable-brokers.ts';
 import type { Decision } from '../context.ts';
 import { areTransactionsRead } from './coordinator-readers.ts';
 import { findKept } from './find-kept.ts';
@@ -153,11 +155,14 @@ function newestOffsets(reported: readonly GroupOffset[], partitions: readonly Pa
 }
 
 function newTopicProblem(decision: Decision, topic: DeletedTopic, command: RestoreTopicCommand): Failure | null {
-  const hosts = decision.state.brokers.usable().length;
+  const hosts = usableBrokers(decision.state).length;
   const width = topic.partitions.reduce((least, { replicas }) => Math.min(least, replicas.length), hosts);
   const { newName: name, policy } = command;
   const sizes = { partitions: topic.partitions.length, replicationFactor: Math.max(1, width) };
-  return creationProblem(decision, { name, ...sizes, assignments: null, configs: restoredConfigs(topic) }, policy);
+  const asNew = { name, ...sizes, assignments: null, configs: restoredConfigs(topic) };
+  // Unlike those of a new topic, its replicas go back to the brokers that had them.
+  const returns = topic.partitions.map(({ replicas }) => ({ from: [], to: replicas }));
+  return creationProblem(decision, asNew, policy) ?? new FileBudget(decision).takeForJob(returns);
 }
 
 function whyAbsent({ decision, entry, restore }: Step, brokerId: number): string | null {

@@ -6,6 +6,7 @@ import type { Reply } from '../../../../src/schema/commands/commands.ts';
 import { withPolicies } from '../../../../src/server/policies/with-policies.ts';
 import { startBroker } from '../../requests.ts';
 import { activeWorld } from '../../world.ts';
+import { jobOf } from '../moves/move-world.ts';
 import { KeptCluster, restoreCommand } from './kept-cluster.ts';
 
 const CREATED = { stage: 'CREATED' };
@@ -131,4 +132,25 @@ test('promises no kept topics in a cluster of native brokers', () => {
   // A new controller first waits for the nodes' reports.
   world.nowMs += 60_000;
   expect(JSON.stringify(world.run(restoreCommand()).reply)).toContain('this cluster has native ones');
+});
+
+test('counts the open files on the brokers that get their replicas back', () => {
+  const restoreWith = (used: number): unknown => {
+    const cluster = new KeptCluster(new Array(30).fill([1]));
+    const [node] = cluster.nodes;
+    const report = node.report.bind(node);
+    node.report = () => ({ ...report(), brokerFiles: { name: 'broker-files', used, limit: 1_000 } });
+    cluster.pass(1_000);
+    return cluster.restore({ ...restoreCommand(), validateOnly: true });
+  };
+  expect(restoreWith(930)).toMatchObject({ message: expect.stringContaining('broker 1 would get 30 new replicas') });
+  expect(restoreWith(920)).toMatchObject({ stage: 'PLANNED' });
+});
+
+test('restores a topic with three replicas although one of three brokers is decommissioned', () => {
+  const cluster = new KeptCluster();
+  const updates = [{ feature: 'quorate.version', maxVersionLevel: 1, upgradeType: 'UPGRADE' }] as const;
+  cluster.world.run({ kind: 'UpdateFeatures', updates, validateOnly: false });
+  expect(cluster.world.run(jobOf([], { type: 'DECOMMISSION', brokerIds: [3] })).reply).toMatchObject({ jobId: 1 });
+  expect(cluster.restore(restoreCommand())).toMatchObject({ stage: 'CREATED' });
 });
