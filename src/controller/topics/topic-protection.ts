@@ -10,6 +10,8 @@
  *    policy deletes messages, its retention is at least as long as before.
  */
 import { type Failure, failure } from '../../base/error.ts';
+import { LOSSLESS_TOPICS } from '../../base/lossless-topics.ts';
+import { KEEP_DELETED_TOPICS, MAX_KEPT_TOPICS } from '../../base/settings/kept-topics.ts';
 import {
   isProtected,
   PROTECTED_TOPICS,
@@ -100,10 +102,14 @@ export class TopicProtection {
   }
 }
 
-/** AlterConfigs deletes every config that it leaves out, and brokers hide this one from the tools that send it. */
+/** Without one of these, messages may be lost that the operator wants to keep. */
+const PROTECTIONS: readonly string[] = [PROTECTED_TOPICS, LOSSLESS_TOPICS, KEEP_DELETED_TOPICS, MAX_KEPT_TOPICS];
+
+/** AlterConfigs deletes every config that it leaves out, and brokers hide these from the tools that send it. */
 export function droppedProtection({ resourceType }: ConfigResource, leftOut: readonly string[]): Failure | null {
-  if (resourceType !== 'BROKER' || !leftOut.includes(PROTECTED_TOPICS)) return null;
-  const what = `the request replaces all defaults of the brokers, and would delete ${PROTECTED_TOPICS}`;
+  const dropped = PROTECTIONS.find((name) => leftOut.includes(name));
+  if (resourceType !== 'BROKER' || dropped === undefined) return null;
+  const what = `the request replaces all defaults of the brokers, and would delete ${dropped}`;
   const cure = 'name that config too, or change single configs with quorate configs alter or IncrementalAlterConfigs';
   return failure('POLICY_VIOLATION', `${what}; ${cure}`);
 }

@@ -100,13 +100,15 @@ describe('a change of configs', () => {
   test.each([
     [KEEP_DELETED_TOPICS, '86400000', /6 hours instead of 1 day/],
     [MAX_KEPT_TOPICS, '50000', /50000 to 20000/],
-  ])('loses no deleted topics through %s=%s, until that value is left out', (name, value, loss) => {
+  ])('loses no deleted topics through %s=%s, until that value is deleted', (name, value, loss) => {
     const world = cluster();
     const raise = setting(ALL_BROKERS, name, value);
     expect(lossesOf(raise, world)).toEqual([]);
     world.run(raise);
-    const resources = [{ ...ALL_BROKERS, configs: [] }];
-    expect(lossesOf({ kind: 'AlterConfigs', resources, validateOnly }, world)).toEqual([expect.stringMatching(loss)]);
+    const resources = [{ ...ALL_BROKERS, configs: [{ name, operation: 'DELETE', value: null } as const] }];
+    expect(lossesOf({ kind: 'IncrementalAlterConfigs', resources, validateOnly }, world)).toEqual([
+      expect.stringMatching(loss),
+    ]);
   });
 
   test("names the topics that lose messages through the brokers' default", () => {

@@ -5,6 +5,7 @@ import { PROTECTED_TOPICS, UNPROTECTED_TOPICS } from '../../../src/base/settings
 import { NO_POLICIES } from '../../../src/controller/topics/policies.ts';
 import type {
   AlterConfigsReply,
+  ConfigEntry,
   ConfigResource,
   DeleteTopicsReply,
   TopicSelector,
@@ -130,6 +131,22 @@ test('a request that replaces all configs drops neither a cleanup policy nor the
     expect.stringContaining('from compact to delete'),
     expect.stringContaining(`would delete ${PROTECTED_TOPICS}`),
   ]);
+});
+
+test.each([
+  ['quorate.lossless.topics', 'pay'],
+  ['quorate.keep.deleted.topics.ms', '86400000'],
+  ['quorate.keep.deleted.topics.max', '50000'],
+])("a request that replaces all of the brokers' defaults must name %s", (name, value) => {
+  const world = cluster();
+  expect(alter(world, [ALL_BROKERS, { [PROTECTED_TOPICS]: null, [name]: value }])).toEqual(['done']);
+  const replace = (...configs: readonly ConfigEntry[]): readonly string[] => {
+    const resources = [{ ...ALL_BROKERS, configs }];
+    const reply = world.run({ kind: 'AlterConfigs', resources, validateOnly: false }).reply as AlterConfigsReply;
+    return reply.resources.map(({ failure }) => textOf(failure));
+  };
+  expect(replace()).toEqual([expect.stringContaining(`would delete ${name}`)]);
+  expect(replace({ name, value })).toEqual(['done']);
 });
 
 test("allows only an unlimited retention while the default in the brokers' files is not known", () => {
