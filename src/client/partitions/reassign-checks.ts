@@ -7,6 +7,7 @@ import {
   CANCEL_LOSES_RECORDS,
   cancelLosesRecords,
   cancelProblem,
+  fencedTargetText,
   moveProblem,
 } from '../../metadata/partitions/reassignment-checks.ts';
 import type { Admin } from '../admin.ts';
@@ -27,6 +28,7 @@ import type { Notices } from './notices.ts';
 import { checkSpace, type SpaceSources } from './reassign-space.ts';
 
 export interface CheckSources extends SpaceSources {
+  readonly admin: Admin;
   readonly findDefaults: FindDefaults;
 }
 
@@ -83,8 +85,7 @@ async function checkMoves(
   const added = new Set(moves.flatMap(({ now, to }) => to.filter((id) => !now.replicas.includes(id))));
   const marked = [...added].find((id) => brokers.get(id)?.decommissioned);
   if (marked !== undefined) throw new QuorateError('INVALID_REPLICA_ASSIGNMENT', decommissionedText(marked));
-  for (const id of [...added].filter((one) => brokers.get(one)?.fenced))
-    notices.warn(`broker ${id} is fenced: moves to it do not finish until it is active again`);
+  for (const id of [...added].filter((one) => brokers.get(one)?.fenced)) notices.warn(fencedTargetText(id));
 
   const shrinking = moves.filter(({ now, to }) => to.length < now.replicas.length);
   const names = [...new Set(shrinking.map(({ now }) => now.topic))].map((name) => ({ name }));

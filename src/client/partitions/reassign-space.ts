@@ -6,7 +6,7 @@ import { type Difference, nameOf } from './described-partitions.ts';
 import type { Notices } from './notices.ts';
 
 export interface SpaceSources {
-  readonly admin: Admin;
+  readonly admin: Pick<Admin, 'execute'>;
   readonly disksOf: DisksOf;
   readonly notices: Notices;
 }

@@ -135,3 +135,7 @@ function restored(name: string): Failure {
   const message = `partition ${name} has had no leader since a restore; elect one first (quorate partitions explain ${name})`;
   return failure('INVALID_REPLICA_ASSIGNMENT', message);
 }
+
+export function fencedTargetText(brokerId: number): string {
+  return `broker ${brokerId} is fenced: moves to it do not finish until it is active again`;
+}

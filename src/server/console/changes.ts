@@ -8,28 +8,14 @@ import { isFailure, QuorateError, throwFailure } from '../../base/error.ts';
 import { HIDDEN } from '../../base/secret-configs.ts';
 import { isHarmless } from '../../base/settings/shown-value.ts';
 import { counted, sentence } from '../../base/text/sentences.ts';
-import { shellWord } from '../../base/text/shell-word.ts';
 import { describeBrokers } from '../../client/health/observe-nodes.ts';
 import { refusedCaller } from '../../client/health/survey.ts';
 import { mayTurnOnElr } from '../../client/minimums/common-minimum.ts';
 import { previewAsDryRun, previewLosses } from '../../client/preview-losses.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
-import { topicMinimum } from '../../controller/configs/known-minimums.ts';
-import { electsUncleanly } from '../../controller/configs/replication-rules.ts';
 import { hasCommonMinimum } from '../../controller/features/update-features.ts';
-import { partitionAt } from '../../controller/lookups.ts';
 import { ELR_FEATURE } from '../../metadata/features.ts';
-import { minIsrOf } from '../../metadata/min-isr.ts';
-import {
-  belowMinIsrText,
-  CANCEL_LOSES_RECORDS,
-  cancelLosesRecords,
-  cancelProblem,
-  decommissionedTargetProblem,
-  moveProblem,
-} from '../../metadata/partitions/reassignment-checks.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
-import type { PartitionRecord } from '../../metadata/records.ts';
 import type { Acl } from '../../metadata/security/security-records.ts';
 import { newCredential } from '../../net/sasl/scram-keys.ts';
 import type { AlterUserScramCredentialsCommand, CreatedTopic, NewTopic } from '../../schema/commands/commands.ts';
@@ -43,10 +29,12 @@ import type { Change, ChangeContext } from './change-context.ts';
 import { readChange } from './change-request.ts';
 import { commandLine } from './command-line.ts';
 import { type ConsoleClient, unlessFailed } from './console-client.ts';
+import type { KafkaViews } from './kafka/kafka-views.ts';
 import { demote, promote } from './maintenance/demotion-changes.ts';
-import { cancelJob, effectOnJob, pauseHealing, recommission, turnHealing } from './maintenance/job-changes.ts';
+import { cancelJob, pauseHealing, recommission, turnHealing } from './maintenance/job-changes.ts';
 import type { JobPlanner } from './maintenance/job-planner.ts';
 import { purgeTopic, restoreTopic } from './maintenance/kept-topics.ts';
+import { movePartition } from './maintenance/partition-move.ts';
 import { type LedByOthers, ledByOthers, type TopicPartition } from './preferred-leaders.ts';
 import { asUser } from './rights/user-readers.ts';
 import { viewerOf, visibleTexts, visibleTopics } from './rights/visible-topics.ts';
@@ -59,7 +47,7 @@ export async function makeChange(
   client: ConsoleClient,
   slices: Slices,
   planner: JobPlanner,
-  groups: ChangeContext['groups'],
+  kafka: Pick<KafkaViews, 'disksOf' | 'groupsOf'>,
   request: HttpRequest,
 ): Promise<ChangeResult> {
   const change = readChange(request.body);
@@ -72,9 +60,10 @@ export async function makeChange(
     await request.rights.require(onTopic('ALTER', changedTopic));
   const { execute } = asUser(client, request);
   const line: ChangeContext['line'] = (...words) => commandLine(client.node.config, ...words);
+  const brokers = { groups: kafka.groupsOf(request), disksOf: kafka.disksOf(request) };
   const isPassedOn = !client.leads;
   try {
-    const result = await carryOut(change, { client, slices, session: request, execute, groups, line }, planner);
+    const result = await carryOut(change, { client, slices, session: request, execute, ...brokers, line }, planner);
     // A leader of release 0.5.0 or earlier logs only this controller as the client.
     if (isPassedOn && !change.dryRun)
       client.node.log('info', 'change-passed-on', { ...change, ...withoutSecrets(change), ...origin });
@@ -240,59 +229,6 @@ function left(partitions: readonly TopicPartition[]): string {
 }
 
 const MECHANISM = 'SCRAM-SHA-512';
-const PLAN = 'move.json';
-
-async function movePartition(
-  change: Change<'move-partition'>,
-  { client, execute, line }: ChangeContext,
-): Promise<ChangeResult> {
-  const { topic, partition, replicas, dryRun } = change;
-  const name = `${topic}-${partition}`;
-  const { state } = client.node.driver.inspect();
-  const settings = { state, options: client.node.config.defaults };
-  const before = partitionNamed(state, topic, partition);
-  throwFailure(
-    replicas === null
-      ? cancelProblem(name, before, state.brokers, electsUncleanly(settings, topic))
-      : (moveProblem(name, before, replicas, state.brokers, true) ??
-          decommissionedTargetProblem(state, name, before, replicas)),
-  );
-  const jobEffect = replicas === null ? effectOnJob(state, topic, partition) : '';
-  if (!dryRun) {
-    const topics = [{ name: topic, partitions: [{ partition, replicas }] }];
-    const command = { kind: 'AlterPartitionReassignments', topics, allowReplicationFactorChange: true } as const;
-    const reply = await execute(command);
-    throwFailure(reply.topics[0]?.partitions[0]?.failure);
-  }
-  if (replicas === null) {
-    const which = ['--topic', topic, '--partition', String(partition)];
-    const loss = cancelLosesRecords(before) ? ` ${sentence(CANCEL_LOSES_RECORDS)}` : '';
-    return {
-      command: line('partitions', 'reassign', 'cancel', ...which),
-      message: `Partition ${name} ${dryRun ? 'stays' : 'stayed'} on the brokers that it had before the move.${loss}${jobEffect}`,
-    };
-  }
-  const now = before.replicas;
-  const minIsr = minIsrOf(topicMinimum(state, topic), client.node.metrics.survey.minimums(), replicas[0]);
-  const isBelow = replicas.length < Math.min(minIsr, now.length);
-  const warning = isBelow ? ` It gets ${belowMinIsrText(state.brokers.clusterKind(), replicas.length, minIsr)}.` : '';
-  const added = replicas.filter((id) => !now.includes(id));
-  const copies = added.length === 0 ? 'No data is copied' : `The data is copied to ${listOf(added)} first`;
-  const plan = JSON.stringify({ version: 1, partitions: [{ topic, partition, replicas }] });
-  const words = ['partitions', 'reassign', 'execute', '--reassignment-json-file', PLAN];
-  return {
-    command: `echo ${shellWord(plan)} > ${PLAN} && ${line(...words)}`,
-    message: `Partition ${name} ${dryRun ? 'moves' : 'is moving'} from ${listOf(now)} to ${listOf(replicas)}. ${copies}.${warning}`,
-  };
-}
-
-/** Throws UNKNOWN_TOPIC_OR_PARTITION. */
-function partitionNamed(state: ReadonlyState, name: string, partition: number): PartitionRecord {
-  const topic = state.topics.byName(name);
-  if (topic === undefined || partition >= topic.partitionCount)
-    throw new QuorateError('UNKNOWN_TOPIC_OR_PARTITION', `there is no partition ${name}-${partition}`);
-  return partitionAt(state, topic, topic.rowOf(partition));
-}
 
 /** The sentences to add to the message of a dry run. Throws if the command would be refused. */
 async function lossesOf(execute: ChangeContext['execute'], command: DestructiveCommand): Promise<string> {
@@ -419,10 +355,6 @@ async function changeAcl(
     command: line('acls', isNew ? 'add' : 'remove', ...aclFlags(acl)),
     message: `This ACL ${verb}: ${aclText(acl)}.`,
   };
-}
-
-function listOf(brokers: readonly number[]): string {
-  return `${brokers.length === 1 ? 'broker' : 'brokers'} ${brokers.join(', ')}`;
 }
 
 function aclText(acl: Acl): string {

@@ -86,7 +86,7 @@ export function consoleRoutes(node: ControllerNode): readonly Route[] {
       role: 'admin',
       // Each command of a change declares its own needs.
       needs: ONLY_THE_ROLE,
-      handle: async (request) => json(await makeChange(client, slices, planner, kafka.groupsOf(request), request)),
+      handle: async (request) => json(await makeChange(client, slices, planner, kafka, request)),
     },
   ];
 }
