@@ -90,13 +90,21 @@ async function handBack(io: CliIo, options: AdoptCommandOptions, configured: Con
   const credentials = options.rolling === true ? await clientCredentials(options, target.node) : null;
   const rolling = credentials && rollingHandBack(io, target, credentials);
   const prepared = await prepareHandBack(io, target, { dryRun, rolling });
-  const report = handBackReport(prepared, target, { dryRun, leftOut: [] });
+  const report = withKeptTopics(handBackReport(prepared, target, { dryRun, leftOut: [] }), target.broker?.dirs ?? []);
   if (dryRun) return withRunningNode(report, target, runningPid(target));
   await confirmStep(io, options, report);
   const leftOut = await prepared.carryOut();
   // Kafka would never remove them.
   removeKeptFiles(target.broker?.dirs ?? []);
   return handBackReport(prepared, target, { dryRun, leftOut });
+}
+
+function withKeptTopics(report: StepReport, dirs: readonly string[]): StepReport {
+  const count = countKeptTopics(dirs);
+  if (count === 0) return report;
+  const removal = `The hand-back removes the kept files of ${counted(count, 'deleted topic')} from this node.`;
+  const consequences = report.consequences && `${removal} ${report.consequences}`;
+  return { ...report, consequences, lines: [...report.lines, removal] };
 }
 
 /** A node without a controller has nothing to hand back, but it may keep deleted topics. */
@@ -106,7 +114,7 @@ async function clearBroker({ io, print }: CliContext, options: AdoptCommandOptio
   if (!dryRun) {
     if (brokerHolder(broker) !== null)
       throw stateError(`the broker is running: stop this node first, to remove ${files}`);
-    await confirm(io, options, `${files} will be removed`, true);
+    await confirm(io, options, `${files} will be removed`, keptTopics === 0);
     removeKeptFiles(broker.dirs);
   }
   print({ keptTopics, dryRun }, () => [

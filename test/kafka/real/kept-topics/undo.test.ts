@@ -188,6 +188,7 @@ describe.skipIf(kafkaProblem() !== null).for(VERSIONS)('a deleted topic on Kafka
 
     await Promise.all(nodes.ids.map((id) => nodes.stop(id, 'SIGKILL')));
     expect(cluster.keptFiles(1)).not.toEqual([]);
+    expect(await nodes.quorate('adopt', '--back', '--dry-run', nodes.file(1))).toContain('removes the kept files of');
     for (const id of nodes.ids) await nodes.quorate('adopt', '--back', nodes.file(id));
     expect(nodes.ids.flatMap((id) => cluster.keptFiles(id))).toEqual([]);
     await Promise.all(nodes.ids.map((id) => nodes.startKafka(id)));
