@@ -5,6 +5,7 @@
 import { type Draft, eachPartition, type Steps } from './draft.ts';
 import { type Exchange, exchangeUntilEven, MIN_WRITES_YIELD } from './exchange.ts';
 import { Leaders } from './leaders.ts';
+import { relayBusyLeaders } from './relay.ts';
 import { spreadLeaders } from './spread-leaders.ts';
 import { runIfWorthwhile } from './worthwhile.ts';
 
@@ -42,6 +43,8 @@ function* balanceInRounds(draft: Draft, leaders: Leaders, tiers: readonly MayCha
         mayChange(index) && (returned === null || mayChange(returned));
       yield* exchangeUntilEven({ ...task, allows });
     }
+    if (draft.edits === edits && draft.isBusy && tiers.includes(ANY))
+      yield* relayBusyLeaders(draft.layout, leaders, task.minYield);
     if (draft.edits === edits) return;
   }
 }

@@ -165,6 +165,22 @@ describe('a rebalance after a broker is added', () => {
   });
 });
 
+describe('a rebalance of four busy partitions among twelve, with two replicas each', () => {
+  test('gives each of four brokers one busy leader, wherever the followers were', () => {
+    const brokers = brokersOf(4);
+    const uneven = Array.from({ length: 200 }, (_, seed) => seed).filter((seed) => {
+      const random = new SeededRandom(seed, 'followers');
+      const partitions = Array.from({ length: 12 }, (_, index): Partition => {
+        const rate = ((index % 3 === 0 ? 4 : 1) * MIB) / 12;
+        const replicas = [index % 3, (index + 1 + random.nextInt(2)) % 3];
+        return { topic: 0, replicas, rate, bytes: 110 * rate };
+      });
+      return spreadOf(sums(asLeaders(planned(partitions, brokers).after), brokers, rateOf)) > 0.2;
+    });
+    expect(uneven).toEqual([]);
+  });
+});
+
 describe('a second rebalance', () => {
   test('plans nothing', () => {
     fc.assert(
