@@ -97,8 +97,13 @@ describe.skipIf(kafkaProblem() !== null)('a restore from a stale backup', () => 
       'client.properties',
       `security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.jaas.config=${JAAS}\n`,
     );
-    const { replicas } = await explain('shrunk-0', '--broker-command-config', client);
-    expect(replicas.map(({ logEnd }) => logEnd?.offset)).toEqual([500, 500]);
+    const flags = ['--json', '--broker-command-config', client, ...address()];
+    const { stdout, stderr } = await run(['partitions', 'explain', 'shrunk-0', ...flags]);
+    const { replicas }: PartitionExplanation = JSON.parse(stdout);
+    expect(
+      replicas.map(({ logEnd }) => logEnd?.offset),
+      `${stderr}${stdout}`,
+    ).toEqual([500, 500]);
   }, 600_000);
 
   test('lets running brokers take writes after a change of leader that the backup lacks', async () => {
