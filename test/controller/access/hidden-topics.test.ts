@@ -77,7 +77,7 @@ test('a health check keeps the risks of racks, without their hidden examples', (
 });
 
 test('the reason why healing waits names no hidden topic, not even in a command', () => {
-  const command: Command = { kind: 'DescribeMoveJobs', jobIds: null };
+  const command: Command = { kind: 'DescribeMoveJobs' };
   const reply = world.run(command).reply as DescribeMoveJobsReply;
   const seen = (name: string): unknown => {
     const waitReason = `${name}-0 is offline: quorate partitions elect --topic ${name} --partition 0`;
