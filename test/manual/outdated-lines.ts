@@ -11,10 +11,11 @@ function partsOf(line: string): readonly string[] {
   return line.includes(', ') ? line.split(/[,:] /) : [line];
 }
 
-/** The words of a text, without ids, numbers, units and the endings of plurals. */
+/** The words of a text, without ids, random names of folders, numbers, units and the endings of plurals. */
 function outline(text: string): string {
   return text
     .replace(/(?<=^|[^\w-]|repair-)[\w-]{22}(?![\w-])|\b[\da-f]{8,}\b/g, '')
+    .replace(/(?<=\/quorate-check-)\w{6}\b/g, '')
     .replace(/\b(?:ms|s|min|bytes|[KMG]?i?B)\b/g, '')
     .replace(/s\b|[^A-Za-z]/g, '');
 }
