@@ -53,11 +53,15 @@ const OF_QUORATE: readonly (readonly [RegExp, string])[] = [
     'kraft.version',
   ],
   [/#testApiVersionsRequestValidationV0ThroughControllerListener/, 'requests between controllers'],
+  [/#testApiVersionsCommandOutputUsingController/, 'requests between controllers'],
   [/#testNewVoterAutoRemovesAndAdds/, 'a new disk'],
   [/#testUpdateCordonedDirsViaController/, 'cordoned directories'],
   [/#test(Create|Expire)TokenWithOverflowTimestamp/, 'delegation tokens'],
   [/#testUnregisterController/, 'unregistering a controller'],
   [/#testAlterStreamsAssignorNameGroupConfig/, 'assignors of Kafka Streams'],
+  [/#testReconfigureControllerClientQuotas/, 'quota callbacks'],
+  // These fail if the controller opens or closes a connection after the test has counted them.
+  [/DynamicConnectionQuotaTest#/, 'connections to brokers'],
 ];
 
 /** The reason for a failure; null: not known. */
