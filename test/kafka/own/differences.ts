@@ -61,7 +61,7 @@ const OF_QUORATE: readonly (readonly [RegExp, string])[] = [
   [/#testAlterStreamsAssignorNameGroupConfig/, 'assignors of Kafka Streams'],
   [/#testReconfigureControllerClientQuotas/, 'quota callbacks'],
   // These fail if the controller opens or closes a connection after the test has counted them.
-  [/DynamicConnectionQuotaTest#/, 'connections to brokers'],
+  [/#testDynamic(ListenerConnection(CreationRate)?|IpConnectionRate)Quota/, 'connections to brokers'],
 ];
 
 /** The reason for a failure; null: not known. */
