@@ -267,7 +267,8 @@ export const CASES: readonly Case[] = [
     // A leader drops a follower from the ISR after 30 to 45 s.
     lengthMs: 52_000,
     load: BULK,
-    settings: ['replica.fetch.max.bytes=2048', 'replica.fetch.min.bytes=100000'],
+    // Every fetch waits, so followers get at most 40 kB a second. The default wait would make all applications late.
+    settings: ['replica.fetch.max.bytes=2048', 'replica.fetch.min.bytes=100000', 'replica.fetch.wait.max.ms=50'],
   },
   {
     name: 'busy-disks',
