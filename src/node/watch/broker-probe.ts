@@ -11,6 +11,8 @@
  * 5. A broker is unreachable only from a connection that fails until one that is accepted.
  * 6. TLS handshakes swamp a slow broker. So a fresh connection begins one only if no other is in use, or if it is the
  *    first that is accepted after the broker was unreachable. The others only show that the link works.
+ * 7. After a slow response, a fresh connection gets more time. Otherwise a slow link would look like a lost machine,
+ *    and the many attempts would slow it further.
  */
 import type { SecureContext } from 'node:tls';
 import { brokerAddressesOf } from '../../brokers/broker-addresses.ts';
@@ -25,6 +27,8 @@ import type { ProbeContext } from './probe-context.ts';
 const SLOW_MS = 250;
 /** The second connection is opened after this time, and replaced as often while it is not accepted. Two ticks. */
 const REDIAL_MS = 350;
+/** That time grows to a multiple of the last response's delay (invariant 7). */
+const SLOW_REDIAL = { factor: 2, maxMs: 3_000 };
 /** An accepted one stays longer, so that the backlog of a frozen broker does not fill up at once. */
 const ACCEPTED_MS = 3_000;
 /** The first connection is given up after this time without a response. */
@@ -88,6 +92,7 @@ export class BrokerProbe {
   #closesSinceMs: number | null = null;
   /** Since the last response. */
   #rejections = 0;
+  #redialMs = REDIAL_MS;
 
   constructor(broker: ProbedBroker, context: BrokerProbeContext) {
     this.broker = broker;
@@ -123,7 +128,7 @@ export class BrokerProbe {
       this.#ping(first);
     } else if (nowMs - first.sentMs >= (first.isInHandshake ? GIVE_UP_HANDSHAKE_MS : GIVE_UP_MS))
       this.#noteEnd(first, 'unreachable');
-    else if (this.#isKnown && isOverdue(newest, newest !== first, nowMs)) {
+    else if (this.#isKnown && this.#isOverdue(newest, nowMs)) {
       if (newest !== first && !newest.isInHandshake) this.#drop(newest);
       this.#connect(nowMs);
     }
@@ -139,7 +144,13 @@ export class BrokerProbe {
 
   #isDialOverdue(nowMs: number): boolean {
     const newest = this.#attempts.at(-1);
-    return newest !== undefined && !newest.connection.isConnected && isOverdue(newest, false, nowMs);
+    return newest !== undefined && !newest.connection.isConnected && this.#isOverdue(newest, nowMs);
+  }
+
+  /** Whether the newest attempt has waited for so long that another one is due (invariant 3). */
+  #isOverdue(newest: Attempt, nowMs: number): boolean {
+    const isAcceptedSecond = newest !== this.#attempts[0] && newest.connection.isConnected;
+    return waitedMs(newest, nowMs) >= (isAcceptedSecond ? ACCEPTED_MS : this.#redialMs);
   }
 
   #connect(nowMs: number): void {
@@ -185,6 +196,9 @@ export class BrokerProbe {
 
   #noteResponse(attempt: Attempt, ip: string, throttleMs: number): void {
     for (const other of this.#attempts) if (other !== attempt) this.#drop(other);
+    this.#heardMs = this.#context.clock.nowMs();
+    const slowRedialMs = Math.min(SLOW_REDIAL.factor * waitedMs(attempt, this.#heardMs), SLOW_REDIAL.maxMs);
+    this.#redialMs = Math.max(REDIAL_MS, slowRedialMs);
     attempt.sentMs = null;
     attempt.isInHandshake = false;
     this.#closesSinceMs = null;
@@ -195,7 +209,6 @@ export class BrokerProbe {
     this.#isKnown = true;
     this.#hasResponded = true;
     this.#isUnreachable = false;
-    this.#heardMs = this.#context.clock.nowMs();
     this.#dueMs = this.#heardMs + Math.max(this.broker.pauseMs, Math.min(throttleMs, MAX_THROTTLE_MS));
     this.#context.noteSuccess(this.#meter);
   }
@@ -233,7 +246,6 @@ export class BrokerProbe {
   }
 }
 
-/** Whether the newest attempt has waited for so long that another one is due (invariant 3). */
-function isOverdue({ connection, sentMs }: Attempt, isSecond: boolean, nowMs: number): boolean {
-  return nowMs - (sentMs ?? nowMs) >= (isSecond && connection.isConnected ? ACCEPTED_MS : REDIAL_MS);
+function waitedMs({ sentMs }: Attempt, nowMs: number): number {
+  return nowMs - (sentMs ?? nowMs);
 }

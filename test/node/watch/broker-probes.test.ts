@@ -84,6 +84,32 @@ test('keeps the first connection for a late response, and opens few more to a fr
   expect([broker.sockets.length, broker.sockets[0]?.destroyed]).toEqual([2, false]);
 });
 
+test.each([
+  { delaysMs: [0], timeoutMs: 350 },
+  { delaysMs: [300], timeoutMs: 600 },
+  { delaysMs: [300, 550], timeoutMs: 1_100 },
+  { delaysMs: [300, 550, 1_000, 1_900], timeoutMs: 3_000 },
+  { delaysMs: [300, 550, 0], timeoutMs: 350 },
+])('after responses that took $delaysMs ms, a connection may take $timeoutMs ms', async ({ delaysMs, timeoutMs }) => {
+  const broker = new PingedBroker();
+  const { context, tick, succeed, seen } = await probing(createServer(broker.accept));
+  await succeed();
+  for (const delayMs of delaysMs) {
+    const before = context.successes;
+    tick();
+    // Nothing is read between two ticks, so the response comes this much later.
+    tick(delayMs);
+    await until(() => context.successes > before, 'the slow response');
+  }
+  tick();
+  // The second connection begins now. This test does not let it be accepted.
+  tick(timeoutMs);
+  tick(timeoutMs - 1);
+  expect(seen()[0]?.isUnreachable).toBeUndefined();
+  tick(1);
+  expect(seen()[0]?.isUnreachable).toBe(true);
+});
+
 test('a refused port is a wait, also for the next registration, until the broker listens again', async () => {
   const broker = new PingedBroker();
   const server = createServer(broker.accept);
