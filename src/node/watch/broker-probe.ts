@@ -27,9 +27,9 @@ import type { ProbeContext } from './probe-context.ts';
 const SLOW_MS = 250;
 /** The second connection is opened after this time, and replaced as often while it is not accepted. Two ticks. */
 const REDIAL_MS = 350;
-/** That time grows to a multiple of the last response's delay (invariant 7). */
+/** After a slow response, that time is a multiple of the response's delay instead (invariant 7). */
 const SLOW_REDIAL = { factor: 2, maxMs: 3_000 };
-/** An accepted one stays longer, so that the backlog of a frozen broker does not fill up at once. */
+/** An accepted second connection stays longer, so that the backlog of a frozen broker does not fill up at once. */
 const ACCEPTED_MS = 3_000;
 /** The first connection is given up after this time without a response. */
 const GIVE_UP_MS = 10_000;
