@@ -1,5 +1,5 @@
 /**
- * Compares the commands of an ordinary user with the last release, in a cluster with 10,000 ACLs. Both releases run at
+ * Compares the commands of an ordinary user with release 0.5.0, in a cluster with 10,000 ACLs. Both releases run at
  * the same time and get their load in alternating rounds, so that a change of the machine's speed affects both alike.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -9,7 +9,7 @@ import { isFailure } from '../src/base/error.ts';
 import { AdminClient } from '../src/client/admin-client.ts';
 import type { Acl } from '../src/metadata/security/security-records.ts';
 import { Cluster } from '../test/e2e/cluster.ts';
-import { buildLastRelease } from '../test/e2e/last-release.ts';
+import { buildRelease, RELEASE_0_5_0 } from '../test/e2e/last-release.ts';
 import { QUORATE } from '../test/e2e/program.ts';
 import { manyAcls } from './acls.ts';
 import { BENCH_YAML, createTopic, firstResponse, inFlight, registerPaperBrokers } from './fixture.ts';
@@ -79,7 +79,7 @@ export async function access(note: Note): Promise<void> {
   const dir = mkdtempSync(join(tmpdir(), 'quorate-bench-'));
   const pairs: Pair[] = [];
   try {
-    const program = await buildLastRelease(dir);
+    const program = await buildRelease(dir, RELEASE_0_5_0);
     for (let start = 0; start < starts; start++)
       pairs.push(...(await withUser(QUORATE, (current) => withUser(program, (old) => alternate(current, old)))));
   } finally {
@@ -94,7 +94,7 @@ export async function access(note: Note): Promise<void> {
       return measure.format(quantile(values, 0.5));
     };
     note(
-      `10,000 ACLs, ${measure.what}, divided by the last release's`,
+      `10,000 ACLs, ${measure.what}, divided by that of 0.5.0`,
       `${ratio(0.5)} (quartiles ${ratio(0.25)} and ${ratio(0.75)}; ${median('current')} against ${median('released')})`,
       measure.goal,
     );

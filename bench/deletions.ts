@@ -1,13 +1,13 @@
 /**
- * How long Kafka's brokers take to delete 1,000 topics under the working tree, which keeps their files, and under the
- * last release, which does not. The clusters take turns, because two of them do not fit on a small machine.
+ * How long Kafka's brokers take to delete 1,000 topics under the working tree, which keeps their files, and under
+ * release 0.5.0, which does not. The clusters take turns, because two of them do not fit on a small machine.
  */
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ProduceAcks } from '@platformatic/kafka';
-import { buildLastRelease } from '../test/e2e/last-release.ts';
+import { buildRelease, RELEASE_0_5_0 } from '../test/e2e/last-release.ts';
 import { QUORATE } from '../test/e2e/program.ts';
 import { until } from '../test/e2e/until.ts';
 import { newAdmin, newProducer, withClient } from '../test/kafka/real/kafka-client.ts';
@@ -39,7 +39,7 @@ export async function deletions(note: Note): Promise<void> {
   const dir = mkdtempSync(join(tmpdir(), 'quorate-bench-'));
   const [current, released]: [Round[], Round[]] = [[], []];
   try {
-    const sides = [[QUORATE, current] as const, [await buildLastRelease(dir), released] as const];
+    const sides = [[QUORATE, current] as const, [await buildRelease(dir, RELEASE_0_5_0), released] as const];
     for (let start = 0; start < starts; start++)
       for (const [program, rounds] of start % 2 === 0 ? sides : sides.toReversed())
         rounds.push(...(await measure(program)));
@@ -53,7 +53,7 @@ export async function deletions(note: Note): Promise<void> {
     const [own = [], old = []] = [current, released].map((rounds) => rounds.map((round) => round[key]));
     const ratio = (quantile(own, 0.5) / quantile(old, 0.5)).toFixed(2);
     note(
-      `delete 1,000 topics, until ${what}, divided by the last release's`,
+      `delete 1,000 topics, until ${what}, divided by that of 0.5.0`,
       `${ratio}: ${spread(own)} against ${spread(old)}`,
       '≤ 1.1',
     );

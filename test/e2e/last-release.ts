@@ -1,19 +1,26 @@
-/** Builds the program of the last release from the history of this clone. */
+/** Builds the program of a release from the history of this clone. */
 import { execFile } from 'node:child_process';
 import { readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual, promisify } from 'node:util';
 import { messageOf } from '../../src/base/error.ts';
 
-const LAST_RELEASE = '5ea5c5b2e3a333e80356549912ee81e754a78579';
+const LAST_RELEASE = '9e76b13eb3e32f261ebe48b1fadb78e32d87002d';
+/** The benchmarks of access checks and of kept topics compare with the release before those. */
+export const RELEASE_0_5_0 = '5ea5c5b2e3a333e80356549912ee81e754a78579';
 
 const run = promisify(execFile);
 
 /** Builds only the bundle, which takes seconds, in the empty directory `dir`. Returns the path of its bin/quorate. */
-export async function buildLastRelease(dir: string): Promise<string> {
-  await fetchIfMissing(LAST_RELEASE);
+export function buildLastRelease(dir: string): Promise<string> {
+  return buildRelease(dir, LAST_RELEASE);
+}
+
+/** The same for the release at any commit. */
+export async function buildRelease(dir: string, commit: string): Promise<string> {
+  await fetchIfMissing(commit);
   const archive = join(dir, 'release.tar');
-  await run('git', ['archive', '--output', archive, LAST_RELEASE]);
+  await run('git', ['archive', '--output', archive, commit]);
   await run('tar', ['-xf', archive], { cwd: dir });
   const own = lockedPackages(process.cwd());
   if (Object.entries(lockedPackages(dir)).every(([path, locked]) => isDeepStrictEqual(locked, own[path])))
@@ -33,7 +40,7 @@ async function fetchIfMissing(commit: string): Promise<void> {
       await run('git', ['fetch', '--depth=1', 'origin', commit]);
     });
   } catch (thrown) {
-    const what = `this test builds the last release, but its commit ${commit} is not in the history of this clone`;
+    const what = `this test builds an earlier release, but its commit ${commit} is not in the history of this clone`;
     throw new Error(`${what}. Run the test in a clone with the whole history. ${messageOf(thrown)}`);
   }
 }
