@@ -9,7 +9,6 @@
  * 5. So does that of a topic whose transactions a pause could break.
  */
 import type { Difference } from '../sickness/log-comparison.ts';
-import type { Transactions } from '../sickness/open-transactions.ts';
 
 export const MAX_TRIES = 5;
 
@@ -25,17 +24,17 @@ export type ReturnStep = 'move' | 'pause' | 'saveTail' | keyof Failures;
 /** What the nodes have found in the topic. */
 export interface Producers {
   readonly areIdempotent: boolean;
-  readonly transactions: Transactions;
+  readonly mayHaveTransactions: boolean;
 }
 
 export function stepAfterTrial(
-  { areIdempotent, transactions }: Producers,
+  { areIdempotent, mayHaveTransactions }: Producers,
   difference: Difference,
   failures: Failures,
 ): ReturnStep {
-  if (transactions === 'possible') return 'move'; // invariant 5
+  if (mayHaveTransactions) return 'move'; // invariant 5
   if (areIdempotent || failures.unknown >= MAX_TRIES) return 'move'; // invariant 4
-  return difference.kind === 'unknown' || transactions === 'unread' ? 'unknown' : 'pause'; // invariant 1
+  return difference.kind === 'unknown' ? 'unknown' : 'pause'; // invariant 1
 }
 
 export function stepAfterComparing(difference: Difference, failures: Failures): ReturnStep {

@@ -19,7 +19,7 @@ import { RowElections } from '../../partitions/row-elections.ts';
 import { NEVER, type Task } from '../../periodic/task.ts';
 import type { ControllerContext, Decision } from '../context.ts';
 import { differenceBetween } from '../sickness/log-comparison.ts';
-import { OpenTransactions } from '../sickness/open-transactions.ts';
+import { maySkipMarkers } from '../sickness/open-transactions.ts';
 import { reportIntervalMs } from '../sickness/watch-plan.ts';
 import { NodeJobs } from './node-jobs.ts';
 import type { Attempt, Round, Waiting } from './return-queue.ts';
@@ -127,15 +127,14 @@ function continueRound(decision: Decision, round: Round): readonly MetadataRecor
 }
 
 function hasAllResults(decision: Decision, { stage, attempts, jobs }: Round): boolean {
-  const isRead = (attempt: Attempt): boolean =>
-    decision.sickness.reports.hasRead(attempt.to) && producersOf(decision, attempt).transactions !== 'unread';
+  const isRead = (attempt: Attempt): boolean => decision.sickness.reports.hasRead(attempt.to);
   return jobs.areDone && (stage !== 'trial' || attempts.every(isRead));
 }
 
 function producersOf({ state, sickness: { reports } }: Decision, { to, log: { topic } }: Attempt): Producers {
   return {
     areIdempotent: reports.isIdempotent(to, topic),
-    transactions: new OpenTransactions(state, reports).of(topic, [to]),
+    mayHaveTransactions: maySkipMarkers(state),
   };
 }
 

@@ -23,8 +23,6 @@ export interface Dependents {
   readonly pinning: Partitions;
   /** A fencing would leave them without a leader, and that could break their transactions. */
   readonly transactional: Partitions;
-  /** The same, unless the nodes find no transactions in them. They have yet to look. */
-  readonly unread: Partitions;
   /** The leaderships that could move, up to a limit. */
   readonly leaderships: Leadership[];
   /** What the forced moves would cut off. */
@@ -46,7 +44,6 @@ export function noDependents(wasFenced: boolean): Dependents {
     dropping: noPartitions(),
     pinning: noPartitions(),
     transactional: noPartitions(),
-    unread: noPartitions(),
     leaderships: [],
     tails: [],
     wasFenced,

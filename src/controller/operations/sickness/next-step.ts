@@ -35,7 +35,7 @@ export function nextStep(decision: Decision, sick: SickCase, found: Dependents):
   if (!wouldActingHelp(sick, found)) return 'rest';
   const preparation = nextPreparation(decision, sick, found);
   if (preparation !== null) return preparation;
-  if (shouldFence(sick, found)) return found.unread.count > 0 ? 'wait' : 'fence'; // invariant 7
+  if (shouldFence(sick, found)) return 'fence';
   return found.movable.count + found.dropping.count > 0 ? 'move' : 'rest';
 }
 

@@ -19,7 +19,6 @@ const KEEP_MS = 60_000;
 interface Entry {
   readonly report: ReportNodeCommand;
   readonly idempotentTopics: ReadonlySet<string>;
-  readonly transactionalTopics: ReadonlySet<string>;
   readonly untilMs: number;
 }
 
@@ -41,8 +40,7 @@ export class NodeReports {
     const validMs = hasDelay(report) ? RECOVERY_SPREAD_MS : VALID_INTERVALS * intervalMs;
     const idempotentTopics = new Set(report.hasBroker ? report.idempotentTopics : []);
     const hasMore = idempotentTopics.size > (this.#entries.get(report.nodeId)?.idempotentTopics.size ?? 0);
-    const transactionalTopics = new Set(report.hasBroker ? report.transactionalTopics : []);
-    this.#entries.set(report.nodeId, { report, idempotentTopics, transactionalTopics, untilMs: nowMs + validMs });
+    this.#entries.set(report.nodeId, { report, idempotentTopics, untilMs: nowMs + validMs });
     this.#last.set(report.nodeId, { report, atMs: nowMs });
     return hasMore;
   }
@@ -61,23 +59,6 @@ export class NodeReports {
   hasRead(nodeId: number): boolean {
     const report = this.#entries.get(nodeId)?.report;
     return report?.hasBroker !== true || report.idempotentTopics !== undefined;
-  }
-
-  /** Whether any node has found a transaction at the end of one of its replicas of the topic. */
-  hasTransactions(topic: string): boolean {
-    for (const { transactionalTopics } of this.#entries.values()) if (transactionalTopics.has(topic)) return true;
-    return false;
-  }
-
-  /** Nodes of release 0.5 cannot. */
-  canFindTransactions(nodeId: number): boolean {
-    const report = this.#entries.get(nodeId)?.report;
-    return report?.hasBroker === true && report.canAwaitMetadata !== undefined;
-  }
-
-  /** Whether the node has looked for transactions in all its logs. */
-  hasReadAll(nodeId: number): boolean {
-    return this.#entries.get(nodeId)?.report.transactionalTopics !== undefined;
   }
 
   canReadEnds(nodeId: number): boolean {

@@ -33,7 +33,6 @@ import {
 import { diagnose } from './diagnosis.ts';
 import { ORDER_TIMEOUT_MS } from './log-comparison.ts';
 import { hasDelay, NodeReports } from './node-reports.ts';
-import { maySkipMarkers } from './open-transactions.ts';
 import { OutsideSigns } from './outside-signs.ts';
 import { RecentPast } from './recent-past.ts';
 import { Relapses } from './relapses.ts';
@@ -145,10 +144,7 @@ export class SickBrokers implements SicknessView {
     const { state, options } = this.#context;
     const mayLead = (brokerId: number): boolean => brokerId !== nodeId && state.partitions.inIsrOf(brokerId) > 0;
     if (settingRestraintOf(options) !== null) return false;
-    if (this.#past.suspects(nowMs).some(mayLead)) return true;
-    // A fencing may have to wait until the nodes have looked for transactions. So they begin with the stall.
-    if (this.#past.hasNewStall(nowMs)) return maySkipMarkers(state);
-    return [...this.#cases.values()].some(({ dependents }) => (dependents?.unread.count ?? 0) > 0);
+    return this.#past.suspects(nowMs).some(mayLead);
   }
 
   noteReport(report: ReportNodeCommand, now: Now): void {

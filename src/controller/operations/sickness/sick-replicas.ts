@@ -25,7 +25,6 @@ import { buildPartitionChange, changeBetween, goalOf } from '../../partitions/pa
 import type { Decision } from '../context.ts';
 import type { Difference, Leadership } from './log-comparison.ts';
 import { type Force, type Move, MoveRisk, STAYS } from './move-risk.ts';
-import { OpenTransactions, type Transactions } from './open-transactions.ts';
 import type { SickCase } from './sick-case.ts';
 import { isHang } from './symptoms.ts';
 
@@ -38,8 +37,6 @@ export class SickReplicas {
   readonly #acceptable: AcceptableReplicas;
   readonly #minimums: RowMinimums;
   readonly #risk: MoveRisk;
-  readonly #transactions: OpenTransactions;
-  readonly #wellBrokers: readonly number[];
 
   constructor(decision: Decision, sick: SickCase) {
     const { state, sickness } = decision;
@@ -48,9 +45,6 @@ export class SickReplicas {
     this.#acceptable = new AcceptableReplicas(state, null, sickness.sidelinedIds);
     this.#minimums = new RowMinimums(state, knownDefaults(decision));
     this.#risk = new MoveRisk(decision);
-    this.#transactions = new OpenTransactions(state, sickness.reports);
-    const brokerIds = state.brokers.all().map(({ brokerId }) => brokerId);
-    this.#wellBrokers = brokerIds.filter((id) => state.brokers.isActive(id) && this.#isWell(id));
   }
 
   /** Whether the partition takes all writes without its sick brokers. */
@@ -75,11 +69,6 @@ export class SickReplicas {
     const { partitions } = this.#decision.state;
     const isLastInSync = partitions.isrOf(row).length === 1 && partitions.replicaCountOf(row) > 1;
     return this.#risk.isLossless(topic) || (isLastInSync && electsUncleanly(this.#decision, topic));
-  }
-
-  /** If no other replica is in sync, the topic's other partitions are the evidence. */
-  transactionsIn({ topic, successors }: Leadership): Transactions {
-    return this.#transactions.of(topic, successors.length > 0 ? successors : this.#wellBrokers);
   }
 
   moveOf(row: number, leadership: Leadership): Move {

@@ -94,7 +94,7 @@ function repairOf({ state }: Context, finding: Finding): string {
 
 function movesOf({ state }: Context, { brokerId, finding, dependents, removal }: SickCase): readonly string[] {
   if (dependents === null) return ['The controller is moving its leaderships to other brokers.'];
-  const { staying, needing, pinning, transactional, unread } = dependents;
+  const { staying, needing, pinning, transactional } = dependents;
   const why = 'because another leader could lose messages sent with acks=1';
   if (state.brokers.get(brokerId)?.fenced === true) {
     const waiting = staying.count === 0 ? [] : [`It lets ${partitionsText(staying)} wait for the broker, ${why}.`];
@@ -113,7 +113,6 @@ function movesOf({ state }: Context, { brokerId, finding, dependents, removal }:
     moves.push(
       `It is not fenced, because ${partitionsText(transactional)} would have no leader. ${BREAKS_TRANSACTIONS}`,
     );
-  else if (unread.count > 0) moves.push('It is not fenced yet, because the nodes look for transactions in their logs.');
   else if (isHang(finding) && removal.comparison === null && !Number.isFinite(removal.changedMs))
     moves.push('It is not fenced, because its node cannot lock its clients out; see quorate doctor --cluster.');
   else moves.push('It is not fenced.');

@@ -5,6 +5,7 @@ import type { Steps } from '../../outcome.ts';
 import { type RowSearch, visitRows } from '../../partitions/row-scan.ts';
 import type { Decision } from '../context.ts';
 import { addPartition, type Dependents, noDependents } from './dependents.ts';
+import { maySkipMarkers } from './open-transactions.ts';
 import type { SickCase } from './sick-case.ts';
 import { SickReplicas } from './sick-replicas.ts';
 
@@ -19,6 +20,7 @@ export type Survey = Generator<readonly MetadataRecord[], Dependents, void>;
 export function* survey(decision: Decision, sick: SickCase): Survey {
   const { partitions, brokers } = decision.state;
   const replicas = new SickReplicas(decision, sick);
+  const skipsMarkers = maySkipMarkers(decision.state);
   const found = noDependents(brokers.get(sick.brokerId)?.fenced === true);
   yield* visitReplicas(decision, sick.brokerId, new BatchBuilder(decision.options), (row) => {
     const name = replicas.nameAt(row);
@@ -33,8 +35,7 @@ export function* survey(decision: Decision, sick: SickCase): Survey {
     if (leadership === null) return;
     const isPinned = replicas.forbidsFencing(row, leadership);
     if (isPinned) addPartition(found.pinning, name);
-    const transactions = move.kind === 'stays' && !found.wasFenced ? replicas.transactionsIn(leadership) : 'none';
-    if (transactions !== 'none') addPartition(transactions === 'unread' ? found.unread : found.transactional, name);
+    if (move.kind === 'stays' && !found.wasFenced && skipsMarkers) addPartition(found.transactional, name);
     if (leadership.successors.length === 0) return;
     if (!isPinned && found.leaderships.length < MAX_COMPARED_LOGS) found.leaderships.push(leadership);
     if (move.kind === 'stays') addPartition(found.staying, name);

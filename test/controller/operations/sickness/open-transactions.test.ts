@@ -9,11 +9,10 @@ function createCoordinators(world: World, replicas: readonly number[]): void {
   createTopics(world, [topic('__transaction_state', { assignments: [{ partition: 0, replicas }] })]);
 }
 
-/** Broker 1 leads t0, which has transactions, and t1. */
+/** Broker 1 leads t0 and t1. No node has seen a transaction in them. */
 function cluster(replicasOfFirst: readonly number[] = [1, 2, 3]): ReportingNodes {
   const nodes = new ReportingNodes([replicasOfFirst, [1, 2, 3]]);
   createCoordinators(nodes.world, [2, 3, 1]);
-  nodes.transactionalTopics.add('t0');
   return nodes;
 }
 
@@ -36,17 +35,6 @@ test.each([
   },
 );
 
-test('fences a lost broker only when the nodes have read their logs, however long that takes', () => {
-  const nodes = cluster();
-  nodes.stillReading.add(2).add(3);
-  nodes.inject({ kind: 'lost', node: 1 });
-  passWithLeaders(nodes, 6_000);
-  expect(nodes.sicknessOf(1)?.done).toContain('not fenced yet');
-  nodes.stillReading.clear();
-  passWithLeaders(nodes, 500);
-  expect([nodes.layout, nodes.fenced]).toEqual([['2: 2,3', '2: 2,3'], [1]]);
-});
-
 test.each(['lost', 'frozen', 'hung-disk'] as const)('%s: a partition with a tail keeps its leader', (kind) => {
   const nodes = cluster();
   nodes.plainTopics.add('t0');
@@ -62,24 +50,6 @@ test('does not fence the only replica of a partition with transactions', () => {
   nodes.inject({ kind: 'lost', node: 1 });
   passWithLeaders(nodes, 6_000);
   expect([nodes.layout, nodes.fenced]).toEqual([['1: 1', '2: 2,3'], []]);
-});
-
-test.each(['lost', 'frozen'] as const)('%s: a partition without transactions still waits', (kind) => {
-  const nodes = cluster();
-  nodes.plainTopics.add('t1');
-  nodes.tails.add('t1');
-  nodes.inject({ kind, node: 1 });
-  nodes.pass(3_000);
-  expect([nodes.layout, nodes.fenced]).toEqual([['2: 2,3', '-1: 1,2,3'], [1]]);
-});
-
-test('takes nodes of release 0.5 for no evidence', () => {
-  const nodes = cluster();
-  nodes.withoutPauses.add(2).add(3);
-  nodes.plainTopics.add('t0');
-  nodes.inject({ kind: 'lost', node: 1 });
-  passWithLeaders(nodes, 6_000);
-  expect(nodes.fenced).toEqual([]);
 });
 
 test.each([false, true])('returns a leadership without a pause (the node never reads: %s)', (isStuck) => {
