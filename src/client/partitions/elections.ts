@@ -1,6 +1,8 @@
 /** Forecasts the result of leader elections from the controller's explanations, and elects the forecast leaders. */
+
 import { isFailure, succeeded } from '../../base/error.ts';
 import { electionLoss } from '../../metadata/partitions/log-end.ts';
+import { TRANSACTIONS_TOPIC } from '../../metadata/partitions/transaction-log.ts';
 import type {
   ElectedPartition,
   ElectionForecast,
@@ -43,16 +45,24 @@ export async function forecastsOf(
   return forecasts;
 }
 
-/** Elects the leaders of the forecasts. The controller may not know the log ends that the caller has read. */
+/**
+ * Elects the leaders of the forecasts. The controller may not know the log ends that the caller has read.
+ * `__transaction_state` comes last, so that its coordinators find the leaders of all other partitions.
+ */
 export async function electForecast(admin: Admin, forecasts: readonly Forecast[]): Promise<ElectLeadersReply> {
-  const chosen = forecasts.flatMap(({ topic, partition, leader }) =>
-    leader === null ? [] : [{ topic, partition, leader }],
-  );
-  const others = forecasts.flatMap(({ topic, partition, leader }) => (leader === null ? [{ topic, partition }] : []));
-  const reply = await admin.execute({ kind: 'ElectLeaders', electionType: 'DESIGNATED', partitions: chosen });
-  if (others.length === 0) return reply;
-  const rest = await admin.execute({ kind: 'ElectLeaders', electionType: 'UNCLEAN', partitions: others });
-  return { ...reply, partitions: [...reply.partitions, ...rest.partitions] };
+  const replies: ElectLeadersReply[] = [];
+  for (const isLast of [false, true]) {
+    const group = forecasts.filter(({ topic }) => (topic === TRANSACTIONS_TOPIC) === isLast);
+    const chosen = group.flatMap(({ topic, partition, leader }) =>
+      leader === null ? [] : [{ topic, partition, leader }],
+    );
+    const others = group.flatMap(({ topic, partition, leader }) => (leader === null ? [{ topic, partition }] : []));
+    if (chosen.length > 0)
+      replies.push(await admin.execute({ kind: 'ElectLeaders', electionType: 'DESIGNATED', partitions: chosen }));
+    if (others.length > 0)
+      replies.push(await admin.execute({ kind: 'ElectLeaders', electionType: 'UNCLEAN', partitions: others }));
+  }
+  return { kind: 'ElectLeaders', partitions: replies.flatMap(({ partitions }) => partitions) };
 }
 
 export async function partitionsOf(admin: Admin, name: string): Promise<readonly ElectedPartition[]> {

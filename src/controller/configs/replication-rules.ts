@@ -8,6 +8,7 @@ import { type ConfigsView, DEFAULT_BROKER_RESOURCE } from '../../metadata/config
 import { isDemoted } from '../../metadata/demotions.ts';
 import { ELR_FEATURE } from '../../metadata/features.ts';
 import { MIN_INSYNC_REPLICAS } from '../../metadata/min-isr.ts';
+import { otherLeaderlessCount, TRANSACTIONS_TOPIC } from '../../metadata/partitions/transaction-log.ts';
 import type { ControllerContext } from '../context.ts';
 import type { ControllerOptions } from '../options.ts';
 import type { Election, ElectionRules } from '../partitions/partition-change.ts';
@@ -60,6 +61,11 @@ export function electionFor(context: ElectionContext, topicName: string): Electi
   return electsUncleanly(context, topicName) && !canRequestLogEnds(context) ? 'UNCLEAN' : 'ONLINE';
 }
 
+/** Whether the partitions of this topic that have no leader wait for others (invariant 1 of `log-end-elections.ts`). */
+export function isDeferred(context: ControllerContext, topicName: string): boolean {
+  return topicName === TRANSACTIONS_TOPIC && canRequestLogEnds(context) && otherLeaderlessCount(context.state) > 0;
+}
+
 /** The rules for elections in this topic. */
 export function rulesFor(
   context: ControllerContext,
@@ -70,6 +76,7 @@ export function rulesFor(
     elrEnabled: elrEnabled(context),
     minIsr: minIsrForElections(context, topicName),
     isAcceptable,
+    isDeferred: isDeferred(context, topicName),
     isDemoted: (brokerId) => isDemoted(context.state, brokerId) || context.sickness.isSidelined(brokerId),
     isFenced: (brokerId) => context.state.brokers.get(brokerId)?.fenced === true,
   };

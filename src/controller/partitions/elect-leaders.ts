@@ -12,7 +12,7 @@ import type { Decision } from '../context.ts';
 import { partitionAt } from '../lookups.ts';
 import { failed, type Outcome, type Steps, unit } from '../outcome.ts';
 import { AcceptableReplicas } from './acceptable-replicas.ts';
-import { designateLeader, replicaLogs, uncleanLeader } from './log-end-choice.ts';
+import { designateLeader, replicaLogs, uncleanLeader, undeferredElection } from './log-end-choice.ts';
 import { RowElections } from './row-elections.ts';
 import { lastBatch, leaderless, ledByOthers, visitRows } from './row-scan.ts';
 
@@ -47,7 +47,7 @@ class LeaderElections {
     this.#type = type;
     this.#builder = new BatchBuilder(decision.options);
     const election = type === 'PREFERRED' ? type : 'UNCLEAN';
-    const plan = { changed: null, leaving: -1, unclean: false, election } as const;
+    const plan = { changed: null, leaving: -1, unclean: false, election, isRequested: true } as const;
     this.#elections = new RowElections(decision, plan, this.#builder);
     this.#acceptable = new AcceptableReplicas(decision.state, null, decision.sickness.sidelinedIds);
   }
@@ -137,7 +137,10 @@ class LeaderElections {
   #elect(topic: Topic, row: number, name: string): Failure | null {
     const partition = this.#type === 'UNCLEAN' ? partitionAt(this.#decision.state, topic, row) : null;
     if (partition !== null && (isRestored(partition) || canRequestLogEnds(this.#decision))) {
-      const leader = uncleanLeader(partition, replicaLogs(this.#decision, partition, this.#acceptable.accepts));
+      const { accepts } = this.#acceptable;
+      const leader =
+        undeferredElection(this.#decision, topic.name, partition, accepts)?.leader ??
+        uncleanLeader(partition, replicaLogs(this.#decision, partition, accepts));
       return leader === null ? this.#unavailable(row, name) : this.#designate(topic, row, name, leader);
     }
     // A change without a new leader may complete a reassignment.

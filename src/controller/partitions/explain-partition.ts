@@ -9,6 +9,7 @@ import { electionLoss, type ReplicaLog, withUnknownLogEnd } from '../../metadata
 import { lastResortText } from '../../metadata/partitions/lost-partitions.ts';
 import { type OfflineReason, REASON_TEXTS, whyOffline } from '../../metadata/partitions/replica-availability.ts';
 import { isRestored } from '../../metadata/partitions/restored-partitions.ts';
+import { otherLeaderlessCount } from '../../metadata/partitions/transaction-log.ts';
 import type { PartitionRecord } from '../../metadata/records.ts';
 import type { Topic } from '../../metadata/topics.ts';
 import type {
@@ -21,13 +22,14 @@ import type {
 import { DIRECTORY_REPAIR } from '../../schema/directory-repair.ts';
 import { fencingOf } from '../brokers/explain-broker.ts';
 import type { RowMinimums } from '../configs/known-minimums.ts';
-import { canRequestLogEnds, rulesFor } from '../configs/replication-rules.ts';
+import { canRequestLogEnds, electsUncleanly, isDeferred, rulesFor } from '../configs/replication-rules.ts';
 import type { QueryContext } from '../context.ts';
 import { partitionAt } from '../lookups.ts';
 import { AcceptableReplicas } from './acceptable-replicas.ts';
 import { withSickReplicas } from './explain-sick-replicas.ts';
 import { withThrottle } from './explain-throttle.ts';
-import { replicaLogs, restoreVerdict, uncleanLeader } from './log-end-choice.ts';
+import { replicaLogs, restoreVerdict, uncleanLeader, undeferredElection } from './log-end-choice.ts';
+import { MAX_DEFERRAL_MS } from './log-end-elections.ts';
 import { buildPartitionChange, type ElectionRules, goalOf } from './partition-change.ts';
 
 /** Why a replica does not serve, or may not lead. The texts continue "Broker 1 …". */
@@ -48,7 +50,9 @@ export function explainPartition(
   row: number,
 ): PartitionExplanation {
   const partition = partitionAt(context.state, topic, row);
-  const rules = rulesFor(context, topic.name, new AcceptableReplicas(context.state, null).accepts);
+  const { accepts } = new AcceptableReplicas(context.state, null);
+  // The forecasts are those of an operator's elections.
+  const rules = { ...rulesFor(context, topic.name, accepts), isDeferred: false };
   const needed = minimums.neededAt(row);
   const offline = hindrances(context, partition);
   const logs = replicaLogs(context, partition, rules.isAcceptable);
@@ -66,6 +70,7 @@ export function explainPartition(
     partition: partition.partition,
     ...withSickReplicas(withThrottle(ofMetadata, context.state, topic.name, partition, copying), context, partition),
     ...(isRestored(partition) && explainRestored(context, partition, logs)),
+    ...explainDeferral(context, topic.name, partition, logs, accepts),
     replicas,
     preferredElection: preferredElection(context, partition, rules, offline),
     uncleanElection: uncleanElection(partition, rules, logs),
@@ -144,6 +149,28 @@ function explainRestored(
   return {
     reason: `${reason} The election waits for ${brokers(verdict.brokerIds).toLowerCase()}.`,
     remedy: `When all replicas serve and have reported their logs, the most complete one leads. If one cannot, ${decide}.`,
+  };
+}
+
+/** null: the partition does not wait for the leaders of other topics, or not only for them. */
+function explainDeferral(
+  context: QueryContext,
+  topic: string,
+  partition: PartitionRecord,
+  logs: readonly ReplicaLog[],
+  isAcceptable: ElectionRules['isAcceptable'],
+): Pick<Explanation<string>, 'reason' | 'remedy'> | null {
+  if (partition.leader >= 0 || !isDeferred(context, topic)) return null;
+  const canElect = isRestored(partition)
+    ? restoreVerdict(context, partition, logs).kind === 'elect'
+    : undeferredElection(context, topic, partition, isAcceptable) !== null ||
+      (electsUncleanly(context, topic) && uncleanLeader(partition, logs) !== null);
+  if (!canElect) return null;
+  const others = counted(otherLeaderlessCount(context.state), 'partition');
+  const command = `quorate partitions elect --type unclean --topic ${topic} --partition ${partition.partition}`;
+  return {
+    reason: `It could have a leader, but waits for ${others} of other topics without one. A transaction coordinator that starts now could not end its transactions there.`,
+    remedy: `Start the missing brokers. It gets a leader when all other partitions have one, or after ${MAX_DEFERRAL_MS / 1000} s. To end the wait, run: ${command}`,
   };
 }
 

@@ -10,7 +10,7 @@ import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { PartitionChangeRecord, PartitionRecord } from '../../metadata/records.ts';
 import { partitionOf } from '../../metadata/topics.ts';
 import type { BatchBuilder } from '../batch-builder.ts';
-import { electionFor, minIsrForElections } from '../configs/replication-rules.ts';
+import { electionFor, isDeferred, minIsrForElections } from '../configs/replication-rules.ts';
 import type { Decision } from '../context.ts';
 import { partitionAt } from '../lookups.ts';
 import type { Steps } from '../outcome.ts';
@@ -34,6 +34,7 @@ export function clearFilledElrs(decision: Decision, after: Pick<ConfigsView, 'va
     const rules = {
       elrEnabled: true,
       minIsr: minIsrForElections(configs, topicName),
+      isDeferred: isDeferred(decision, topicName),
       isAcceptable,
       isDemoted,
       isFenced,

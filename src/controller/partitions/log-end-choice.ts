@@ -46,6 +46,18 @@ export function uncleanLeader(partition: PartitionRecord, logs: readonly Replica
   );
 }
 
+/** The ordinary election of a partition without a leader, as if it were not deferred; null: it finds no leader. */
+export function undeferredElection(
+  context: ControllerContext,
+  topic: string,
+  partition: PartitionRecord,
+  isAcceptable: ElectionRules['isAcceptable'],
+): PartitionChangeRecord | null {
+  const rules = { ...rulesFor(context, topic, isAcceptable), isDeferred: false };
+  const change = buildPartitionChange(partition, goalOf(partition, 'ONLINE'), rules);
+  return (change?.leader ?? -1) >= 0 ? change : null;
+}
+
 /** What a restored partition waits for, or its leader. */
 export type RestoreVerdict =
   | { readonly kind: 'elect'; readonly leader: number }

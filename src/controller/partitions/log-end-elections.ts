@@ -1,23 +1,35 @@
 /**
  * Scans the partitions without a leader, requests the log ends of their replicas, and elects the most complete replica:
  * after a restore, and in topics that allow unclean elections. A scan runs in units, and only after something changed.
+ *
+ * Invariants:
+ * 1. `__transaction_state` gets its leaders last. A coordinator that has loaded its log sends the markers of the
+ *    transactions that were ending, and Kafka drops a marker for a partition without a leader. So while a partition of
+ *    another topic has no leader, only this scan and an operator give one to a partition of `__transaction_state`.
+ * 2. Such a partition waits at most `MAX_DEFERRAL_MS` from the moment at which it could have a leader. A new active
+ *    controller counts from the start.
+ * 3. No partition loses its leader for this.
  */
+
 import { sometimes } from '../../base/coverage.ts';
 import { isPaused } from '../../metadata/partitions/paused-partitions.ts';
 import { isRestored } from '../../metadata/partitions/restored-partitions.ts';
+import { TRANSACTIONS_TOPIC } from '../../metadata/partitions/transaction-log.ts';
 import type { PartitionChangeRecord, PartitionRecord } from '../../metadata/records.ts';
 import { BatchBuilder } from '../batch-builder.ts';
-import { canRequestLogEnds, electsUncleanly } from '../configs/replication-rules.ts';
+import { canRequestLogEnds, electsUncleanly, isDeferred } from '../configs/replication-rules.ts';
 import type { ControllerContext, Decision } from '../context.ts';
 import { partitionAt } from '../lookups.ts';
 import type { TickOutcome } from '../outcome.ts';
 import { AcceptableReplicas } from './acceptable-replicas.ts';
-import { designateLeader, replicaLogs, restoreVerdict, uncleanLeader } from './log-end-choice.ts';
+import { designateLeader, replicaLogs, restoreVerdict, uncleanLeader, undeferredElection } from './log-end-choice.ts';
 
 /**
  * How long an unclean election waits for a replica that does not report. A restored partition waits without a limit.
  */
 export const LOG_END_TIMEOUT_MS = 3_000;
+/** Brokers that start together arrive within this time. It is a quarter of Kafka's default timeout of a transaction. */
+export const MAX_DEFERRAL_MS = 15_000;
 const ROWS_PER_UNIT = 500;
 /** The pause between two units of a scan. */
 const PAUSE_MS = 10;
@@ -32,6 +44,8 @@ export class LogEndElections {
   #scan: { nextRow: number; readonly number: number; nextScanMs: number; isWaiting: boolean } | null = null;
   #scans = 0;
   #lastCompleteScan = 0;
+  /** The deferred partitions of `__transaction_state`, by their numbers. An entry holds only for its leader epoch. */
+  readonly #deferrals = new Map<number, { readonly leaderEpoch: number; readonly untilMs: number }>();
 
   constructor(context: ControllerContext, nowMs: number) {
     this.#context = context;
@@ -77,7 +91,12 @@ export class LogEndElections {
       }
       if (isPaused(decision.state, row)) continue;
       const topic = topics.byNumber(partitions.topicNumberOf(row));
-      const change = topic && this.#decide(decision, topic.name, partitionAt(decision.state, topic, row), acceptable);
+      if (topic === undefined) continue;
+      const partition = partitionAt(decision.state, topic, row);
+      const change =
+        topic.name === TRANSACTIONS_TOPIC
+          ? this.#decideLast(decision, partition, acceptable)
+          : this.#decide(decision, topic.name, partition, acceptable);
       if (change) builder.addChange(change);
     }
     this.#earliestMs = decision.now.monotonicMs + PAUSE_MS;
@@ -88,6 +107,29 @@ export class LogEndElections {
       this.#scan = null;
     }
     return builder.isEmpty ? null : { kind: 'records', records: builder.take(), reply: null };
+  }
+
+  /** Invariants 1 and 2. */
+  #decideLast(
+    decision: Decision,
+    partition: PartitionRecord,
+    acceptable: AcceptableReplicas,
+  ): PartitionChangeRecord | null {
+    const change =
+      undeferredElection(decision, TRANSACTIONS_TOPIC, partition, acceptable.accepts) ??
+      this.#decide(decision, TRANSACTIONS_TOPIC, partition, acceptable);
+    if (change === null || !isDeferred(decision, TRANSACTIONS_TOPIC)) {
+      this.#deferrals.delete(partition.partition);
+      return change;
+    }
+    const { leaderEpoch } = partition;
+    const nowMs = decision.now.monotonicMs;
+    const known = this.#deferrals.get(partition.partition);
+    const untilMs = known?.leaderEpoch === leaderEpoch ? known.untilMs : nowMs + MAX_DEFERRAL_MS;
+    if (untilMs <= nowMs) return change;
+    this.#deferrals.set(partition.partition, { leaderEpoch, untilMs });
+    this.#scanAt(untilMs);
+    return null;
   }
 
   #decide(

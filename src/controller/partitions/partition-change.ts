@@ -38,6 +38,8 @@ export interface ElectionRules {
   readonly elrEnabled: boolean;
   /** The topic's min.insync.replicas. */
   readonly minIsr: number;
+  /** A partition without a leader stays so, unless the election is UNCLEAN or DESIGNATED. */
+  readonly isDeferred?: boolean;
   /** Whether the replica may lead; see `whyOffline`. */
   readonly isAcceptable: (brokerId: number, directory: Uuid) => boolean;
   readonly isDemoted: (brokerId: number) => boolean;
@@ -144,6 +146,8 @@ function electLeader(
   elr: readonly number[],
   rules: ElectionRules,
 ): Elected {
+  const mayBeUnclean = goal.election === 'UNCLEAN' || goal.election === 'DESIGNATED';
+  if (partition.leader < 0 && rules.isDeferred === true && !mayBeUnclean) return { leader: -1, unclean: false };
   const acceptable = (broker: number): boolean => isAcceptableIn(goal, rules, broker);
   const candidates = goal.isr.length > 0 ? goal.isr : elr;
   const valid = (broker: number): boolean => candidates.includes(broker) && acceptable(broker);
@@ -161,7 +165,6 @@ function electLeader(
   const lastKnownCounts = rules.elrEnabled && candidates.length === 0 && partition.lastKnownElr.length === 1;
   if (lastKnownCounts && lastKnown !== undefined && acceptable(lastKnown)) return { leader: lastKnown, unclean: true };
 
-  const mayBeUnclean = goal.election === 'UNCLEAN' || goal.election === 'DESIGNATED';
   const anyReplica = mayBeUnclean ? goal.replicas.find(acceptable) : undefined;
   return anyReplica === undefined ? { leader: -1, unclean: false } : { leader: anyReplica, unclean: true };
 }

@@ -12,7 +12,7 @@ import { MAX_REPLICAS, maskSize } from '../../metadata/partitions/isr-mask.ts';
 import { NO_LEADER, NO_LEADER_CHANGE } from '../../metadata/records.ts';
 import { partitionOf, type Topic } from '../../metadata/topics.ts';
 import { type BatchBuilder, BECOMES_RECOVERING, NO_RECOVERY_CHANGE } from '../batch-builder.ts';
-import { electionFor, elrEnabled, minIsrForElections } from '../configs/replication-rules.ts';
+import { electionFor, elrEnabled, isDeferred, minIsrForElections } from '../configs/replication-rules.ts';
 import type { ControllerContext } from '../context.ts';
 import { partitionAt } from '../lookups.ts';
 import { AcceptableReplicas, type ChangedBroker } from './acceptable-replicas.ts';
@@ -29,6 +29,8 @@ export interface RowElectionsPlan {
   readonly unclean: boolean;
   /** PREFERRED and UNCLEAN were requested. ONLINE becomes UNCLEAN if the topic allows it. */
   readonly election: Election;
+  /** An operator has asked for the elections, so none is deferred. */
+  readonly isRequested?: boolean;
   /** Left out: a leader that stays keeps its epoch. */
   readonly renewsEpoch?: EpochRenewal;
 }
@@ -70,7 +72,7 @@ export class RowElections {
   decideRow(row: number): void {
     const { partitions } = this.#context.state;
     const isUnusual = partitions.hasExtras(row) || partitions.elrMaskOf(row) !== 0 || this.#isWaiting(row);
-    if (this.#elrEnabled || isUnusual) this.#decideByValue(row);
+    if (this.#elrEnabled || isUnusual || this.#isDeferred(row)) this.#decideByValue(row);
     else this.#decideInColumns(row);
   }
 
@@ -178,6 +180,7 @@ export class RowElections {
       {
         elrEnabled: this.#elrEnabled,
         minIsr: minIsrForElections(this.#context, topic.name),
+        isDeferred: this.#isDeferred(row),
         isAcceptable: this.#acceptable.accepts,
         isDemoted: hasFavourite ? (brokerId) => brokerId !== favourite : this.#acceptable.isDemoted,
         isFenced: this.#acceptable.isFenced,
@@ -186,6 +189,11 @@ export class RowElections {
     if (change === null) return;
     const isRenewed = change.leader === null && this.#plan.renewsEpoch?.(topic.name, row, change.isr?.length ?? 0);
     this.#builder.addChange(isRenewed ? { ...change, leader: partition.leader } : change);
+  }
+
+  #isDeferred(row: number): boolean {
+    if (this.#plan.isRequested === true || this.#context.state.partitions.leaderOf(row) !== NO_LEADER) return false;
+    return isDeferred(this.#context, this.#topicOf(row).name);
   }
 
   #mayBeUnclean(row: number): boolean {

@@ -1,14 +1,16 @@
 /** Elections by log ends: after a restore, and in topics that allow unclean elections. */
+
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { offset } from '../../../src/base/ids.ts';
 import { partitionAt } from '../../../src/controller/lookups.ts';
 import type { ControllerOptions } from '../../../src/controller/options.ts';
-import { LOG_END_TIMEOUT_MS } from '../../../src/controller/partitions/log-end-elections.ts';
+import { LOG_END_TIMEOUT_MS, MAX_DEFERRAL_MS } from '../../../src/controller/partitions/log-end-elections.ts';
 import type { LogEndResult } from '../../../src/controller/partitions/log-end-reports.ts';
 import { ELR_FEATURE } from '../../../src/metadata/features.ts';
 import { MAX_REPLICAS } from '../../../src/metadata/partitions/isr-mask.ts';
 import { MIN_EPOCH_INCREASE, restoredState } from '../../../src/metadata/partitions/restored-partitions.ts';
+import { TRANSACTIONS_TOPIC } from '../../../src/metadata/partitions/transaction-log.ts';
 import type { PartitionRecord } from '../../../src/metadata/records.ts';
 import { snapshotContent } from '../../../src/metadata/snapshot-content.ts';
 import { rowOf } from '../../../src/metadata/topics.ts';
@@ -55,14 +57,14 @@ function pass(world: World, results: Readonly<Record<number, LogEndResult>>, ms 
   }
 }
 
-function partitionOf({ state }: World): PartitionRecord {
-  const found = state.topics.byName('t');
-  if (found === undefined) throw new Error('there is no topic t');
+function partitionOf({ state }: World, name = 't'): PartitionRecord {
+  const found = state.topics.byName(name);
+  if (found === undefined) throw new Error(`there is no topic ${name}`);
   return partitionAt(state, found, rowOf(found, 0));
 }
 
-function explanationOf(world: World): PartitionExplanation {
-  const { reply } = world.run({ kind: 'Explain', brokerIds: [], partitions: [{ topic: 't', partition: 0 }] });
+function explanationOf(world: World, name = 't'): PartitionExplanation {
+  const { reply } = world.run({ kind: 'Explain', brokerIds: [], partitions: [{ topic: name, partition: 0 }] });
   return (reply as ExplainReply).partitions[0] as PartitionExplanation;
 }
 
@@ -279,5 +281,83 @@ describe('an unclean election', () => {
     const noLogin = { reason: 'no login', isPermanent: true };
     pass(world, { 2: noLogin, 3: noLogin }, 100);
     expect(partitionOf(world).leader).toBe(2);
+  });
+});
+
+describe.each([0, 1])('the log of transactions, with eligible leader replicas at level %i', (level) => {
+  const leaderOf = (world: World): number => partitionOf(world, TRANSACTIONS_TOPIC).leader;
+  const fence = (world: World, brokerId: number) => world.run(heartbeat(world, brokerId, { wantFence: true }));
+
+  /** Topic t is on broker 1, and the log of transactions on brokers 2 and 3. */
+  function cluster(): World {
+    const world = clusterWith([1]);
+    world.write([{ kind: 'FeatureLevel', name: ELR_FEATURE, level }]);
+    const assignments = [{ partition: 0, replicas: [2, 3] }];
+    world.run({ kind: 'CreateTopics', topics: [topic(TRANSACTIONS_TOPIC, { assignments })], validateOnly: false });
+    return world;
+  }
+
+  /** All brokers were down. Broker 2, the last in sync for the log of transactions, is back, and so is broker 3. */
+  function afterOutage(): World {
+    const world = cluster();
+    for (const brokerId of [1, 3, 2]) fence(world, brokerId);
+    pass(world, {}, 2 * MAX_DEFERRAL_MS);
+    for (const brokerId of [3, 2]) world.run(heartbeat(world, brokerId));
+    return world;
+  }
+
+  test('gets its leader when the other topics have theirs', () => {
+    const world = afterOutage();
+    pass(world, {});
+    expect(leaderOf(world)).toBe(-1);
+    expect(explanationOf(world, TRANSACTIONS_TOPIC).reason).toContain('waits for 1 partition of other topics');
+    world.run(heartbeat(world, 1));
+    pass(world, {}, 20);
+    expect(partitionOf(world, TRANSACTIONS_TOPIC)).toMatchObject({ leader: 2, leaderRecoveryState: 'RECOVERED' });
+  });
+
+  test('waits only for a limited time for a broker that stays away', () => {
+    const world = afterOutage();
+    pass(world, {}, MAX_DEFERRAL_MS - 100);
+    expect(leaderOf(world)).toBe(-1);
+    pass(world, {}, 200);
+    expect(leaderOf(world)).toBe(2);
+  });
+
+  test('gets its leader from the next active controller', () => {
+    const world = afterOutage();
+    world.activate();
+    pass(world, {}, MAX_DEFERRAL_MS + 100);
+    expect(leaderOf(world)).toBe(2);
+  });
+
+  test.each(['UNCLEAN', 'PREFERRED'] as const)('gets its in-sync leader at once by a requested %s election', (type) => {
+    const world = afterOutage();
+    pass(world, { 2: { offset: 1, epoch: 0 }, 3: { offset: 2, epoch: 0 } });
+    world.run({ kind: 'ElectLeaders', electionType: type, partitions: [{ topic: TRANSACTIONS_TOPIC, partition: 0 }] });
+    expect(partitionOf(world, TRANSACTIONS_TOPIC)).toMatchObject({ leader: 2, leaderRecoveryState: 'RECOVERED' });
+  });
+
+  test('passes from one leader to the next while another partition is offline', () => {
+    const world = cluster();
+    fence(world, 1);
+    fence(world, 2);
+    expect(leaderOf(world)).toBe(3);
+  });
+
+  test('waits after a restore until the replicas of the other topics have reported', () => {
+    const world = restore(cluster());
+    const end = { offset: 5, epoch: 0 };
+    for (const endMs = world.nowMs + 1_000; world.nowMs < endMs; world.nowMs += 10) {
+      world.tick();
+      for (const { request } of world.take('requestLogEnds')) {
+        const results = request.partitions.map(({ topic: name }) => (name === 't' ? AWAY : end));
+        world.controller.noteLogEnds(request, results, world.nowMs);
+      }
+    }
+    expect(leaderOf(world)).toBe(-1);
+    expect(explanationOf(world, TRANSACTIONS_TOPIC).reason).toContain('It could have a leader');
+    pass(world, { 1: end, 2: end, 3: end }, 2_000);
+    expect([partitionOf(world).leader, leaderOf(world)]).toEqual([1, 2]);
   });
 });

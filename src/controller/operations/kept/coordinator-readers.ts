@@ -2,12 +2,12 @@
  * Whether the nodes have read enough replicas of the coordinators' topics. `readers` are the brokers whose nodes have
  * read theirs.
  */
+import { TRANSACTIONS_TOPIC } from '../../../metadata/partitions/transaction-log.ts';
 import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
 import type { PartitionRecord } from '../../../metadata/records.ts';
 import { partitionAt } from '../../lookups.ts';
 
 export const OFFSETS_TOPIC = '__consumer_offsets';
-export const TRANSACTIONS_TOPIC = '__transaction_state';
 
 export function unreadOffsetPartitions(state: ReadonlyState, readers: ReadonlySet<number>): number {
   return partitionsOf(state, OFFSETS_TOPIC).filter((partition) => !isReadInSync(partition, readers)).length;

@@ -9,8 +9,8 @@
  * 2. Otherwise any topic may have one. No reading of logs can show that it has none, because one can begin at any time.
  */
 import { METADATA_VERSION } from '../../../metadata/features.ts';
+import { TRANSACTIONS_TOPIC } from '../../../metadata/partitions/transaction-log.ts';
 import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
-import { TRANSACTIONS_TOPIC } from '../kept/coordinator-readers.ts';
 
 /** Kafka 4.3 is the first release that supports this metadata.version. */
 const FIRST_SKIPPING_LEVEL = 30;
