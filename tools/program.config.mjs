@@ -37,7 +37,6 @@ export default defineConfig({
         main: 'src/cli/program-loader.ts',
         cli: 'src/cli/main.ts',
         'backup-worker': 'src/node/maintenance/backup/scheduled/backup-worker.ts',
-        'log-reading-worker': 'src/node/broker-data/logs/log-reading-worker.ts',
         'log-ends-worker': 'src/node/broker-data/logs/log-ends-worker.ts',
         'kept-worker': 'src/node/broker-data/kept/kept-worker.ts',
         'broker-worker': 'src/brokers/console/broker-worker.ts',

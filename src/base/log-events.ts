@@ -141,8 +141,7 @@ export const LOG_EVENTS = {
   'log-truncated': 'The end of the log was removed because the leader has other records there.',
   'logs-not-read':
     "The node cannot read some of its broker's logs, so it cannot compare them with those of a sick broker.",
-  'logs-read':
-    'Another broker has a symptom, so this node has read its logs: how many topics it could lead without a loss, and after how long.',
+  'logs-read': 'Only release 0.6 and earlier ones log this: the node has looked for idempotent topics in its logs.',
   'loop-stalled': 'The event loop was blocked for too long: the longest time.',
   'min-isr-unknown':
     "Repeated requests for the min.insync.replicas in a broker's file have failed. The controller keeps asking.",

@@ -21,7 +21,6 @@ import type {
 import { onTick, TICK_MS } from '../../server/runtime/loop/shared-tick.ts';
 import { TopicKeeper } from '../broker-data/kept/topic-keeper.ts';
 import { LogEndReader } from '../broker-data/logs/log-ends.ts';
-import { LogReading } from '../broker-data/logs/log-reading.ts';
 import { StrayScan } from '../broker-data/stray-scan.ts';
 import { TailStore } from '../broker-data/tails/tail-store.ts';
 import type { ReportedRun } from '../supervisor/restart/own-run.ts';
@@ -88,7 +87,6 @@ export class NodeWatch {
   readonly #brokers: BrokerProbes;
   readonly #clientPorts: BrokerProbes;
   readonly #listeners: ListenerChecks | null;
-  readonly #reading: LogReading;
   readonly #traffic: TopicTraffic;
   /** null: the node has no broker. */
   readonly #removal: RemovalOrders | null;
@@ -120,11 +118,7 @@ export class NodeWatch {
     this.#brokers = new BrokerProbes(choice, this.#context);
     this.#clientPorts = new BrokerProbes(choice, this.#context, 'clients');
     this.#listeners = options.openListenerChecks?.(() => clock.nowMs()) ?? null;
-    this.#reading = new LogReading(broker?.dirs ?? [], log, () => this.#afterReading(() => this.#reporter.reportNow()));
-    this.#traffic = new TopicTraffic(broker?.dirs ?? [], log, (names) => {
-      this.#reading.noteBusyTopics(names);
-      options.onBusyTopics?.(names);
-    });
+    this.#traffic = new TopicTraffic(broker?.dirs ?? [], log, (names) => options.onBusyTopics?.(names));
     this.#reporter = new Reporter({ controllers, log, nowMs: () => clock.nowMs(), compose: () => this.#compose() });
     this.#delayLog = new DelayLog(log);
     this.#strays = new StrayScan(broker?.dirs ?? [], log);
@@ -220,7 +214,7 @@ export class NodeWatch {
 
   #report(): ReportNodeCommand {
     const seen = this.#observe();
-    return this.#removal?.complete(seen) ?? { ...seen, canLockOut: false, canAwaitMetadata: false };
+    return this.#removal?.complete(seen) ?? { ...seen, canLockOut: false };
   }
 
   #observe(): ReportNodeCommand {
@@ -240,7 +234,6 @@ export class NodeWatch {
       brokers: this.#brokers.sightings(nowMs).filter((sighting) => !this.#hasEnded(sighting)),
       clientPorts: this.#clientPorts.sightings(nowMs).filter((sighting) => !this.#hasEnded(sighting)),
       ...(this.#listeners && { listeners: this.#listeners.report }),
-      ...this.#reading.topics,
       ...(this.#options.run && { run: this.#options.run.report() }),
     };
   }
@@ -268,7 +261,7 @@ export class NodeWatch {
   }
 
   #follow(reply: ReportNodeReply, epochBefore: number | null): void {
-    const { isEnabled, watched, end, needsReading = false, showsLife = false } = reply;
+    const { isEnabled, watched, end, showsLife = false } = reply;
     const { broker } = this.#options;
     if (!isEnabled) {
       this.#stopProbes();
@@ -286,7 +279,6 @@ export class NodeWatch {
     this.#brokers.update(watched);
     this.#clientPorts.update(watched);
     this.#listeners?.follow(reply.listeners ?? null);
-    this.#reading.update(needsReading && !isStillStalled(this.#report()));
     if (end === null || broker === null || end.brokerEpoch !== epochBefore) return;
     this.#afterReading(() => {
       if (broker.runningEpoch() === end.brokerEpoch && isStillStalled(this.#report())) broker.endHung(end.reason);

@@ -4,7 +4,7 @@
  * Invariants:
  * 1. Replies repeat an order until its result has arrived. It is carried out once.
  * 2. A result is reported only while the last reply asks for it.
- * 3. If an order says so, logs are read only when the broker has applied a record. If it cannot be asked, none is read.
+ * 3. An order with `afterOffset` gets no ends. Only release 0.6 gives it, and would rely on a wait for that offset.
  * 4. The saving of tails is confirmed only if the node has them all.
  */
 
@@ -16,7 +16,6 @@ import type {
   WatchedBroker,
 } from '../../schema/commands/node-reports.ts';
 import type { ComparedLog, ComparedLogEnd, LogTail } from '../../schema/commands/reports/log-comparison.ts';
-import { AppliedOffset } from './applied-offset.ts';
 import { LockOut, type LockOutMeans } from './lock-out.ts';
 import { areDisksHung } from './own-stall.ts';
 
@@ -39,8 +38,6 @@ export class RemovalOrders {
   readonly #means: RemovalMeans;
   #reading: Job<readonly ComparedLogEnd[]> | null = null;
   #saving: Job<boolean> | null = null;
-  /** Asks the broker again for its offset; null: no reading waits, or a query is in flight. */
-  #askAgain: (() => void) | null = null;
   #disconnectDueMs = 0;
 
   constructor(means: RemovalMeans) {
@@ -61,7 +58,6 @@ export class RemovalOrders {
       brokers: report.brokers.map(corrected),
       clientPorts: report.clientPorts?.map(corrected),
       canLockOut: this.#means.canLockOut,
-      canAwaitMetadata: true,
       lockOutId: id ?? undefined,
       logEnds: reading?.result && { orderId: reading.orderId, ends: reading.result },
       savedOrderId: saving?.result === true ? saving.orderId : undefined, // invariant 4
@@ -83,25 +79,12 @@ export class RemovalOrders {
   /** Call this at each tick. */
   step(report: ReportNodeCommand): void {
     if (this.lockOut.isRunning) this.lockOut.step(areDisksHung(report));
-    const askAgain = this.#askAgain;
-    this.#askAgain = null;
-    askAgain?.();
   }
 
   /** Invariant 3. */
-  #read({ orderId, logs, afterOffset }: ReadEndsOrder, done: (ends: readonly ComparedLogEnd[]) => void): void {
-    const means = this.#means;
-    const offset = new AppliedOffset();
-    const ask = (wanted: number): void =>
-      means.queryOffset((shown) => {
-        if (this.#reading?.orderId !== orderId) return;
-        if (shown !== null) offset.noteShown(shown);
-        if (shown === null) done([]);
-        else if (offset.applied >= wanted) means.readEnds(logs, done);
-        else this.#askAgain = () => ask(wanted);
-      });
-    if (afterOffset === undefined) means.readEnds(logs, done);
-    else ask(afterOffset);
+  #read({ logs, afterOffset }: ReadEndsOrder, done: (ends: readonly ComparedLogEnd[]) => void): void {
+    if (afterOffset === undefined) this.#means.readEnds(logs, done);
+    else done([]);
   }
 
   #keepOrStart<Order extends { readonly orderId: number }, Result>(

@@ -56,25 +56,10 @@ test('does not call a hung disk busy while it reads logs from it', () => {
   expect(orders.complete(REPORT).disks[0]?.isBusy).toBeUndefined();
 });
 
-test.each([
-  { shown: [8, 9, 10, 10], reads: 0, what: 'not while the broker may still be applying the record' },
-  { shown: [9, 10, 11], reads: 1, what: 'when the broker shows a later image than that with the record' },
-  { shown: [12, 12], reads: 0, what: 'not while the first image that has the record is the last one' },
-])('reads the logs after a pause $what', ({ shown, reads }) => {
+test('reads no log for an order that relies on a wait for the metadata', () => {
   const read = vi.fn<RemovalMeans['readEnds']>();
-  const queries: ((offset: number | null) => void)[] = [];
-  const orders = ordersWith({ readEnds: read, queryOffset: (done) => queries.push(done) });
-  for (const offset of shown) {
-    orders.follow({ ...REPLY, readEnds: { orderId: 5, logs: [], afterOffset: 10 } }, REPORT);
-    queries.shift()?.(offset);
-  }
-  expect(read).toHaveBeenCalledTimes(reads);
-});
-
-test('reports no log after a pause if the broker cannot be asked for its offset', () => {
-  const queries: ((offset: number | null) => void)[] = [];
-  const orders = ordersWith({ queryOffset: (done) => queries.push(done) });
+  const orders = ordersWith({ readEnds: read });
   orders.follow({ ...REPLY, readEnds: { orderId: 5, logs: [{ topic: 't', partition: 0 }], afterOffset: 10 } }, REPORT);
-  queries.shift()?.(null);
   expect(orders.complete(REPORT).logEnds).toEqual({ orderId: 5, ends: [] });
+  expect(read).not.toHaveBeenCalled();
 });

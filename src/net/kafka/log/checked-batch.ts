@@ -2,7 +2,7 @@
 import { crc32c } from '../../../base/crc32c.ts';
 import type { Voter } from '../../../raft/membership/voters.ts';
 import type { KafkaControlRecord } from '../wire/records.ts';
-import { CHECKED_FROM, CONTROL, CRC_AT, HEADER_BYTES, MAGIC, TRANSACTIONAL } from './batch.ts';
+import { CHECKED_FROM, CONTROL, CRC_AT, HEADER_BYTES, MAGIC } from './batch.ts';
 import { PREFIX_BYTES, readFollowedBatch, type UnreadableRecord } from './read-batches.ts';
 
 const EPOCH_AT = 12;
@@ -31,7 +31,6 @@ export interface BatchHeader extends Pick<CheckedBatch, 'baseOffset' | 'endOffse
   readonly size: number;
   /** An idempotent producer has sent it, or it ends a transaction. */
   readonly hasProducerId: boolean;
-  readonly isTransactional: boolean;
 }
 
 /** null: no whole, plausible header begins at `at`. */
@@ -44,8 +43,7 @@ export function readHeader(bytes: Uint8Array, at = 0): BatchHeader | null {
   if (baseOffset < 0 || endOffset <= baseOffset || !Number.isSafeInteger(endOffset) || epoch < 0) return null;
   const size = PREFIX_BYTES + view.getInt32(8);
   if (size < HEADER_BYTES) return null;
-  const isTransactional = (view.getInt16(CHECKED_FROM) & TRANSACTIONAL) !== 0;
-  return { baseOffset, endOffset, epoch, size, hasProducerId: view.getInt8(PRODUCER_ID_AT) >= 0, isTransactional };
+  return { baseOffset, endOffset, epoch, size, hasProducerId: view.getInt8(PRODUCER_ID_AT) >= 0 };
 }
 
 /** `bytes` are one batch of the size that it states. If it is damaged, returns the reason as a string. */

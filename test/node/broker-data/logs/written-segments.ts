@@ -12,8 +12,6 @@ export interface SegmentOptions {
   readonly epoch?: number;
   /** The preallocated bytes at the end. */
   readonly zeros?: number;
-  /** The producer whose batches belong to transactions. */
-  readonly transactional?: number;
 }
 
 /** A segment with a batch of two messages for each producer id, and its index. Returns the path without an ending. */
@@ -27,7 +25,7 @@ export function writeSegment(folder: string, producerIds: readonly number[], opt
     batch.writeBigInt64BE(BigInt(baseOffset + 2 * at));
     batch.writeInt32BE(bytes - 12, 8);
     batch.writeInt32BE(epoch, 12);
-    batch.writeInt16BE(id === options.transactional ? 0x10 : 0, 21);
+    batch.writeInt16BE(0, 21);
     batch.writeInt32BE(1, 23);
     batch.writeBigInt64BE(BigInt(id), 43);
     batch.writeUInt32BE(crc32c(batch, 21, bytes), 17);
