@@ -160,15 +160,12 @@ export class NodeWatch {
     this.#lastEpoch = this.#options.broker?.runningEpoch() ?? this.#lastEpoch;
     this.#listeners?.tick();
     const report = this.#report();
-    const pace = paceOf(report);
     if (this.#options.mayReport()) {
-      this.#reporter.step(pace, this.#sent === null || hasNews(this.#sent, report));
+      this.#reporter.step(paceOf(report), this.#sent === null || hasNews(this.#sent, report));
     } else {
       this.#reporter.close();
       this.#stopProbes();
     }
-    if (pace === 'urgent' && this.#reporter.isSearching)
-      setTimeout(() => this.#afterReading(() => this.#searchAgain()), TICK_MS / 2).unref();
     for (const disk of this.#disks) disk.tick(nowMs, isInDoubt(report, disk.sighting(nowMs)));
     this.#brokers.tick(nowMs);
     void this.#options.limits.tick(nowMs, this.#options.broker?.runningPid() ?? null);
@@ -193,10 +190,6 @@ export class NodeWatch {
       this.#stepEarly(0);
     };
     this.#earlyStep = setTimeout(() => this.#afterReading(step), isHurried ? intervalMs : TICK_MS / 4).unref();
-  }
-
-  #searchAgain(): void {
-    if (this.#reporter.isSearching) this.#reporter.step('urgent', false);
   }
 
   #publishStall(stall: string | null): void {

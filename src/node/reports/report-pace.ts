@@ -4,11 +4,13 @@ import { URGENT_FOR_MS } from '../../schema/stalls.ts';
 
 /** A shorter wait is not worth a report. */
 const NOTABLE_MS = 400;
+/** From this wait on, a node takes a delay for a stall. That is well before the active controller acts. */
+export const STALL_MS = 1_000;
 /** A report at any moment may catch a probe that has only just begun. */
 const JUST_BEGUN_MS = 100;
 
-/** `urgent`: a delay has begun recently. `lasting`: all delays are old. `calm`: there is none. */
-export type Pace = 'urgent' | 'lasting' | 'calm';
+/** `urgent`: a stall has begun recently. `moderate`: the controller does not act on any of the delays now. */
+export type Pace = 'urgent' | 'moderate' | 'calm';
 
 export function isNotable({ waitingMs, slowForMs }: Delay): boolean {
   return waitingMs >= NOTABLE_MS || slowForMs > 0;
@@ -17,9 +19,7 @@ export function isNotable({ waitingMs, slowForMs }: Delay): boolean {
 export function paceOf(report: ReportNodeCommand): Pace {
   const delays = [...report.disks, ...sightingsOf(report)].filter(isNotable);
   if (delays.length === 0) return 'calm';
-  return delays.some(({ waitingMs, slowForMs }) => Math.max(waitingMs, slowForMs) < URGENT_FOR_MS)
-    ? 'urgent'
-    : 'lasting';
+  return delays.some(({ waitingMs }) => waitingMs >= STALL_MS && waitingMs < URGENT_FOR_MS) ? 'urgent' : 'moderate';
 }
 
 /** Whether `current` says something that the controller, which has `sent`, must learn at once. */

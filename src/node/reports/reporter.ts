@@ -15,14 +15,17 @@ import type { Log } from '../../base/log.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
 import type { ReportNodeCommand, ReportNodeReply } from '../../schema/commands/node-reports.ts';
 import type { CommandResult, LeaderAddress } from '../../schema/descriptions.ts';
+import { TICK_MS } from '../../server/runtime/loop/shared-tick.ts';
 import type { ReportLink } from './report-link.ts';
 import type { Pace } from './report-pace.ts';
 
+/** A tick may come a little early. */
+const EACH_TICK_MS = 0.95 * TICK_MS;
 /** Times in milliseconds. Without a delay to report, a thousand nodes must not rush a busy controller. */
 const PACES: Readonly<Record<Pace, PaceTimes>> = {
-  urgent: { maxIntervalMs: 0, searchAfterMs: 300, searchIntervalMs: 90 },
-  lasting: { maxIntervalMs: 700, searchAfterMs: 1_000, searchIntervalMs: 500 },
-  calm: { maxIntervalMs: Number.POSITIVE_INFINITY, searchAfterMs: 2_000, searchIntervalMs: 190 },
+  urgent: { maxIntervalMs: 0, searchAfterMs: 300, searchIntervalMs: EACH_TICK_MS },
+  moderate: { maxIntervalMs: 700, searchAfterMs: 1_000, searchIntervalMs: 500 },
+  calm: { maxIntervalMs: Number.POSITIVE_INFINITY, searchAfterMs: 2_000, searchIntervalMs: EACH_TICK_MS },
 };
 /** A search that takes longer is not hurried any more: the quorum is down, or runs an earlier release. */
 const LONG_SEARCH = { afterMs: 10_000, slowdown: 5 };
@@ -89,10 +92,6 @@ export class Reporter {
 
   constructor(options: ReporterOptions) {
     this.#options = options;
-  }
-
-  get isSearching(): boolean {
-    return this.#searchedSinceMs !== null;
   }
 
   /** Sends a report now, or after the reply to the one in flight. */

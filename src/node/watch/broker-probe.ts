@@ -21,16 +21,16 @@ import { hasTls } from '../../brokers/probe/probe-port.ts';
 import { addressText } from '../../config/address.ts';
 import type { BrokerListener } from '../../metadata/records.ts';
 import type { BrokerSighting } from '../../schema/commands/node-reports.ts';
-import { DelayMeter } from './delay-meter.ts';
+import { DelayMeter, PROBE_PAUSE_MS, SLOW_PROBE_MS } from './delay-meter.ts';
 import type { ProbeContext } from './probe-context.ts';
 
-const SLOW_MS = 250;
-/** The second connection is opened after this time, and replaced as often while it is not accepted. Two ticks. */
-const REDIAL_MS = 350;
-/** After a slow response, that time is a multiple of the response's delay instead (invariant 7). */
-const SLOW_REDIAL = { factor: 2, maxMs: 3_000 };
-/** An accepted second connection stays longer, so that the backlog of a frozen broker does not fill up at once. */
-const ACCEPTED_MS = 3_000;
+/**
+ * A second connection is opened after `PROBE_PAUSE_MS`, and replaced as often while it is not accepted. After a slow
+ * response, that time is this multiple of the response's delay (invariant 7).
+ */
+const SLOW_REDIAL_FACTOR = 2;
+/** Its limit. An accepted second connection stays this long, or the backlog of a frozen broker would fill up. */
+const MAX_REDIAL_MS = 3_000;
 /** The first connection is given up after this time without a response. */
 const GIVE_UP_MS = 10_000;
 /** The same during a TLS handshake. The broker would still do the work of one that is given up. */
@@ -40,8 +40,7 @@ const LOCK_OUT_MS = 120_000;
 /** The pause after a failed attempt, as a share of the time since the last response. */
 const BACKOFFS = {
   neverResponded: { share: 0.25, maxMs: 60_000 },
-  unreachable: { share: 0.05, maxMs: REDIAL_MS },
-  lockedOut: { share: 0.05, maxMs: 250 },
+  unreachable: { share: 0.05, maxMs: PROBE_PAUSE_MS },
   // A broker logs each connection that it closes because of a limit.
   closed: { share: 0.05, maxMs: 5_000 },
 };
@@ -76,7 +75,7 @@ export class BrokerProbe {
   readonly broker: ProbedBroker;
   readonly address: string;
   readonly #context: BrokerProbeContext;
-  readonly #meter = new DelayMeter(SLOW_MS);
+  readonly #meter = new DelayMeter(SLOW_PROBE_MS);
   /** The oldest first. */
   #attempts: readonly Attempt[] = [];
   /** The first one is used. */
@@ -92,7 +91,7 @@ export class BrokerProbe {
   #closesSinceMs: number | null = null;
   /** Since the last response. */
   #rejections = 0;
-  #redialMs = REDIAL_MS;
+  #redialMs = PROBE_PAUSE_MS;
 
   constructor(broker: ProbedBroker, context: BrokerProbeContext) {
     this.broker = broker;
@@ -150,7 +149,7 @@ export class BrokerProbe {
   /** Whether the newest attempt has waited for so long that another one is due (invariant 3). */
   #isOverdue(newest: Attempt, nowMs: number): boolean {
     const isAcceptedSecond = newest !== this.#attempts[0] && newest.connection.isConnected;
-    return waitedMs(newest, nowMs) >= (isAcceptedSecond ? ACCEPTED_MS : this.#redialMs);
+    return waitedMs(newest, nowMs) >= (isAcceptedSecond ? MAX_REDIAL_MS : this.#redialMs);
   }
 
   #connect(nowMs: number): void {
@@ -197,8 +196,8 @@ export class BrokerProbe {
   #noteResponse(attempt: Attempt, ip: string, throttleMs: number): void {
     for (const other of this.#attempts) if (other !== attempt) this.#drop(other);
     this.#heardMs = this.#context.clock.nowMs();
-    const slowRedialMs = Math.min(SLOW_REDIAL.factor * waitedMs(attempt, this.#heardMs), SLOW_REDIAL.maxMs);
-    this.#redialMs = Math.max(REDIAL_MS, slowRedialMs);
+    const slowRedialMs = Math.min(SLOW_REDIAL_FACTOR * waitedMs(attempt, this.#heardMs), MAX_REDIAL_MS);
+    this.#redialMs = Math.max(PROBE_PAUSE_MS, slowRedialMs);
     attempt.sentMs = null;
     attempt.isInHandshake = false;
     this.#closesSinceMs = null;
@@ -221,7 +220,7 @@ export class BrokerProbe {
     const mayBeLockedOut = this.#closesSinceMs !== null && nowMs - this.#closesSinceMs < LOCK_OUT_MS;
     if (how === 'rejected') this.#noteRejection(nowMs);
     else if (!this.#isKnown) this.#dueMs = nowMs + this.#backoffMs(nowMs, 'neverResponded');
-    else this.#dueMs = nowMs + this.#backoffMs(nowMs, mayBeLockedOut ? 'lockedOut' : how);
+    else this.#dueMs = nowMs + this.#backoffMs(nowMs, mayBeLockedOut ? 'unreachable' : how);
   }
 
   #noteRejection(nowMs: number): void {

@@ -2,11 +2,13 @@
 import { addressText } from '../../config/address.ts';
 import { BoundedMap } from '../../net/bounded-map.ts';
 import type { BrokerSighting, WatchedBroker } from '../../schema/commands/node-reports.ts';
+import { TICK_MS } from '../../server/runtime/loop/shared-tick.ts';
 import { BrokerProbe, type BrokerProbeContext, type ProbedBroker } from './broker-probe.ts';
+import { PROBE_PAUSE_MS } from './delay-meter.ts';
 import { clientListeners, type ListenerChoice, replicaListeners } from './replica-listeners.ts';
 
 /** A port for clients is probed at every third tick, because there may be several. */
-const PAUSES_MS = { replicas: 0, clients: 500 };
+const PAUSES_MS = { replicas: PROBE_PAUSE_MS, clients: PROBE_PAUSE_MS + TICK_MS };
 /** A node does not learn that a broker is gone for good. It probes only a few brokers at a time. */
 const MAX_KNOWN = 1_000;
 

@@ -3,11 +3,19 @@
  *
  * Invariants:
  * 1. `waitingMs` counts from the start of the first probe that has not succeeded. Further attempts do not restart it.
+ *    A stall began at some time between the last success and that start. So once the probe is slow, half of that pause
+ *    is added, up to a tick. `waitingMs` is never more than a tick longer than the stall.
  * 2. One slow probe, however long it takes, is a stall, and leaves `slowForMs` at 0.
  * 3. Slowness begins with the second slow probe among three, and lasts while two of the last five were slow.
  * 4. `slowForMs` grows only up to the end of the last slow probe, so that fast probes cannot make it count.
  */
 import type { Delay } from '../../schema/commands/node-reports.ts';
+import { TICK_MS } from '../../server/runtime/loop/shared-tick.ts';
+
+/** The pause between two probes. It ends between two ticks, so that a probe begins at every second one. */
+export const PROBE_PAUSE_MS = 1.5 * TICK_MS;
+/** A request or an append that takes longer is slow. */
+export const SLOW_PROBE_MS = 250;
 
 const PROBES_TO_BEGIN = 3;
 const PROBES_TO_LAST = 5;
@@ -16,6 +24,8 @@ export class DelayMeter {
   readonly #slowMs: number;
   /** null: no probe is waiting. */
   #startedMs: number | null = null;
+  /** null: no probe has succeeded. */
+  #succeededMs: number | null = null;
   /** Whether each of the last probes was slow, the oldest first. */
   #recent: readonly boolean[] = [];
   #slow: { readonly fromMs: number; readonly toMs: number } | null = null;
@@ -35,11 +45,13 @@ export class DelayMeter {
     this.#recent = [...this.#recent, isSlow].slice(-PROBES_TO_LAST);
     this.#slow = this.#recent.filter(Boolean).length >= 2 ? slow : null;
     this.#startedMs = null;
+    this.#succeededMs = nowMs;
   }
 
   /** Forgets all probes. */
   reset(): void {
     this.#startedMs = null;
+    this.#succeededMs = null;
     this.#recent = [];
     this.#slow = null;
   }
@@ -47,7 +59,15 @@ export class DelayMeter {
   delay(nowMs: number): Delay {
     const slow = this.#slowness(nowMs);
     const slowForMs = slow === null ? 0 : Math.round(slow.toMs - slow.fromMs);
-    return { waitingMs: Math.round(this.#waitingMs(nowMs)), slowForMs };
+    return { waitingMs: Math.round(this.#stallMs(nowMs)), slowForMs };
+  }
+
+  /** Invariant 1. */
+  #stallMs(nowMs: number): number {
+    const waitingMs = this.#waitingMs(nowMs);
+    if (waitingMs <= this.#slowMs || this.#succeededMs === null) return waitingMs;
+    const pauseMs = nowMs - waitingMs - this.#succeededMs;
+    return waitingMs + Math.min(pauseMs / 2, TICK_MS);
   }
 
   #waitingMs(nowMs: number): number {

@@ -1,13 +1,13 @@
 /** Probes one directory of the broker with one kind of write. An error is no delay: Kafka handles errors. */
 import { messageOf } from '../../base/error.ts';
 import type { DiskOperation, DiskSighting } from '../../schema/commands/node-reports.ts';
-import { DelayMeter } from './delay-meter.ts';
+import { DelayMeter, PROBE_PAUSE_MS, SLOW_PROBE_MS } from './delay-meter.ts';
 import { DeviceActivity, sectorCounterOf } from './device-activity.ts';
 import { DiskWriter } from './disk-writer.ts';
 import type { ProbeContext } from './probe-context.ts';
 
 const TIMES: Readonly<Record<DiskOperation, { readonly intervalMs: number; readonly slowMs: number }>> = {
-  APPEND: { intervalMs: 0, slowMs: 250 },
+  APPEND: { intervalMs: PROBE_PAUSE_MS, slowMs: SLOW_PROBE_MS },
   // Only a very long flush is reported, and each one costs the disk time.
   FLUSH: { intervalMs: 5_000, slowMs: 1_000 },
 };
@@ -42,11 +42,13 @@ export class DiskProbe {
     return this.#activity?.isBusy === true ? { ...sighting, isBusy: true } : sighting;
   }
 
-  /** `isInDoubt`: the device may hang. Appends are then as large as the broker's, and flushes more frequent. */
+  /** `isInDoubt`: the device may hang. Appends are then as large as the broker's, and both kinds more frequent. */
   tick(nowMs: number, isInDoubt = false): void {
     const { intervalMs, slowMs } = TIMES[this.#operation];
     this.#activity?.sample(this.#meter.delay(nowMs), nowMs);
-    const pauseMs = isInDoubt ? Math.min(intervalMs, slowMs) : intervalMs;
+    const isAppend = this.#operation === 'APPEND';
+    const hurriedMs = isAppend ? 0 : slowMs;
+    const pauseMs = isInDoubt ? hurriedMs : intervalMs;
     if (this.#isWaiting || nowMs < (this.#writer === null ? this.#reopenMs : this.#startedMs + pauseMs)) return;
     this.#isWaiting = true;
     if (this.#writer === null) {
@@ -55,7 +57,7 @@ export class DiskProbe {
     }
     this.#startedMs = nowMs;
     this.#meter.noteStart(nowMs);
-    this.#writer.write(isInDoubt && this.#operation === 'APPEND');
+    this.#writer.write(isInDoubt && isAppend);
   }
 
   close(): void {

@@ -51,7 +51,7 @@ test('finds the next active controller while the old one is silent and its own n
   const { controllers, step } = reporting();
   expect([step(200, 'urgent'), step(200, 'urgent'), step(200, 'urgent')]).toEqual(['a', '', 'bc']);
   controllers.fail('bc', 'NOT_CONTROLLER');
-  expect(step(100, 'urgent')).toBe('bc');
+  expect(step(200, 'urgent')).toBe('bc');
   controllers.fail('b', 'NOT_CONTROLLER');
   controllers.reply('c');
   expect(step(100, 'urgent')).toBe('c');
@@ -100,9 +100,10 @@ function seeing(changes: Partial<BrokerSighting>): ReportNodeCommand {
   return { ...REPORT, brokers: [{ ...broker, ...changes }] };
 }
 
-test('a delay is urgent from 400 ms until it has lasted for a minute', () => {
-  const delays = [{ waitingMs: 399 }, { waitingMs: 400 }, { slowForMs: 1 }, { waitingMs: 60_000 }];
-  expect(delays.map((delay) => paceOf(seeing(delay)))).toEqual(['calm', 'urgent', 'urgent', 'lasting']);
+test('a wait is urgent from a second until it has lasted for a minute, and slowness never is', () => {
+  const paces = [399, 400, 999, 1_000, 60_000].map((waitingMs) => paceOf(seeing({ waitingMs })));
+  expect(paces).toEqual(['calm', 'moderate', 'moderate', 'urgent', 'moderate']);
+  expect(paceOf(seeing({ slowForMs: 5_000 }))).toBe('moderate');
 });
 
 test.each<[string, boolean, ReportNodeCommand, ReportNodeCommand]>([

@@ -12,6 +12,8 @@ import { issued, KEYS_TIMEOUT_MS, newAuthority } from '../../net/tls/test-certif
 import { ManualContext } from './manual-context.ts';
 import { PingedBroker } from './pinged-broker.ts';
 
+const INTERVAL_MS = 2 * TICK_MS;
+
 async function probing(server: Server, securityProtocol: SecurityProtocol = 'PLAINTEXT') {
   const listener = { name: 'REPLICAS', securityProtocol, ...(await listening(server)) };
   const context = new ManualContext();
@@ -20,7 +22,7 @@ async function probing(server: Server, securityProtocol: SecurityProtocol = 'PLA
   const register = (brokerEpoch: number, at: BrokerListener = listener): void =>
     probes.update([{ brokerId: 1, brokerEpoch, listeners: [at] }]);
   register(7);
-  const tick = (ms = TICK_MS): void => {
+  const tick = (ms = INTERVAL_MS): void => {
     context.nowMs += ms;
     probes.tick(context.nowMs);
   };
@@ -30,7 +32,7 @@ async function probing(server: Server, securityProtocol: SecurityProtocol = 'PLA
       if (!condition()) tick(0);
       return condition();
     }, what);
-  const succeed = (afterMs = TICK_MS): Promise<void> => {
+  const succeed = (afterMs = INTERVAL_MS): Promise<void> => {
     const before = context.successes;
     tick(afterMs);
     return settle(() => context.successes > before, 'a response');
@@ -54,6 +56,17 @@ test.each([
   expect([broker.sockets.length, broker.versions]).toEqual([1, [version, version, version]]);
 });
 
+test('sends a request at every second tick', async () => {
+  const { context, tick, succeed, seen } = await probing(createServer(new PingedBroker().accept));
+  await succeed();
+  const waitsMs = [1, 2].map(() => {
+    tick(TICK_MS);
+    context.nowMs += 1;
+    return seen()[0]?.waitingMs;
+  });
+  expect(waitsMs).toEqual([0, 1]);
+});
+
 test('sees a mended link on a second connection, and closes the first', async () => {
   const broker = new PingedBroker();
   const { context, tick, succeed, seen } = await probing(createServer(broker.accept));
@@ -62,8 +75,8 @@ test('sees a mended link on a second connection, and closes the first', async ()
   tick();
   await until(() => broker.versions.length === 2, 'the lost request');
   broker.isSilent = false;
-  tick(2 * TICK_MS);
-  expect(seen()).toMatchObject([{ waitingMs: 400 }]);
+  tick();
+  expect(seen()).toMatchObject([{ waitingMs: 600 }]);
   await until(() => context.successes === 2 && broker.sockets[0]?.destroyed === true, 'the second connection');
   expect([seen()[0]?.waitingMs, broker.openConnections]).toEqual([0, 1]);
 });
@@ -74,10 +87,10 @@ test('keeps the first connection for a late response, and opens few more to a fr
   await succeed();
   broker.isSilent = true;
   tick();
-  tick(2 * TICK_MS);
+  tick();
   await until(() => broker.versions.length === 3, 'the second connection');
-  for (let count = 0; count < 10; count++) tick();
-  expect(seen()).toMatchObject([{ waitingMs: 2_400 }]);
+  for (let count = 0; count < 5; count++) tick();
+  expect(seen()).toMatchObject([{ waitingMs: 2_600 }]);
   expect(seen()[0]?.isUnreachable).toBeUndefined();
   broker.respondLate();
   await until(() => context.successes === 2 && broker.openConnections === 1, 'the late response');
@@ -85,11 +98,11 @@ test('keeps the first connection for a late response, and opens few more to a fr
 });
 
 test.each([
-  { delaysMs: [0], timeoutMs: 350 },
+  { delaysMs: [0], timeoutMs: 300 },
   { delaysMs: [300], timeoutMs: 600 },
   { delaysMs: [300, 550], timeoutMs: 1_100 },
   { delaysMs: [300, 550, 1_000, 1_900], timeoutMs: 3_000 },
-  { delaysMs: [300, 550, 0], timeoutMs: 350 },
+  { delaysMs: [300, 550, 0], timeoutMs: 300 },
 ])('after responses that took $delaysMs ms, a connection may take $timeoutMs ms', async ({ delaysMs, timeoutMs }) => {
   const broker = new PingedBroker();
   const { context, tick, succeed, seen } = await probing(createServer(broker.accept));
@@ -118,7 +131,7 @@ test('a refused port is a wait, also for the next registration, until the broker
   server.close();
   broker.closeConnections();
   for (let count = 0; count < 4; count++) tick();
-  expect(seen()).toMatchObject([{ hasResponded: true, waitingMs: 600 }]);
+  expect(seen()).toMatchObject([{ hasResponded: true, waitingMs: 1_400 }]);
   await settle(() => seen()[0]?.isUnreachable === true, 'a refused connection');
   register(8);
   expect(seen()).toMatchObject([{ brokerEpoch: 8, hasResponded: false, waitingMs: 0 }]);
@@ -161,7 +174,7 @@ test('gets a response within two ticks after a long lock-out', async () => {
   // The reset has arrived, and one turn reads it.
   await new Promise(setImmediate);
   accept = broker.accept;
-  await succeed(2 * TICK_MS);
+  await succeed();
 });
 
 test('sends nothing while a quota throttles it', async () => {
@@ -169,7 +182,7 @@ test('sends nothing while a quota throttles it', async () => {
   broker.throttleMs = 1_000;
   const { tick, succeed, seen } = await probing(createServer(broker.accept));
   await succeed();
-  for (let count = 0; count < 4; count++) tick();
+  for (let count = 0; count < 2; count++) tick();
   expect(seen()).toMatchObject([{ waitingMs: 0 }]);
   await succeed();
   expect(broker.versions).toHaveLength(2);
@@ -227,7 +240,7 @@ describe.each(['TLSv1.2', 'TLSv1.3'] as const)('a listener that demands a certif
     const { listener, tick, settle, succeed, seen, broker, server, state } = await slowBroker();
     server.close();
     tick();
-    tick(2 * TICK_MS);
+    tick();
     await settle(() => seen()[0]?.isUnreachable === true && broker.versions.length === 2, 'the lost request');
     [state.isSlow, broker.isSilent] = [false, false];
     await once(server.listen(listener.port, listener.host), 'listening');

@@ -24,16 +24,36 @@ function run(lengthsMs: readonly number[]): readonly { readonly during: Delay; r
   });
 }
 
-test('counts the wait in whole milliseconds from the start of the probe until it succeeds', () => {
+test('counts the wait in whole milliseconds, and adds half of the pause before a slow probe', () => {
   fc.assert(
     fc.property(fc.array(fc.oneof(fast, slow)), (lengthsMs) => {
       run(lengthsMs).forEach(({ during, after }, index) => {
-        expect(Math.abs(during.waitingMs - (lengthsMs[index] ?? 0))).toBeLessThan(0.51);
+        const lengthMs = lengthsMs[index] ?? 0;
+        const addedMs = index > 0 && lengthMs > SLOW_MS ? TICK_MS / 2 : 0;
+        expect(Math.abs(during.waitingMs - lengthMs - addedMs)).toBeLessThan(0.51);
         expect([during.waitingMs, during.slowForMs, after.slowForMs].every(Number.isSafeInteger)).toBe(true);
         expect(after.waitingMs).toBe(0);
       });
     }),
   );
+});
+
+/** The wait that is reported at the end of a stall, which begins `afterMs` after a probe has succeeded. */
+function reportedMs(pauseMs: number, afterMs: number, stallMs: number): number {
+  const meter = new DelayMeter(SLOW_MS);
+  meter.noteStart(0);
+  meter.noteSuccess(0);
+  meter.noteStart(pauseMs);
+  return meter.delay(afterMs + stallMs).waitingMs;
+}
+
+test('measures a stall to within a tick, wherever it begins between two probes', () => {
+  for (let afterMs = 0; afterMs <= 2 * TICK_MS; afterMs += 10)
+    expect(Math.abs(reportedMs(2 * TICK_MS, afterMs, 2_500) - 2_500)).toBeLessThanOrEqual(TICK_MS);
+});
+
+test('adds only a tick after a long pause between two probes', () => {
+  expect(reportedMs(5_000, 5_000, 2_500)).toBe(2_500 + TICK_MS);
 });
 
 test('a further attempt does not restart the wait, and a reset ends it', () => {

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { DiskProbe } from '../../../src/node/watch/disk-probe.ts';
 import type { DiskOperation } from '../../../src/schema/commands/node-reports.ts';
+import { TICK_MS } from '../../../src/server/runtime/loop/shared-tick.ts';
 import { until } from '../../e2e/until.ts';
 import { ManualContext } from './manual-context.ts';
 
@@ -27,14 +28,14 @@ function probed(operation: DiskOperation) {
       return context.successes > before;
     }, 'a write');
   };
-  return { dir, context, probe, tick, succeed, waitingMs: () => probe.sighting(context.nowMs + 500).waitingMs };
+  return { dir, context, probe, tick, succeed, waitingMs: () => probe.sighting(context.nowMs + 100).waitingMs };
 }
 
 test.each(['APPEND', 'FLUSH'] as const)('%s waits until the write is done, and leaves no file', async (operation) => {
   const { dir, context, tick, succeed, waitingMs } = probed(operation);
   await succeed();
   tick();
-  expect(waitingMs()).toBe(500);
+  expect(waitingMs()).toBe(100);
   await until(() => context.successes === 2, 'the second write');
   expect([waitingMs(), readdirSync(dir), context.events]).toEqual([0, ['.lock'], []]);
 });
@@ -46,7 +47,21 @@ test('flushes again after a second only if the device is in doubt', async () => 
   tick();
   expect(waitingMs()).toBe(0);
   probe.tick(context.nowMs, true);
-  expect(waitingMs()).toBe(500);
+  expect(waitingMs()).toBe(100);
+});
+
+test.each([
+  { ticks: 1, isInDoubt: false, expectedMs: 0 },
+  { ticks: 2, isInDoubt: false, expectedMs: 100 },
+  { ticks: 1, isInDoubt: true, expectedMs: 100 },
+])('appends at every second tick, or at each if in doubt: %j', async ({ ticks, isInDoubt, expectedMs }) => {
+  const { context, probe, tick, succeed, waitingMs } = probed('APPEND');
+  await succeed();
+  tick();
+  await until(() => context.successes === 2, 'the second write');
+  context.nowMs += ticks * TICK_MS;
+  probe.tick(context.nowMs, isInDoubt);
+  expect(waitingMs()).toBe(expectedMs);
 });
 
 test('leaves a directory that Kafka has given up, and returns when Kafka does', async () => {
