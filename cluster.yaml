@@ -143,8 +143,8 @@ sickBrokers:
   # The controller reports a sick broker, but does not act.
   reportOnly: false # default
   # A broker is sick when it has been unreachable for this long. A process or a disk that hangs gets 1.5 times as long.
-  stallMs: 900 # default
-  # A broker that has hung for this long loses all leaderships, and its node ends it. 0: a session, and at least 30 s, but a partition whose tail cannot be saved waits as on Kafka.
+  stallMs: 2000 # default
+  # A broker that has hung for this long loses leaderships even without a lock-out, and its node ends it. 0: a session, and at least 30 s.
   endAfterMs: 0 # default
 
 # Backups of the metadata on a schedule. See docs/disaster.md.

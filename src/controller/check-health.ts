@@ -5,7 +5,6 @@
  */
 
 import { maskSize } from '../metadata/partitions/isr-mask.ts';
-import { offlineCount } from '../metadata/partitions/paused-partitions.ts';
 import type { CheckHealthReply } from '../schema/commands/commands.ts';
 import { FailedDirectories } from './brokers/failed-directories.ts';
 import { knownDefaults, RowMinimums } from './configs/known-minimums.ts';
@@ -35,7 +34,7 @@ export function checkHealth(decision: Decision): Outcome {
     (): CheckHealthReply => ({
       kind: 'CheckHealth',
       partitions: partitions.liveRows,
-      offlinePartitions: offlineCount(decision.state),
+      offlinePartitions: decision.state.partitions.leaderless,
       underReplicatedPartitions: counts.underReplicated,
       underMinIsrPartitions: counts.underMinIsr,
       failedDirectories: counts.failed.list(),

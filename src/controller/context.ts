@@ -12,19 +12,10 @@ import type { OpenDepartures } from './brokers/open-departures.ts';
 import type { ConfigChecks } from './configs/config-checks.ts';
 import type { FileDefaults } from './configs/file-defaults.ts';
 import type { FileMinimums } from './configs/file-minimums.ts';
-import type {
-  KeptView,
-  MachinesView,
-  MoversView,
-  ReturnsView,
-  RunsView,
-  SicknessView,
-  SpaceView,
-} from './operations-view.ts';
+import type { KeptView, MachinesView, MoversView, RunsView, SicknessView, SpaceView } from './operations-view.ts';
 import type { ControllerOptions } from './options.ts';
 import type { Now } from './outcome.ts';
 import type { BusyTopics } from './partitions/busy-topics.ts';
-import type { FormerLeaders } from './partitions/former-leaders.ts';
 import type { LogEndReports } from './partitions/log-end-reports.ts';
 import type { TokenHmacs } from './security/token-hmacs.ts';
 import type { MutationQuotas } from './topics/mutation-quotas.ts';
@@ -41,8 +32,6 @@ export interface LastingContext {
   readonly busyTopics: BusyTopics;
   /** A broker keeps its connections while the leadership goes and returns. */
   readonly brokerClients: BrokerClients;
-  /** A standby controller notes them too, because the next active one must end a pause. */
-  readonly formerLeaders: FormerLeaders;
   /** A cache that depends only on the state. */
   readonly tokenHmacs: TokenHmacs;
   /** A client's reassignments go on after a fail-over. */
@@ -64,7 +53,6 @@ export interface ControllerContext extends LastingContext {
   readonly sessions: BrokerSessions;
   readonly departures: OpenDepartures;
   readonly returns: BrokerReturns;
-  readonly returnQueue: ReturnsView;
   readonly sickness: SicknessView;
   readonly mutations: MutationQuotas;
   readonly logEnds: LogEndReports;

@@ -76,7 +76,6 @@ import { alterPartitionReassignments } from './partitions/alter-partition-reassi
 import { BusyTopics } from './partitions/busy-topics.ts';
 import { describeStopImpact } from './partitions/describe-stop-impact.ts';
 import { electLeaders } from './partitions/elect-leaders.ts';
-import { FormerLeaders } from './partitions/former-leaders.ts';
 import { listPartitionReassignments } from './partitions/list-partition-reassignments.ts';
 import type { LogEndRequest, LogEndResult } from './partitions/log-end-reports.ts';
 import { inOnePart, type QuerySteps, type ReadReply, runToEnd } from './query-steps.ts';
@@ -177,7 +176,6 @@ export class ControllerCore {
       busyTopics: new BusyTopics(state, options),
       brokerClients: new BrokerClients(state),
       deletions: new RecentDeletions(state),
-      formerLeaders: new FormerLeaders(state),
       tokenHmacs: new TokenHmacs(),
       otherMovers: new OtherMovers(options.healing.delayMs),
       fileMinimums,
@@ -196,7 +194,6 @@ export class ControllerCore {
   /** Call it just before each record of the log is applied, whether or not this controller is active. */
   beforeApplying(record: MetadataRecord, appendTimeMs: number): void {
     if (record.kind === 'RemoveTopic') this.#lasting.deletions.note(record.topicId, appendTimeMs);
-    else if (record.kind === 'PartitionChange') this.#lasting.formerLeaders.note(record);
   }
 
   keptNames(): readonly string[] {

@@ -16,14 +16,14 @@ export interface SicknessView {
   /** Elections treat these brokers as demoted. */
   readonly sidelinedIds: readonly number[];
   isSidelined(brokerId: number): boolean;
+  /** Whether the broker has a symptom now, and the settings let the controller act on sick brokers. */
+  showsSymptom(brokerId: number): boolean;
   /** What to tell an operator about the broker; null: it is not sick. */
   of(brokerId: number): Sickness | null;
   /** Whether a heartbeat must not unfence the broker. */
   isHeldFenced(brokerId: number): boolean;
   /** Whether its disk hangs, and the controller has done what it can about that. */
   hasHungDisk(brokerId: number): boolean;
-  /** Until when partitions without a leader wait for this member of their ISR. */
-  awaitedUntilMs(brokerId: number): number;
   readonly reports: ProbeView;
   noteHeartbeat(broker: BrokerRegistration, nowMs: number): void;
   /** The broker was unfenced. */
@@ -36,12 +36,6 @@ export interface SicknessView {
 export interface ProbeView {
   /** Whether another node has had a response from the broker within this time. */
   hasResponded(brokerId: number, withinMs: number, nowMs: number): boolean;
-}
-
-/** The leaderships that return to their preferred replicas only after a comparison of the logs. */
-export interface ReturnsView {
-  /** For a partition whose preferred replica could lead. False: the caller may elect that replica now. */
-  tryTakeOver(row: number, nowMs: number): boolean;
 }
 
 export type MeasuredDirectory = DiskTotals['directories'][number] & { readonly msUntilFull: number | null };

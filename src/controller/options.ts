@@ -104,7 +104,7 @@ const DEFAULTS = {
    * Whether the controller looks for sick brokers, and whether it only reports them. `stallMs`: how long a broker or
    * disk may fail to respond. `endAfterMs`: how long a broker may hang before its node ends it; 0: 30 s or a session.
    */
-  sickBrokers: { enabled: true, reportOnly: false, stallMs: 900, endAfterMs: 0 },
+  sickBrokers: { enabled: true, reportOnly: false, stallMs: 2_000, endAfterMs: 0 },
   ...TOKEN_DEFAULTS,
 };
 

@@ -16,7 +16,6 @@ import { ListenerReports } from './operations/listeners/listener-reports.ts';
 import { DiskReports } from './operations/moves/disk-reports.ts';
 import { MachineReports } from './operations/reports/machine-reports.ts';
 import { NodeRuns } from './operations/restart/node-runs.ts';
-import { ReturnQueue } from './operations/returns/return-queue.ts';
 import { findBetterLeader } from './operations/sickness/better-leader.ts';
 import { SickBrokers } from './operations/sickness/sick-brokers.ts';
 import { SicknessNotices } from './operations/sickness/sickness-notices.ts';
@@ -38,7 +37,6 @@ export function newContext(lasting: LastingContext, nowMs: number): ControllerCo
     returns,
     departures: new OpenDepartures(),
     sickness,
-    returnQueue: new ReturnQueue({ state, options, returns, reports: sickness.reports }),
     mutations: new MutationQuotas(options.quotaBurstSeconds),
     logEnds: new LogEndReports(),
     disks: new DiskReports(),

@@ -68,8 +68,8 @@ export function leaderIsInIsr(state: CheckedState, partitions: Checked = partiti
 }
 
 /**
- * M2: leaders and ISR members are active brokers. A partition without a leader may keep the last member of its ISR,
- * or one Kafka broker that it waits for.
+ * M2: leaders and ISR members are active brokers. A partition without a leader may keep the last member of its ISR.
+ * A Kafka broker that is fenced may go on leading, unless it has begun a controlled shutdown.
  */
 export function membersAreActive(state: CheckedState, partitions: Checked = partitionsOf(state)): string[] {
   const found: string[] = [];
@@ -79,12 +79,12 @@ export function membersAreActive(state: CheckedState, partitions: Checked = part
     if (!fenced && !inControlledShutdown) active.add(brokerId);
   for (const checked of partitions) {
     const { isr, leader } = checked;
-    if (leader !== NO_LEADER && !active.has(leader)) {
+    const isKept = state.brokers.clusterKind() === 'kafka' && state.brokers.get(leader)?.inControlledShutdown === false;
+    if (leader !== NO_LEADER && !active.has(leader) && !isKept) {
       found.push(`${nameOf(checked)}: the leader ${leader} is not active`);
     }
-    if (isr.every((broker) => active.has(broker)) || (isr.length === 1 && leader === NO_LEADER)) continue;
-    const inactive = isr.filter((broker) => !active.has(broker));
-    if (leader === NO_LEADER && inactive.length === 1 && state.brokers.clusterKind() === 'kafka') continue;
+    const inactive = isr.filter((broker) => !active.has(broker) && !(isKept && broker === leader));
+    if (inactive.length === 0 || (isr.length === 1 && leader === NO_LEADER)) continue;
     found.push(`${nameOf(checked)}: [${inactive.join(', ')}] of ISR [${isr.join(', ')}] are not active`);
   }
   return found;

@@ -4,8 +4,8 @@
  * `departures.ts` splits that unit.
  *
  * Partitions come before the record of a leaving broker and after that of an arriving one. So even between the batches
- * of a transaction, no fenced broker leads. (KRaft writes a controlled shutdown first, which makes no difference within
- * a unit.)
+ * of a transaction, a fenced broker leads only what it keeps. (KRaft writes a controlled shutdown first, which makes no
+ * difference within a unit.)
  */
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import { isDirectoryOnline } from '../../metadata/partitions/directory-table.ts';
@@ -18,6 +18,7 @@ import type { Steps } from '../outcome.ts';
 import { epochRenewal } from '../partitions/epoch-renewal.ts';
 import { RowElections } from '../partitions/row-elections.ts';
 import { lastBatch, leaderless, type Scan, visitRows } from '../partitions/row-scan.ts';
+import { NO_ROW, type RowTest } from './fenced-leaders.ts';
 
 /** The cost of deciding a row, in units of rows scanned. */
 const VISIT_COST = 100;
@@ -29,29 +30,27 @@ export interface Departure {
   readonly unclean: boolean;
   /** The record to write after the changes of its partitions. */
   readonly last: MetadataRecord;
+  /** The rows that it goes on leading. Left out: none. */
+  readonly keeps?: RowTest;
 }
 
 /** Removes the broker from every ISR and leadership. */
 export function* departureSteps(context: ControllerContext, departure: Departure): Steps {
+  const { broker, unclean, last, keeps = NO_ROW } = departure;
   const builder = new BatchBuilder(context.options);
-  yield* leavePartitions(context, builder, departure.broker.brokerId, departure.unclean ? 'unclean' : 'clean');
+  yield* leavePartitions(context, builder, { brokerId: broker.brokerId, unclean, keeps });
   if (builder.isFull) yield builder.take();
-  builder.add(departure.last);
+  builder.add(last);
   yield* lastBatch(builder);
 }
 
-/**
- * Returns how many rows it has decided. The last changes stay in the builder. An `awaited` broker stays in the
- * partitions whose other replicas wait for it.
- */
+/** Returns how many rows it has decided. The last changes stay in the builder. */
 export function* leavePartitions(
   context: ControllerContext,
   builder: BatchBuilder,
-  brokerId: number,
-  how: 'clean' | 'unclean' | 'awaited',
+  { brokerId, unclean, keeps }: { readonly brokerId: number; readonly unclean: boolean; readonly keeps: RowTest },
 ): Generator<readonly MetadataRecord[], number, void> {
   const { partitions, brokers } = context.state;
-  const unclean = how === 'unclean';
   const plan = { changed: { brokerId, registration: null }, leaving: brokerId, unclean, election: 'ONLINE' } as const;
   const elections = new RowElections(context, plan, builder);
   const withElr = elrEnabled(context);
@@ -60,15 +59,13 @@ export function* leavePartitions(
     everywhere ? partitions.scanReplicas(brokerId, from, max, out) : partitions.scanBroker(brokerId, from, max, out);
   const expected = everywhere ? partitions.liveRows : partitions.inIsrOf(brokerId);
   // Without ELR, a broker that has left stays the last member of an ISR.
-  const mayHaveLeft = how === 'awaited' || (!withElr && !brokers.isActive(brokerId));
-  const mustLeave = (row: number): boolean => {
-    if (partitions.leaderOf(row) !== NO_LEADER) return true;
-    if (how === 'awaited' && partitions.isrOf(row).some((id) => brokers.isActive(id))) return false;
-    return withElr || maskSize(partitions.isrMaskOf(row)) > 1;
-  };
+  const mayHaveLeft = !withElr && !brokers.isActive(brokerId);
+  const hasLeft = (row: number): boolean =>
+    mayHaveLeft && partitions.leaderOf(row) === NO_LEADER && maskSize(partitions.isrMaskOf(row)) <= 1;
+  const mustLeave = (row: number): boolean => !hasLeft(row) && !keeps(row);
   let decided = 0;
   yield* visitRows(context, builder, { scan, rowCost: 1, visitCost: VISIT_COST, expected }, (rows, count) => {
-    const found = mayHaveLeft ? rows.subarray(0, count).filter(mustLeave) : rows.subarray(0, count);
+    const found = mayHaveLeft || keeps !== NO_ROW ? rows.subarray(0, count).filter(mustLeave) : rows.subarray(0, count);
     elections.decide(found, found.length);
     decided += found.length;
   });

@@ -22,7 +22,6 @@ export class BrokerReturns {
   /** When each broker that has returned may lead again. */
   readonly #readyMs = new Map<number, number>();
   readonly #promoted = new Set<number>();
-  readonly #awayAsPlanned = new Set<number>();
   #dueMs = NEVER;
 
   constructor(options: ControllerOptions) {
@@ -43,22 +42,6 @@ export class BrokerReturns {
   noteCrash(brokerId: number, nowMs: number): void {
     this.#crashes.set(brokerId, withSetback(this.#crashes.get(brokerId), nowMs));
     this.#readyMs.delete(brokerId);
-    this.noteFault(brokerId);
-  }
-
-  /** Notes that the broker has given up its leaderships because it was stopped in order, or demoted. */
-  notePlannedAbsence(brokerId: number): void {
-    this.#awayAsPlanned.add(brokerId);
-  }
-
-  /** Notes that the broker may lose leaderships because of a fault. */
-  noteFault(brokerId: number): void {
-    this.#awayAsPlanned.delete(brokerId);
-  }
-
-  /** False also if this controller does not know why the broker was away. */
-  wasAwayAsPlanned(brokerId: number): boolean {
-    return this.#awayAsPlanned.has(brokerId);
   }
 
   /** Notes that a broker was unfenced. */
@@ -80,8 +63,8 @@ export class BrokerReturns {
     this.#dueMs = Math.min(this.#dueMs, readyMs);
   }
 
-  /** Notes that replicas may have caught up. */
-  noteIsrChange(nowMs: number): void {
+  /** Notes that replicas may have caught up, or have become well. */
+  noteReplicaChange(nowMs: number): void {
     if (this.#readyMs.size > 0) this.#dueMs = Math.min(this.#dueMs, nowMs + GATHER_MS);
   }
 

@@ -68,6 +68,7 @@ export class BrokerSessions {
   /** When each registered broker last asked for metadata. That does not keep its session alive. */
   readonly #fetchedMs = new Map<number, number>();
   readonly #timeoutMs: number;
+  #inheritedMs = 0;
   /** The epoch of the broker whose registration is being decided; null: it is not registered. */
   #registeredEpoch: number | null = null;
 
@@ -77,7 +78,13 @@ export class BrokerSessions {
 
   /** Starts a full session for each broker that the previous controller has left unfenced. */
   inherit(brokerIds: Iterable<number>, nowMs: number): void {
+    this.#inheritedMs = nowMs;
     for (const brokerId of brokerIds) this.#sessions.set(brokerId, newSession(nowMs));
+  }
+
+  /** When the session ends without another heartbeat. One that this controller does not know began with its term. */
+  endMs(brokerId: number): number {
+    return (this.#sessions.get(brokerId)?.lastContactMs ?? this.#inheritedMs) + this.#timeoutMs;
   }
 
   get(brokerId: number): BrokerSession | undefined {

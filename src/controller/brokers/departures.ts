@@ -9,27 +9,40 @@
  * 3. The second unit is repeated until nothing is left, because a write can be rejected.
  * 4. A new active controller completes the departures that it finds. That also replaces a leader which Kafka's
  *    controller has overlooked, because it was outside its ISR.
- * 5. A partition without a leader keeps the broker in its ISR for as long as it waits for it (`../sickness`).
+ * 5. Both units leave out the partitions that the broker must go on leading (`fenced-leaders.ts`). The second one is
+ *    repeated when its session ends.
  */
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
-import { type MetadataRecord, NO_LEADER } from '../../metadata/records.ts';
+import { type BrokerRegistrationChangeRecord, NO_LEADER } from '../../metadata/records.ts';
 import { BatchBuilder } from '../batch-builder.ts';
 import type { Decision } from '../context.ts';
 import { type Steps, type TickOutcome, unit } from '../outcome.ts';
 import { HEAD_START_MS } from '../partitions/busy-topics.ts';
 import { lastBatch } from '../partitions/row-scan.ts';
 import { departureSteps, leavePartitions } from './broker-moves.ts';
+import { keptLeaderships, leadsUntilMs, NO_ROW } from './fenced-leaders.ts';
 import { leaveBusyTopics } from './leave-busy-topics.ts';
 
 const RETRY_MS = 1_000;
 
 /** `record` fences the broker, or begins its controlled shutdown. With few partitions, there is only this unit. */
-export function* beginDeparture(decision: Decision, broker: BrokerRegistration, record: MetadataRecord): Steps {
-  const changes = leaveBusyTopics(decision, broker.brokerId);
-  if (changes.length === 0) return yield* departureSteps(decision, { broker, unclean: false, last: record });
-  decision.departures.add(broker.brokerId, decision.now.monotonicMs + HEAD_START_MS, 'headStart');
-  yield [...changes, record]; // invariant 1
+export function* beginDeparture(
+  decision: Decision,
+  broker: BrokerRegistration,
+  record: BrokerRegistrationChangeRecord,
+): Steps {
+  const { departures, now } = decision;
+  const { brokerId } = broker;
+  const keeps = record.fenced === true ? keptLeaderships(decision, brokerId) : NO_ROW;
+  const changes = leaveBusyTopics(decision, brokerId, keeps);
+  if (changes.length > 0) {
+    departures.add(brokerId, now.monotonicMs + HEAD_START_MS, 'headStart');
+    yield [...changes, record]; // invariant 1
+    return;
+  }
+  if (keeps !== NO_ROW) departures.add(brokerId, nextCheckMs(decision, brokerId), 'check'); // invariant 5
+  yield* departureSteps(decision, { broker, unclean: false, last: record, keeps });
 }
 
 /** Invariant 4. */
@@ -57,13 +70,16 @@ export function completeDeparture(decision: Decision): TickOutcome | null {
 
 function* remainingSteps(decision: Decision, brokerId: number): Steps {
   const builder = new BatchBuilder(decision.options);
-  const { departures, sickness, state, now } = decision;
-  const untilMs = state.partitions.leaderless === 0 ? 0 : sickness.awaitedUntilMs(brokerId);
-  const isAwaited = untilMs > now.monotonicMs; // invariant 5
-  const rows = yield* leavePartitions(decision, builder, brokerId, isAwaited ? 'awaited' : 'clean');
-  if (isAwaited) departures.add(brokerId, Math.min(untilMs, now.monotonicMs + RETRY_MS), 'check');
-  else if (rows === 0) departures.delete(brokerId);
+  const keeps = keptLeaderships(decision, brokerId); // invariant 5
+  const rows = yield* leavePartitions(decision, builder, { brokerId, unclean: false, keeps });
+  if (keeps !== NO_ROW && decision.state.partitions.leadsOf(brokerId) > 0)
+    decision.departures.add(brokerId, nextCheckMs(decision, brokerId), 'check');
+  else if (rows === 0) decision.departures.delete(brokerId);
   yield* lastBatch(builder);
+}
+
+function nextCheckMs(decision: Decision, brokerId: number): number {
+  return Math.min(decision.now.monotonicMs + RETRY_MS, leadsUntilMs(decision, decision.state.brokers.get(brokerId)));
 }
 
 function mayHavePartitionsLeft({ brokers, partitions }: ReadonlyState, brokerId: number): boolean {

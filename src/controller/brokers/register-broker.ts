@@ -49,7 +49,6 @@ export function registerBroker(decision: Decision, command: RegisterBrokerComman
   if (decision.state.brokers.isActive(command.brokerId))
     decision.returns.noteCrash(command.brokerId, decision.now.monotonicMs);
   const unclean = command.previousBrokerEpoch !== existing.brokerEpoch;
-  if (!unclean) decision.returns.notePlannedAbsence(command.brokerId);
   sometimes(unclean ? 'controller: broker restarted uncleanly' : 'controller: broker restarted after a clean stop');
   return unit(name, departureSteps(decision, { broker: existing, unclean, last: record }), () => reply);
 }

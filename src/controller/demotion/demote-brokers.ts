@@ -39,7 +39,6 @@ export function promoteBrokers(decision: Decision, { brokerIds, validateOnly }: 
   const reply = { kind: 'PromoteBrokers' } as const;
   if (validateOnly) return replyOnly(reply);
   for (const brokerId of brokerIds) {
-    if (isDemoted(decision.state, brokerId)) decision.returns.notePlannedAbsence(brokerId);
     decision.returns.notePromotion(brokerId, decision.now.monotonicMs);
     decision.sickness.notePromotion(brokerId, decision.now.monotonicMs);
   }

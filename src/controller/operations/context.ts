@@ -12,7 +12,6 @@ import type { ListenerReports } from './listeners/listener-reports.ts';
 import type { DiskReports } from './moves/disk-reports.ts';
 import type { MachineReports } from './reports/machine-reports.ts';
 import type { NodeRuns } from './restart/node-runs.ts';
-import type { ReturnQueue } from './returns/return-queue.ts';
 import type { SickBrokers } from './sickness/sick-brokers.ts';
 import type { SpaceReports } from './space/space-reports.ts';
 
@@ -26,7 +25,6 @@ export interface LastingContext extends quorum.LastingContext {
 /** Adds the soft state of one term of office. On a standby controller, that is empty. */
 export interface ControllerContext extends LastingContext, Omit<quorum.ControllerContext, keyof LastingContext> {
   readonly sickness: SickBrokers;
-  readonly returnQueue: ReturnQueue;
   readonly disks: DiskReports;
   readonly space: SpaceReports;
   readonly listeners: ListenerReports;

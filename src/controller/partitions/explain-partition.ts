@@ -271,12 +271,6 @@ function whyLeaderless(
   cannotLead: HindranceOf,
   lastResort: string,
 ): Pick<Explanation<string>, 'reason' | 'remedy'> {
-  const awaited = isr.find((id) => cannotLead(id)?.reason === 'fenced');
-  if (awaited !== undefined && isr.some((id) => cannotLead(id) === null))
-    return {
-      reason: `It waits for broker ${awaited}, which may have messages sent with acks=1 that no other replica has.`,
-      remedy: `It gets a leader when that broker returns or its session ends. To end the wait, run: quorate brokers demote ${awaited}`,
-    };
   const otherwise = `If that cannot happen, ${lastResort}`;
   const complete = isr.length > 0 ? isr : elr;
   const list = complete.length > 0 ? complete : lastKnownElr;

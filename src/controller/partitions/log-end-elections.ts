@@ -12,7 +12,6 @@
  */
 
 import { sometimes } from '../../base/coverage.ts';
-import { isPaused } from '../../metadata/partitions/paused-partitions.ts';
 import { isRestored } from '../../metadata/partitions/restored-partitions.ts';
 import { TRANSACTIONS_TOPIC } from '../../metadata/partitions/transaction-log.ts';
 import type { PartitionChangeRecord, PartitionRecord } from '../../metadata/records.ts';
@@ -89,7 +88,6 @@ export class LogEndElections {
         scan.nextRow = row;
         break;
       }
-      if (isPaused(decision.state, row)) continue;
       const topic = topics.byNumber(partitions.topicNumberOf(row));
       if (topic === undefined) continue;
       const partition = partitionAt(decision.state, topic, row);
@@ -138,8 +136,6 @@ export class LogEndElections {
     partition: PartitionRecord,
     acceptable: AcceptableReplicas,
   ): PartitionChangeRecord | null {
-    // It waits for its fenced leader, and then needs no unclean election.
-    if (partition.isr.length > 1 && partition.isr.some(acceptable.isFenced)) return null;
     decision.logEnds.keep(partition);
     const logs = replicaLogs(decision, partition, acceptable.accepts);
     const available = logs.filter(({ isAvailable }) => isAvailable).map(({ brokerId }) => brokerId);

@@ -13,8 +13,8 @@
  * 8. A clean election makes a demoted broker the leader only if no undemoted candidate is acceptable.
  * 9. A demotion decides only which candidate leads. It never leaves a partition without a leader, changes no ISR, and
  *    makes no election unclean.
- * 10. A partition without a leader waits for a fenced member of its ISR, which may have messages that the others lack.
- *    Only an unclean election overrides that. A member that cannot lead leaves the ISR when the wait ends.
+ * 10. A fenced leader stays until its own departure takes it out of the ISR (`../brokers/fenced-leaders.ts`). If the
+ *    election asks for another replica that can lead, it leaves the ISR too. The next leader would wait for it.
  *
  * Below metadata.version 12, KRaft increases the leader epoch when an ISR shrinks. Versions here start at 17, so this
  * never happens.
@@ -82,11 +82,13 @@ export function buildPartitionChange(
 ): PartitionChangeRecord | null {
   if (wanted.election !== 'DESIGNATED' && isRestored(partition))
     return changeBetween(partition, { ...partition, directories: wanted.directories });
-  const completed = completeReassignment(wanted);
-  const isWaiting = waitsForFenced(partition, completed, rules);
-  const goal = partition.leader >= 0 || isWaiting ? completed : withUsableIsr(completed, rules);
+  const goal = completeReassignment(wanted);
   const elr = eligibleAfter(partition, goal, rules);
-  const elected = isWaiting ? { leader: -1, unclean: false } : electLeader(partition, goal, elr, rules);
+  const elected = electLeader(partition, goal, elr, rules);
+  if (elected.leader !== partition.leader && hasFencedLeader(partition, goal, rules)) {
+    const isr = wanted.isr.filter((broker) => broker !== partition.leader);
+    return buildPartitionChange(partition, { ...wanted, isr }, rules); // invariant 10
+  }
   const outside = elected.leader >= 0 && !goal.isr.includes(elected.leader);
   if (outside) sometimes(elected.unclean ? 'controller: leader from outside' : 'controller: leader from the ELR');
   const isr = outside ? [elected.leader] : isrAfter(partition, goal, rules);
@@ -121,13 +123,8 @@ export function completeReassignment(goal: PartitionGoal): PartitionGoal {
 }
 
 /** Invariant 10. */
-function waitsForFenced({ leader }: PartitionRecord, { election, isr }: PartitionGoal, rules: ElectionRules): boolean {
-  return leader < 0 && election !== 'UNCLEAN' && election !== 'DESIGNATED' && isr.some(rules.isFenced);
-}
-
-function withUsableIsr(goal: PartitionGoal, rules: ElectionRules): PartitionGoal {
-  const isr = goal.isr.filter((broker) => isAcceptableIn(goal, rules, broker));
-  return isr.length === 0 ? goal : { ...goal, isr };
+function hasFencedLeader({ leader }: PartitionRecord, { isr }: PartitionGoal, rules: ElectionRules): boolean {
+  return isr.includes(leader) && rules.isFenced(leader);
 }
 
 function isAcceptableIn({ replicas, directories }: PartitionGoal, rules: ElectionRules, broker: number): boolean {
@@ -157,7 +154,8 @@ function electLeader(
   if (goal.election === 'PREFERRED' && undemoted(preferred)) return { leader: preferred, unclean: false };
   const successor = goal.replicas.find(undemoted);
   const handsOver = goal.election === 'HAND_OVER' && successor !== undefined && rules.isDemoted(partition.leader);
-  if (valid(partition.leader) && !handsOver) return { leader: partition.leader, unclean: false };
+  const mayStay = valid(partition.leader) || hasFencedLeader(partition, goal, rules);
+  if (mayStay && !handsOver) return { leader: partition.leader, unclean: false };
   const online = successor ?? goal.replicas.find(valid);
   if (online !== undefined) return { leader: online, unclean: false };
 

@@ -1,6 +1,6 @@
 /**
  * The rules of {@link ./partition-change.ts} in columns: decides many rows when a broker leaves or arrives, or
- * leadership is balanced, without an object per row. Rows with a reassignment or an ELR, rows that wait for a fenced
+ * leadership is balanced, without an object per row. Rows with a reassignment or an ELR, rows that keep a fenced
  * leader, and all rows while ELR is on, are decided by value.
  *
  * Invariants:
@@ -71,15 +71,15 @@ export class RowElections {
 
   decideRow(row: number): void {
     const { partitions } = this.#context.state;
-    const isUnusual = partitions.hasExtras(row) || partitions.elrMaskOf(row) !== 0 || this.#isWaiting(row);
+    const isUnusual = partitions.hasExtras(row) || partitions.elrMaskOf(row) !== 0 || this.#keepsFencedLeader(row);
     if (this.#elrEnabled || isUnusual || this.#isDeferred(row)) this.#decideByValue(row);
     else this.#decideInColumns(row);
   }
 
   /** See invariant 10 of `partition-change.ts`. */
-  #isWaiting(row: number): boolean {
-    const { partitions } = this.#context.state;
-    return partitions.leaderOf(row) === NO_LEADER && maskSize(partitions.isrMaskOf(row)) > 1;
+  #keepsFencedLeader(row: number): boolean {
+    const leader = this.#context.state.partitions.leaderOf(row);
+    return leader !== this.#plan.leaving && this.#acceptable.isFenced(leader);
   }
 
   // --- in columns ----------------------------------------------------------------------------------------------------
@@ -161,14 +161,7 @@ export class RowElections {
   #decideByValue(row: number): void {
     const topic = this.#topicOf(row);
     const partition = partitionAt(this.#context.state, topic, row);
-    const { leaving, unclean, changed } = this.#plan;
-    // The broker that the partition has waited for leads, even if it is sidelined.
-    // So does the last leader of a paused partition.
-    const isAwaited =
-      leaving < 0 && changed !== null && this.#isWaiting(row) && partition.isr.includes(changed.brokerId);
-    const former = this.#plan.election === 'PREFERRED' ? NO_LEADER : this.#context.formerLeaders.of(row);
-    const favourite = isAwaited ? changed.brokerId : former;
-    const hasFavourite = favourite !== NO_LEADER && favourite !== leaving;
+    const { leaving, unclean } = this.#plan;
     const goal = goalOf(partition, this.#mayBeUnclean(row) ? 'UNCLEAN' : this.#plan.election);
     const change = buildPartitionChange(
       partition,
@@ -182,7 +175,7 @@ export class RowElections {
         minIsr: minIsrForElections(this.#context, topic.name),
         isDeferred: this.#isDeferred(row),
         isAcceptable: this.#acceptable.accepts,
-        isDemoted: hasFavourite ? (brokerId) => brokerId !== favourite : this.#acceptable.isDemoted,
+        isDemoted: this.#acceptable.isDemoted,
         isFenced: this.#acceptable.isFenced,
       },
     );

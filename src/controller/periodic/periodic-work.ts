@@ -15,7 +15,6 @@ import type { ControllerContext, Decision } from '../operations/context.ts';
 import { HealingTask } from '../operations/healing/healing-task.ts';
 import { MoveExecutor } from '../operations/moves/move-executor.ts';
 import { RestartExecutor } from '../operations/restart/restart-executor.ts';
-import { ReturnTask } from '../operations/returns/return-task.ts';
 import { Sidelining } from '../operations/sickness/sidelining.ts';
 import type { TickOutcome } from '../outcome.ts';
 import { LogEndElections } from '../partitions/log-end-elections.ts';
@@ -24,7 +23,7 @@ import { NoOps } from './no-ops.ts';
 import { PublishedMinimum } from './published-minimum.ts';
 import { SessionExpiry } from './session-expiry.ts';
 import { Sweep } from './sweep.ts';
-import { handOverRule, preferredRule, uncleanRule } from './sweep-rules.ts';
+import { handOverRule, leftoverPauseRule, preferredRule, uncleanRule } from './sweep-rules.ts';
 import { NEVER, type Task, TimedTask } from './task.ts';
 import { TokenExpiry } from './token-expiry.ts';
 
@@ -62,7 +61,7 @@ export class PeriodicWork implements Task<Decision> {
       this.failover,
       new SessionExpiry(context, this.failover),
       new Sidelining(context),
-      new ReturnTask(context, nowMs),
+      new Sweep(leftoverPauseRule(context), NEVER, nowMs),
       this.#handOver,
       new Sweep(balanceRule, balanceMs, nowMs + balanceMs),
       new LeaderReturn(context, nowMs),
@@ -94,7 +93,7 @@ export class PeriodicWork implements Task<Decision> {
   /** Notifies the tasks that a command concerns, whatever its result. */
   noteCommand(command: WriteCommand, nowMs: number): void {
     if (mayAllowUncleanElections(command)) this.#unclean.restart(nowMs);
-    if (command.kind === 'AlterPartition') this.#context.returns.noteIsrChange(nowMs);
+    if (command.kind === 'AlterPartition') this.#context.returns.noteReplicaChange(nowMs);
     if (command.kind === 'DemoteBrokers' && !command.validateOnly) this.#handOver.restart(nowMs);
     if (command.kind === 'RegisterBroker') this.failover.noteRegistration(command);
   }

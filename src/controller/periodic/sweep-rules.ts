@@ -5,11 +5,12 @@
  * 1. A demoted leader hands over only to a broker from which this controller has had a heartbeat.
  * 2. Leaderships return no faster than the brokers apply that.
  * 3. No preferred election takes a leadership from a sidelined broker. That is decided in `sickness/`.
- * 4. A preferred election that could lose messages with acks=1 is left to the queue for careful returns.
+ * 4. No leadership returns while a replica in sync shows a symptom. It may lag, and the election would lose more.
  */
 
 import { isDemoted } from '../../metadata/demotions.ts';
 import type { ScanStep } from '../../metadata/partitions/partition-rows.ts';
+import { NO_LEADER } from '../../metadata/records.ts';
 import { electsUncleanly } from '../configs/replication-rules.ts';
 import type { ControllerContext } from '../context.ts';
 import { AcceptableReplicas } from '../partitions/acceptable-replicas.ts';
@@ -38,28 +39,43 @@ export function preferredRule(
   mayLead: (brokerId: number, nowMs: number) => boolean,
 ): SweepRule {
   const { partitions } = context.state;
-  const selectOrQueue: RowTest = (row, acceptable, nowMs) => {
+  const isWanted: RowTest = (row, acceptable, nowMs) => {
     const leader = partitions.leaderOf(row);
     const preferred = partitions.replicaAt(row, 0);
     if (leader === preferred || context.sickness.isSidelined(leader)) return false; // invariant 3
     if (!acceptable.acceptsPreferred(row) || !mayLead(preferred, nowMs)) return false;
-    return !context.returnQueue.tryTakeOver(row, nowMs); // invariant 4
+    return !partitions.isrOf(row).some((brokerId) => context.sickness.showsSymptom(brokerId)); // invariant 4
   };
-  const search = busyFirst(context, selectOrQueue, (row) => partitions.replicaAt(row, 0));
+  const search = busyFirst(context, isWanted, (row) => partitions.replicaAt(row, 0));
   return { election: 'PREFERRED', awaitsBrokers: true, ...search }; // invariant 2
 }
 
 /** Elects for the partitions without a leader whose topics allow unclean elections. */
 export function uncleanRule(context: ControllerContext): SweepRule {
   const { partitions, topics } = context.state;
-  const scan = ({ fromRow, out }: SweepStep): ScanStep => {
+  return leaderlessRule(context, (row) => {
+    const topic = topics.byNumber(partitions.topicNumberOf(row));
+    return topic !== undefined && electsUncleanly(context, topic.name);
+  });
+}
+
+/**
+ * Elects for the partitions that a controller of release 0.6 has paused: they have no leader, although a replica in sync
+ * could lead. One pass at the start of a term finds them.
+ */
+export function leftoverPauseRule(context: ControllerContext): SweepRule {
+  const rule = leaderlessRule(context, (row, acceptable) => acceptable.successorOf(row, () => false) !== NO_LEADER);
+  return { ...rule, isNeeded: () => context.state.partitions.leaderless > 0 };
+}
+
+function leaderlessRule({ state, options }: ControllerContext, select: RowTest): SweepRule {
+  const { partitions } = state;
+  const scan = ({ fromRow, nowMs, out }: SweepStep): ScanStep => {
     if (partitions.leaderless === 0) return { found: 0, nextRow: partitions.rowEnd };
-    const step = partitions.scanLeaderless(fromRow, context.options.maxScanRowsPerStep, out);
+    const step = partitions.scanLeaderless(fromRow, options.maxScanRowsPerStep, out);
+    const acceptable = new AcceptableReplicas(state, null);
     let found = 0;
-    for (const row of out.subarray(0, step.found)) {
-      const topic = topics.byNumber(partitions.topicNumberOf(row));
-      if (topic !== undefined && electsUncleanly(context, topic.name)) out[found++] = row;
-    }
+    for (const row of out.subarray(0, step.found)) if (select(row, acceptable, nowMs)) out[found++] = row;
     return { found, nextRow: step.nextRow };
   };
   return { election: 'ONLINE', awaitsBrokers: false, scan };

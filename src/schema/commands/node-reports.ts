@@ -105,15 +105,15 @@ export interface ReportNodeCommand {
   readonly listeners?: ListenerReport | undefined;
   /** At the other listeners. */
   readonly clientPorts?: readonly BrokerSighting[] | undefined;
-  /** The topics whose newest batches on this node are all of idempotent producers. Sent only on request. */
+  /** The topics with only idempotent producers. Only nodes up to release 0.6 send it, and it is ignored. */
   readonly idempotentTopics?: readonly string[] | undefined;
-  /** Those with a transaction among them, or with a log that cannot be read. Sent when all logs have been read. */
+  /** The topics with transactions. Only nodes of release 0.6 send it, and it is ignored. */
   readonly transactionalTopics?: readonly string[] | undefined;
   /** Left out: the node takes no part in rolling restarts. */
   readonly run?: NodeRun | undefined;
   /** Whether the node has the means to keep its broker's clients out. Left out: it runs release 0.4 or older. */
   readonly canLockOut?: boolean | undefined;
-  /** Whether the node obeys `afterOffset` in a {@link ReadEndsOrder}. Left out: it runs release 0.5 or older. */
+  /** Whether the node obeys `afterOffset` in a {@link ReadEndsOrder}. Only nodes of release 0.6 do. */
   readonly canAwaitMetadata?: boolean | undefined;
   /** No client can reach the broker. The id changes whenever one could meanwhile. Left out: clients can reach it. */
   readonly lockOutId?: number | undefined;
@@ -183,7 +183,7 @@ export interface ReportNodeReply {
   readonly saveTails?: SaveTailsOrder | undefined;
   /** The node must end its broker's connections to these brokers, which it cannot reach. */
   readonly disconnectFrom?: readonly WatchedBroker[] | undefined;
-  /** True: the node must read its logs, and report `idempotentTopics` and `transactionalTopics`. */
+  /** Asks for `idempotentTopics` and `transactionalTopics`. Only controllers up to release 0.6 send it. */
   readonly needsReading?: boolean | undefined;
   /** True: the node has reported a delay, but the controller gets requests from its broker. */
   readonly showsLife?: boolean | undefined;

@@ -14,7 +14,6 @@ import type { FileMinimums } from '../../controller/configs/file-minimums.ts';
 import { knownDefaults, type MinimumContext } from '../../controller/configs/known-minimums.ts';
 import { RackRisks } from '../../controller/partitions/rack-risks.ts';
 import type { DefaultMinimums } from '../../metadata/min-isr.ts';
-import { offlineCount } from '../../metadata/partitions/paused-partitions.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { Topic } from '../../metadata/topics.ts';
 import type { FailedDirectory } from '../../schema/commands/brokers.ts';
@@ -74,7 +73,7 @@ export class PartitionSurvey {
     return {
       ...counts,
       total: state.partitions.liveRows,
-      offline: offlineCount(state),
+      offline: state.partitions.leaderless,
       countedMs: this.#last?.wallMs ?? null,
     };
   }

@@ -5,7 +5,6 @@ import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import { isDemoted } from '../../metadata/demotions.ts';
 import type { DefaultMinimums } from '../../metadata/min-isr.ts';
 import { maskSize } from '../../metadata/partitions/isr-mask.ts';
-import { isPaused } from '../../metadata/partitions/paused-partitions.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { NO_LEADER } from '../../metadata/records.ts';
 import type { BrokerRow } from '../console/api.ts';
@@ -49,7 +48,7 @@ export function countRows(
     const leader = partitions.leaderOf(row);
     const preferred = partitions.replicaAt(row, 0);
     let problems = 0;
-    if (leader === NO_LEADER && !isPaused(state, row)) problems |= PROBLEMS.offline;
+    if (leader === NO_LEADER) problems |= PROBLEMS.offline;
     else if (leader !== preferred && !isDemoted(state, preferred)) problems |= PROBLEMS.notPreferred;
     const replicas = partitions.replicaCountOf(row);
     // Replicas that are being added still copy the data.

@@ -44,28 +44,43 @@ function takeOverAfter(world: World, records: readonly MetadataRecord[]): void {
   world.write(records);
   world.maxDepartureMs = 1;
   world.activate();
+  runTasks(world);
+}
+
+function runTasks(world: World): void {
   while (world.controller.nextDeadlineMs() <= world.nowMs) world.tick();
+}
+
+/** A fenced broker 1 leads until then. Broker 2 sends heartbeats, unless it is fenced. */
+function endSession(world: World): void {
+  for (const ms of [world.options.brokerSessionTimeoutMs - 1, 1]) {
+    expect(partitionOf(world).leader).toBe(1);
+    world.nowMs += ms;
+    if (world.state.brokers.isActive(2)) world.run(heartbeat(world, 2));
+    runTasks(world);
+  }
 }
 
 test.each(['fenced', 'unregistered'])('elects from the ELR if Kafka has overlooked that the leader is %s', (how) => {
   const world = worldWith(true, { isr: [1], elr: [2] });
   const removal = { kind: 'UnregisterBroker', brokerId: 1, brokerEpoch: brokerEpochOf(world, 1) } as const;
   takeOverAfter(world, [how === 'fenced' ? fencing(world, 1) : removal]);
+  if (how === 'fenced') endSession(world);
   expect(partitionOf(world)).toMatchObject({ leader: 2, isr: [2], leaderRecoveryState: 'RECOVERED' });
 });
 
 test.each([true, false])('waits for an overlooked leader that has the only complete replica (ELR: %s)', (hasElr) => {
   const world = worldWith(hasElr, { isr: [1] });
   takeOverAfter(world, [fencing(world, 1)]);
+  endSession(world);
   expect(partitionOf(world).leader).toBe(-1);
-  world.nowMs += 1_000;
-  expect(world.tick()).toBeNull();
   world.run(heartbeat(world, 1));
   expect(partitionOf(world)).toMatchObject({ leader: 1, isr: [1] });
 });
 
-test('remembers the last member of an ISR whose members were all fenced before they left it', () => {
+test('remembers the last leader of an ISR whose members were all fenced before they left it', () => {
   const world = worldWith(true, {});
   takeOverAfter(world, [fencing(world, 1), fencing(world, 2)]);
-  expect(partitionOf(world)).toMatchObject({ leader: -1, isr: [], elr: [1, 2], lastKnownElr: [2] });
+  endSession(world);
+  expect(partitionOf(world)).toMatchObject({ leader: -1, isr: [], elr: [1, 2], lastKnownElr: [1] });
 });

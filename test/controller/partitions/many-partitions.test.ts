@@ -67,13 +67,13 @@ describe('a crashed broker with many partitions', () => {
   });
 
   test.each([
-    ['it has few partitions', MANY.slice(0, 9), ['t0']],
-    ['no topic is known to be busy', MANY, []],
-    ['it has the only replica of the busy topic', [[1], ...MANY], ['t0']],
-  ])('leaves all at once if %s', (_, replicas, busy) => {
+    ['it has few partitions', MANY.slice(0, 9), ['t0'], 0],
+    ['no topic is known to be busy', MANY, [], 0],
+    ['it has the only replica of the busy topic', [[1], ...MANY], ['t0'], 1],
+  ])('leaves at once all that others can lead if %s', (_, replicas, busy, kept) => {
     const nodes = nodesWith(replicas, busy);
     crash(nodes);
-    expect([nodes.fenced, nodes.world.state.partitions.leadsOf(1)]).toEqual([[1], 0]);
+    expect([nodes.fenced, nodes.world.state.partitions.leadsOf(1)]).toEqual([[1], kept]);
   });
 
   test('first leaves the busiest topics that fit as a whole', () => {
@@ -203,15 +203,15 @@ describe('a sick broker with many partitions', () => {
     expect([left(nodes).length, nodes.fenced, nodes.isLockedOut(1)]).toEqual([MANY.length, [], false]);
   });
 
-  test('lets a quiet partition with a tail wait, also if another controller takes over during the head start', () => {
+  test('gives a quiet partition to its longest follower, also if another controller takes over during the head start', () => {
     const nodes = nodesWith(MANY, ['t16']);
-    nodes.tails.add('t0');
+    nodes.behind.add(2);
     nodes.inject({ kind: 'frozen', node: 1 });
     untilFirstChange(nodes);
     nodes.world.controller.deactivate();
     nodes.world.activate();
     nodes.pass(1_000);
-    expect([nodes.layout[0], left(nodes).length]).toEqual(['-1: 1,2,3', MANY.length - 1]);
+    expect([nodes.layout[0], left(nodes).length]).toEqual(['3: 2,3', MANY.length]);
   });
 
   test('has the forced move of a busy topic in its story', () => {

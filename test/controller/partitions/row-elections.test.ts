@@ -10,7 +10,6 @@ import { OtherMovers } from '../../../src/controller/operations/healing/other-mo
 import { RecentDeletions } from '../../../src/controller/operations/kept/recent-deletions.ts';
 import { AcceptableReplicas } from '../../../src/controller/partitions/acceptable-replicas.ts';
 import { BusyTopics } from '../../../src/controller/partitions/busy-topics.ts';
-import { FormerLeaders } from '../../../src/controller/partitions/former-leaders.ts';
 import { buildPartitionChange, type Election, goalOf } from '../../../src/controller/partitions/partition-change.ts';
 import { RowElections } from '../../../src/controller/partitions/row-elections.ts';
 import { TokenHmacs } from '../../../src/controller/security/token-hmacs.ts';
@@ -142,7 +141,6 @@ function contextOf({ state, options }: World) {
     isController: () => false,
     brokerClients: new BrokerClients(state),
     deletions: new RecentDeletions(state),
-    formerLeaders: new FormerLeaders(state),
     tokenHmacs: new TokenHmacs(),
     otherMovers: new OtherMovers(0),
     fileMinimums: null,

@@ -40,7 +40,6 @@ function settleMark(
   }
   const mayLead = end === 'RUNNING' || (!isUnproven(demotion) && runs.isUntouched(nodeId, runId, now.monotonicMs));
   if (!mayLead) return [mark(nodeId, UNPROVEN, demotion.sinceTimestampMs)];
-  returns.notePlannedAbsence(nodeId);
   returns.notePromotion(nodeId, now.monotonicMs);
   return [{ kind: 'BrokerDemotion', brokerId: nodeId, demotion: null }];
 }

@@ -13,40 +13,37 @@ export interface Dependents {
   readonly needing: Partitions;
   /** It is in their ISR or ELR, so it is known to have all their messages. */
   readonly complete: Partitions;
-  /** Another replica could lead them, but might lose messages. */
-  readonly staying: Partitions;
-  /** They may get another leader now. */
-  readonly movable: Partitions;
+  /** Another replica could lead them, but their topics are lossless. */
+  readonly lossless: Partitions;
+  /** It leads them, and no replica in sync is on a well broker. */
+  readonly withoutSuccessor: Partitions;
   /** Their leaders stay, and may drop a follower at the other end of a broken link. */
   readonly dropping: Partitions;
-  /** It must go on leading them, so it cannot be fenced. */
-  readonly pinning: Partitions;
-  /** A fencing would leave them without a leader, and that could break their transactions. */
-  readonly transactional: Partitions;
-  /** The leaderships that could move, up to a limit. */
+  /** The leaderships that may move, up to a limit. */
   readonly leaderships: Leadership[];
-  /** What the forced moves would cut off. */
+  /** What those moves would cut off. */
   readonly tails: LogTail[];
   /** Whether the broker was fenced when the count began. From then on, it can join neither ISR nor ELR. */
   readonly wasFenced: boolean;
+  /** How many partitions it led then. */
+  readonly leads: number;
 }
 
 export function noPartitions(): Partitions {
   return { count: 0, example: '' };
 }
 
-export function noDependents(wasFenced: boolean): Dependents {
+export function noDependents(wasFenced: boolean, leads: number): Dependents {
   return {
     needing: noPartitions(),
     complete: noPartitions(),
-    staying: noPartitions(),
-    movable: noPartitions(),
+    lossless: noPartitions(),
+    withoutSuccessor: noPartitions(),
     dropping: noPartitions(),
-    pinning: noPartitions(),
-    transactional: noPartitions(),
     leaderships: [],
     tails: [],
     wasFenced,
+    leads,
   };
 }
 

@@ -5,7 +5,7 @@
  * 1. A node without a broker is not believed against a node that gets responses.
  * 2. A link is slow only if both ends respond promptly to their own nodes. Otherwise a broker may be busy, and its load
  *    would only make the next broker slow.
- * 3. A fault forces moves only if connections fail, and no broker at its ends may have paused.
+ * 3. Leaderships move only if connections fail, and if the machine is lost or no broker at the ends may have paused.
  * 4. If only two nodes are left, nothing shows which end of their slow link is at fault.
  */
 import type { BrokerSighting, ReportNodeCommand } from '../../../schema/commands/commands.ts';
@@ -48,13 +48,15 @@ export function findOnLinks(views: Views, around: Circumstances): Finding {
   const isProven = worst.isStall ? isBlocked || symptom === 'LOST' : isSlowBothWays;
   const failing = incoming.filter(({ sighting }) => sighting.isUnreachable === true);
   const isPortBlocked = symptom === 'UNREACHABLE' && !mayPass && failing.length > 1;
+  const isDown = symptom === 'LOST' && isBlocked;
+  const mandateAtStall = isDown || (isBlocked && !mayPass) ? 'MOVES' : 'AFTER_LOCK_OUT'; // invariant 3
   return {
     ...observation(brokerId, symptom, worst.forMs, seen),
     isCertain: (worst.value >= 1 && isProven) || (isPortBlocked && worst.forMs >= around.blockedPortMs),
-    mandate: isBlocked && !mayPass ? 'FORCED_MOVES' : 'SAFE_MOVES', // invariant 3
+    mandate: worst.isStall ? mandateAtStall : 'NOTHING',
     blocked: isBlocked ? 'REPLICAS' : null,
     peers,
-    isDown: symptom === 'LOST' && isBlocked,
+    isDown,
     mayServeBrokers: symptom !== 'LOST' && !links.some(({ witness }) => witness.hasBroker),
   };
 }

@@ -1,11 +1,11 @@
 /**
- * Compares the logs of a sick leader with those of its followers. The nodes read them, and report where they end.
+ * Has the nodes read where the logs of a sick leader and its followers end, and save the tails.
  *
  * Invariants:
- * 1. No log is read before the leader's node has locked its clients out. So the leader's files have every message that
- *    it will ever acknowledge.
- * 2. The result holds only during that same lock-out, and only while the leader's node confirms it.
- * 3. It holds only for the leadership in which it was read.
+ * 1. If the leader's logs are read, no log is read before its node has locked its clients out. So the leader's files
+ *    have every message that it will ever acknowledge.
+ * 2. The leader's ends hold only during that same lock-out, and only while its node confirms it.
+ * 3. An end holds only for the leadership in which it was read.
  */
 import type {
   ComparedLog,
@@ -15,24 +15,26 @@ import type {
   ReportNodeReply,
 } from '../../../schema/commands/commands.ts';
 import { LOCK_OUT_LEASE_MS } from '../../../schema/stalls.ts';
+import type { TailStart } from './successor.ts';
 
 /** A disk that hangs may block reads too. So a node gets this long to read logs or to save tails. */
-export const ORDER_TIMEOUT_MS = 1_500;
+const ORDER_TIMEOUT_MS = 1_500;
 /** A change must be committed before the node's lease ends. */
 const CONFIRMED_MS = LOCK_OUT_LEASE_MS - 1_000;
 
-/** A partition that the sick broker leads, or that waits for it. */
+/** A leadership that the sick broker may lose. */
 export interface Leadership extends ComparedLog {
-  /** The last one in which the sick broker has led. */
   readonly leaderEpoch: number;
   /** The brokers that could lead instead, the best first. */
-  readonly successors: readonly number[];
+  readonly successors: readonly [number, ...number[]];
 }
 
-/** What a follower lacks of the messages that the leader may have acknowledged. */
-export type Difference = { readonly kind: 'none' | 'unknown' } | ({ readonly kind: 'tail' } & TailStart);
-
-export type TailStart = Pick<LogTail, 'fromOffset' | 'fromEpoch'>;
+export interface ComparisonOrder {
+  readonly orderId: number;
+  readonly leaderId: number;
+  /** False: the leader's node is lost or cannot lock clients out, so only the followers' logs are read. */
+  readonly readsLeader: boolean;
+}
 
 interface Saving {
   readonly orderId: number;
@@ -42,6 +44,7 @@ interface Saving {
 }
 
 export class LogComparison {
+  readonly readsLeader: boolean;
   readonly #leaderId: number;
   readonly #orderId: number;
   readonly #untilMs: number;
@@ -53,15 +56,20 @@ export class LogComparison {
   #isBroken = false;
   #saving: Saving | null = null;
 
-  /** `leaderships` name only the successors whose nodes can read logs. */
-  constructor(leaderId: number, leaderships: readonly Leadership[], orderId: number, nowMs: number) {
+  constructor(
+    { orderId, leaderId, readsLeader }: ComparisonOrder,
+    leaderships: readonly Leadership[],
+    canRead: (nodeId: number) => boolean,
+    nowMs: number,
+  ) {
+    this.readsLeader = readsLeader;
     this.#leaderId = leaderId;
     this.#orderId = orderId;
     // Each log may take a further millisecond.
     this.#untilMs = nowMs + ORDER_TIMEOUT_MS + leaderships.length;
     for (const { topic, topicId, partition, leaderEpoch, successors } of leaderships) {
       this.#leaderEpochs.set(nameOf({ topic, partition }), leaderEpoch);
-      for (const nodeId of [leaderId, ...successors]) {
+      for (const nodeId of [...(readsLeader ? [leaderId] : []), ...successors.filter(canRead)]) {
         const logs = this.#unread.get(nodeId) ?? [];
         logs.push({ topic, topicId, partition });
         this.#unread.set(nodeId, logs);
@@ -81,7 +89,7 @@ export class LogComparison {
   /** Whether the controller still waits for a node to lock clients out, to read logs, or to save tails. */
   isPending(nowMs: number): boolean {
     if (this.#saving?.isConfirmed === false && nowMs < this.#saving.untilMs) return true;
-    return nowMs < this.#untilMs && (this.#lockOut === null || this.#unread.size > 0);
+    return nowMs < this.#untilMs && this.#unread.size > 0;
   }
 
   /** Whether the leader's node was told to save all these tails. */
@@ -97,17 +105,12 @@ export class LogComparison {
     return this.#saving?.isConfirmed === true;
   }
 
-  /** Whether the node has not saved the tails in time. It may still do so. */
-  hasFailedToSave(nowMs: number): boolean {
-    return this.#saving?.isConfirmed === false && nowMs >= this.#saving.untilMs;
-  }
-
   orderSaving(tails: readonly LogTail[], orderId: number, nowMs: number): void {
     this.#saving = { orderId, tails, untilMs: nowMs + ORDER_TIMEOUT_MS, isConfirmed: false };
   }
 
   ordersFor(nodeId: number): Pick<ReportNodeReply, 'readEnds' | 'saveTails'> {
-    const logs = this.#lockOut === null ? undefined : this.#unread.get(nodeId); // invariant 1
+    const logs = this.readsLeader && this.#lockOut === null ? undefined : this.#unread.get(nodeId); // invariant 1
     const saving = nodeId === this.#leaderId && this.#saving?.isConfirmed === false ? this.#saving : null;
     return {
       ...(logs !== undefined && { readEnds: { orderId: this.#orderId, logs } }),
@@ -118,7 +121,7 @@ export class LogComparison {
   /** Returns whether the report has new evidence. */
   noteReport({ nodeId, lockOutId, logEnds, savedOrderId }: ReportNodeCommand, nowMs: number): boolean {
     const wasLockedOut = this.isLockedOut(nowMs);
-    if (nodeId === this.#leaderId) {
+    if (nodeId === this.#leaderId && this.readsLeader) {
       this.#isBroken ||= this.#lockOut !== null && this.#lockOut.id !== lockOutId; // invariant 2
       if (lockOutId !== undefined) this.#lockOut = { id: lockOutId, confirmedMs: nowMs };
     }
@@ -133,29 +136,17 @@ export class LogComparison {
     return hasEnds || hasSaved || wasLockedOut !== this.isLockedOut(nowMs);
   }
 
-  differenceOf(leadership: Leadership, followerId: number, nowMs: number): Difference {
+  /** undefined: the end of that broker's log is not known. */
+  endAt(leadership: Leadership, brokerId: number, nowMs: number): ComparedLogEnd | undefined {
     const name = nameOf(leadership);
-    const isValid = this.isLockedOut(nowMs) && this.#leaderEpochs.get(name) === leadership.leaderEpoch; // invariant 3
-    const [leader, follower] = [this.#leaderId, followerId].map((nodeId) => this.#ends.get(nodeId)?.get(name));
-    return isValid ? differenceBetween(leader, follower) : { kind: 'unknown' };
+    if (this.#leaderEpochs.get(name) !== leadership.leaderEpoch) return undefined; // invariant 3
+    if (brokerId === this.#leaderId && !this.isLockedOut(nowMs)) return undefined; // invariant 2
+    return this.#ends.get(brokerId)?.get(name);
   }
 }
 
-/** undefined: that log was not read. */
-export function differenceBetween(
-  leader: ComparedLogEnd | undefined,
-  follower: ComparedLogEnd | undefined,
-): Difference {
-  if (leader === undefined || follower === undefined) return { kind: 'unknown' };
-  // A follower with an older epoch has not truncated its log yet, so its offsets may be those of other messages.
-  const hasAll = follower.endOffset >= leader.plainEndOffset && follower.endEpoch >= leader.plainEpoch;
-  if (hasAll) return { kind: 'none' };
-  const fromEpoch = follower.endEpoch < leader.endEpoch ? follower.endEpoch + 1 : undefined;
-  return { kind: 'tail', fromOffset: follower.endOffset, fromEpoch };
-}
-
 /** Infinite: the follower has reached the leader's last epoch. */
-export function firstEpochOf({ fromEpoch }: TailStart): number {
+function firstEpochOf({ fromEpoch }: TailStart): number {
   return fromEpoch ?? Number.POSITIVE_INFINITY;
 }
 

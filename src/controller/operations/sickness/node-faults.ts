@@ -7,11 +7,12 @@
  * 3. A flush that waits shows a hung device for as long as the broker has been stuck too. Its heartbeats do not count
  *    against that, because they need no disk.
  * 4. Appends that are slow while a flush waits at an idle device count as stuck. Linux still lets a few writes through.
+ * 5. A slow disk never hides a hang, because only a hang lets the controller act.
  */
 import type { DiskSighting, ReportNodeCommand } from '../../../schema/commands/commands.ts';
 import { allDisksHungMs, isStallOfDisk, LASTING_MS } from '../../../schema/stalls.ts';
 import { NOTABLE, type Severity, severityOfHang } from './severity.ts';
-import { type Finding, observation, type Symptom, secondsText } from './symptoms.ts';
+import { type Finding, isSlow, observation, type Symptom, secondsText } from './symptoms.ts';
 import { type Circumstances, linkText, MAX_SEEN, type Views } from './views.ts';
 
 export function findOnOwnNode(
@@ -27,7 +28,7 @@ export function findOnOwnNode(
   const stalls = disks.flatMap((disk) => stallOf(disk, brokerStuckMs) ?? []);
   const [worst] = stalls
     .map((disk) => ({ disk, severity: severityOfHang(disk, around.stallMs) }))
-    .sort((a, b) => b.severity.value - a.severity.value);
+    .sort((a, b) => Number(isHung(b.severity)) - Number(isHung(a.severity)) || b.severity.value - a.severity.value);
   // A JVM also stands still while one of its threads waits for a busy disk.
   const mayBeFrozen = views?.defenders.length === 0 && !appends.some(({ isBusy }) => isBusy === true);
   const frozenMs = mayBeFrozen ? Math.min(views.own?.waitingMs ?? 0, around.lifelessMs(brokerId)) : 0; // invariant 1
@@ -37,16 +38,22 @@ export function findOnOwnNode(
   const findingOf = (symptom: Symptom, { value, forMs }: Severity, seen: string): Finding => ({
     ...observation(brokerId, symptom, forMs, [seen, ...(views?.incoming ?? []).slice(0, MAX_SEEN).map(linkText)]),
     isCertain: value >= 1,
-    mandate: 'SAFE_MOVES',
+    mandate: isSlow({ symptom }) ? 'NOTHING' : 'AFTER_LOCK_OUT',
     hungMs: Math.max(frozenMs, ...stalls.map(({ waitingMs }) => waitingMs)),
     isDown: symptom === 'FROZEN' || (symptom === 'DISK_HUNG' && stuckMs >= around.stallMs),
   });
   // A hung disk soon blocks the broker's threads too. It is the cause, so it comes first.
-  if (worst !== undefined && worst.severity.value >= Math.max(NOTABLE, Math.min(1, frozen.value))) {
+  const isCause = (disk: Severity): boolean =>
+    isHung(frozen) ? isHung(disk) : disk.value >= Math.max(NOTABLE, frozen.value); // invariant 5
+  if (worst !== undefined && isCause(worst.severity)) {
     const { disk, severity } = worst;
     return findingOf(severity.isStall ? 'DISK_HUNG' : 'DISK_SLOW', severity, diskText(brokerId, disk, severity));
   }
   return frozen.value < NOTABLE ? null : findingOf('FROZEN', frozen, ownText(brokerId, frozenMs));
+}
+
+function isHung({ isStall, value }: Severity): boolean {
+  return isStall && value >= 1;
 }
 
 /** Invariant 4. */

@@ -2,7 +2,7 @@
  * What a node must do about sick brokers. The orders travel in the replies to its reports.
  *
  * Invariants:
- * 1. Clients are locked out during a comparison, while a fenced broker hangs, and after a move from a blocked port.
+ * 1. Clients are locked out while the leader's logs are compared, while a fenced broker hangs, and after a move from a blocked port.
  * 2. Afterwards the node learns which metadata its broker must have applied first. A controller that does not know the
  *    change names all of its log.
  * 3. The other brokers' connections are ended only when their requests have another broker to go to.
@@ -21,12 +21,12 @@ const DISCONNECT_FOR_MS = 5_000;
 
 export type NodeOrders = Pick<
   ReportNodeReply,
-  'end' | 'lockOutEpoch' | 'letIn' | 'readEnds' | 'saveTails' | 'needsReading' | 'disconnectFrom'
+  'end' | 'lockOutEpoch' | 'letIn' | 'readEnds' | 'saveTails' | 'disconnectFrom'
 >;
 
 /** For a node with a broker. */
 export function nodeOrders(decision: Decision, { nodeId, lockOutId }: ReportNodeCommand): NodeOrders {
-  const { state, sickness, now } = decision;
+  const { state, sickness } = decision;
   const own = sickness.caseOf(nodeId);
   const cases = sickness.sidelinedIds.flatMap((brokerId) => sickness.caseOf(brokerId) ?? []);
   const disconnectFrom = cases
@@ -40,7 +40,6 @@ export function nodeOrders(decision: Decision, { nodeId, lockOutId }: ReportNode
     ...(locksOut && { lockOutEpoch: own.brokerEpoch }),
     ...(!locksOut && lockOutId !== undefined && { letIn: letInOrder(decision, nodeId, own) }),
     ...comparisons.find((orders) => orders?.readEnds !== undefined || orders?.saveTails !== undefined),
-    ...(sickness.needsReadingOf(nodeId, now.monotonicMs) && { needsReading: true }),
     ...(disconnectFrom.length > 0 && { disconnectFrom }),
   };
 }
@@ -48,7 +47,7 @@ export function nodeOrders(decision: Decision, { nodeId, lockOutId }: ReportNode
 /** Invariant 1. */
 function mustLockOut({ state, now }: Decision, { brokerId, removal, mandate, finding }: SickCase): boolean {
   if (finding.blocked === 'CLIENTS') return mandate !== 'NOTHING' && needsLateLockOut(removal, now.monotonicMs);
-  if (removal.comparison !== null) return true;
+  if (removal.comparison?.readsLeader === true) return true;
   return mandate !== 'NOTHING' && isHang(finding) && state.brokers.get(brokerId)?.fenced === true;
 }
 

@@ -18,13 +18,11 @@ const KEEP_MS = 60_000;
 
 interface Entry {
   readonly report: ReportNodeCommand;
-  readonly idempotentTopics: ReadonlySet<string>;
   readonly untilMs: number;
 }
 
 export class NodeReports {
   readonly #entries = new Map<number, Entry>();
-  readonly #controllersWithoutPauses = new Set<number>();
   readonly #last = new Map<number, { readonly report: ReportNodeCommand; readonly atMs: number }>();
   #lastOrderId = 0;
 
@@ -34,31 +32,17 @@ export class NodeReports {
     return this.#lastOrderId;
   }
 
-  /** `intervalMs`: when the node reports again if it sees no delay. Returns whether it names more idempotent topics. */
-  note(report: ReportNodeCommand, intervalMs: number, nowMs: number): boolean {
+  /** `intervalMs`: when the node reports again if it sees no delay. */
+  note(report: ReportNodeCommand, intervalMs: number, nowMs: number): void {
     // A node that sees a delay reports five times a second, and soon notices when the fault has ended.
     const validMs = hasDelay(report) ? RECOVERY_SPREAD_MS : VALID_INTERVALS * intervalMs;
-    const idempotentTopics = new Set(report.hasBroker ? report.idempotentTopics : []);
-    const hasMore = idempotentTopics.size > (this.#entries.get(report.nodeId)?.idempotentTopics.size ?? 0);
-    this.#entries.set(report.nodeId, { report, idempotentTopics, untilMs: nowMs + validMs });
+    this.#entries.set(report.nodeId, { report, untilMs: nowMs + validMs });
     this.#last.set(report.nodeId, { report, atMs: nowMs });
-    return hasMore;
   }
 
   /** The reports that have not expired. */
   current(nowMs: number): readonly ReportNodeCommand[] {
     return [...this.#entries.values()].flatMap(({ report, untilMs }) => (untilMs > nowMs ? [report] : []));
-  }
-
-  /** Whether the node has found only batches of idempotent producers at the ends of its replicas of the topic. */
-  isIdempotent(nodeId: number, topic: string): boolean {
-    return this.#entries.get(nodeId)?.idempotentTopics.has(topic) === true;
-  }
-
-  /** Whether the node has named its idempotent topics, or cannot do so. */
-  hasRead(nodeId: number): boolean {
-    const report = this.#entries.get(nodeId)?.report;
-    return report?.hasBroker !== true || report.idempotentTopics !== undefined;
   }
 
   canReadEnds(nodeId: number): boolean {
@@ -76,23 +60,8 @@ export class NodeReports {
     return this.#entries.get(nodeId)?.report.canLockOut === true;
   }
 
-  canAwaitMetadata(nodeId: number): boolean {
-    return this.#last.get(nodeId)?.report.canAwaitMetadata === true;
-  }
-
   isLockedOut(nodeId: number): boolean {
     return this.#entries.get(nodeId)?.report.lockOutId !== undefined;
-  }
-
-  /** False if a controller is known to run release 0.5 or older. */
-  get doAllControllersEndPauses(): boolean {
-    return this.#controllersWithoutPauses.size === 0;
-  }
-
-  /** For each report of a controller's node, also while the probes are off. */
-  noteRelease({ nodeId, canAwaitMetadata }: ReportNodeCommand): void {
-    if (canAwaitMetadata === undefined) this.#controllersWithoutPauses.add(nodeId);
-    else this.#controllersWithoutPauses.delete(nodeId);
   }
 
   /** Whether another node has had a response from the broker within this time, and could still connect to it. */

@@ -45,7 +45,7 @@ export class OutsideSigns {
       const isCertain = (sessions.get(brokerId)?.lastContactMs ?? 0) - noticedMs >= QUIET_MS; // invariant 1
       const sightings = reports.flatMap(({ brokers }) => brokers.filter((one) => one.brokerId === brokerId));
       const isStuck = sightings.length > 0 && sightings.every(({ waitingMs }) => waitingMs >= LASTING_MS);
-      const mandate = isStuck ? 'FORCED_MOVES' : 'NOTHING'; // invariant 2
+      const mandate = isStuck ? 'MOVES' : 'NOTHING'; // invariant 2
       return [{ ...observation(brokerId, 'METADATA_STALLED', forMs, [seen]), isCertain, mandate }];
     });
   }

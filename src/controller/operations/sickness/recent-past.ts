@@ -1,8 +1,7 @@
 /** What one active controller remembers of the last moments of each broker. One report alone can mislead. */
 import type { ReportNodeCommand } from '../../../schema/commands/commands.ts';
-import { URGENT_FOR_MS } from '../../../schema/stalls.ts';
 import { isDelayed } from './node-reports.ts';
-import { type Finding, isHang, isSlow, QUIET_MS } from './symptoms.ts';
+import { type Finding, isHang, QUIET_MS } from './symptoms.ts';
 
 /** The queue of a busy broker is empty now and then. */
 const BUSY_MS = 5_000;
@@ -10,10 +9,6 @@ const BUSY_MS = 5_000;
 const WAKE_UP_MS = 1_500;
 /** For so long from the start of a symptom, nodes expect orders. */
 const ORDERS_FOR_MS = 5_000;
-/** The load reaches the next broker within this time. */
-const FOLLOW_MS = 30_000;
-/** Once the load is known as the cause, it is for this long after its last symptom. */
-const LOAD_MS = 600_000;
 const LONG_AGO = Number.NEGATIVE_INFINITY;
 
 export class RecentPast {
@@ -24,11 +19,7 @@ export class RecentPast {
   readonly #slowMs = new Map<number, number>();
   readonly #pausedMs = new Map<number, number>();
   readonly #silentMs = new Map<number, number>();
-  readonly #suspectedMs = new Map<number, number>();
   readonly #lockedOutMs = new Map<number, number>();
-  /** When each broker was last sidelined with a symptom that the load can cause. */
-  readonly #relievedMs = new Map<number, number>();
-  #loadMs = LONG_AGO;
   #stalledMs = LONG_AGO;
 
   constructor(sinceMs: number) {
@@ -62,20 +53,6 @@ export class RecentPast {
     return nowMs - this.#stalledMs < QUIET_MS;
   }
 
-  /** The brokers with a new symptom, however short, whose own logs may not be known. */
-  suspects(nowMs: number): readonly number[] {
-    return [...this.#suspectedMs].flatMap(([brokerId, atMs]) => (nowMs - atMs < QUIET_MS ? [brokerId] : []));
-  }
-
-  /** Whether another broker has just lost such a symptom together with its leaderships. */
-  followsLoad(finding: Finding, nowMs: number): boolean {
-    if (!isSlow(finding)) return false;
-    if (nowMs - this.#loadMs < LOAD_MS) return true;
-    return [...this.#relievedMs].some(
-      ([id, atMs]) => id !== finding.brokerId && atMs < nowMs && nowMs - atMs < FOLLOW_MS,
-    );
-  }
-
   noteArrival(brokerId: number, nowMs: number): void {
     this.#arrivedMs.set(brokerId, nowMs);
   }
@@ -96,24 +73,7 @@ export class RecentPast {
       const { brokerId, symptom, mandate, blocked, forMs } = finding;
       if (symptom === 'LOST' || symptom === 'FROZEN') this.#pausedMs.set(brokerId, nowMs);
       if (mandate === 'NOTHING') continue;
-      // Only the logs of a frozen broker can surely be read. A hung device blocks reads too.
-      if (symptom !== 'FROZEN' && forMs < URGENT_FOR_MS) this.#suspectedMs.set(brokerId, nowMs);
       if ((isHang(finding) || blocked !== null) && forMs < ORDERS_FOR_MS) this.#stalledMs = nowMs;
     }
-  }
-
-  /** Notes that a broker is sidelined, and still has this symptom. */
-  noteRelief(finding: Finding, nowMs: number): void {
-    if (isSlow(finding)) this.#relievedMs.set(finding.brokerId, nowMs);
-    else this.#relievedMs.delete(finding.brokerId);
-  }
-
-  noteLoad(nowMs: number): void {
-    this.#loadMs = nowMs;
-  }
-
-  forgetLoad(): void {
-    this.#relievedMs.clear();
-    this.#loadMs = LONG_AGO;
   }
 }

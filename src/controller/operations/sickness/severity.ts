@@ -5,7 +5,7 @@ import type { BrokerSighting, Delay } from '../../../schema/commands/commands.ts
 export const NOTABLE = 1 / 3;
 /** Slowness must last this many times as long as a stall. */
 const SLOW_FACTOR = 2.5;
-/** So must the stall of a process or a disk. A change of leaders costs clients more than a pause of a second. */
+/** So must the stall of a process or a disk. A change of leaders costs clients more than a short pause. */
 const HANG_FACTOR = 1.5;
 
 export interface Severity {
@@ -17,7 +17,8 @@ export interface Severity {
 
 /** For a process or a disk. */
 export function severityOfHang(delay: Delay, stallMs: number): Severity {
-  return stallOrSlowness(delay, delay.waitingMs / (HANG_FACTOR * stallMs), stallMs);
+  const value = delay.waitingMs / (HANG_FACTOR * stallMs);
+  return value >= 1 ? { value, isStall: true, forMs: delay.waitingMs } : stallOrSlowness(delay, value, stallMs);
 }
 
 /**

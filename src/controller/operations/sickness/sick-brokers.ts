@@ -4,18 +4,15 @@
  *
  * Invariants:
  * 1. At most a third of the brokers are sidelined, or one. If more show symptoms, none is added.
- * 2. A broker returns only when it has stayed well, and later after each relapse. It returns early for a broker whose
- *    sickness the load cannot have caused.
+ * 2. A broker returns only when it has stayed well, and later after each relapse.
  * 3. A case ends with the broker's registration. It also ends with its process, unless a disk is the cause.
- * 4. If slowness follows the leaderships to the next broker, the load is its cause, and no broker is sidelined for it.
+ * 4. No broker is sidelined for being slow.
  * 5. While no node sees a delay and no broker is sick, nothing is due.
  * 6. When a fault of too many brokers ends, the last one to recover is not blamed for it.
  * 7. A lock-out makes the probes of other nodes fail. Meanwhile they neither start nor end a symptom.
- * 8. A partition waits for its fenced leader no longer than it would on Kafka: until that broker's session ends.
  */
 
 import type { BrokerRegistration } from '../../../metadata/brokers.ts';
-import { isDemoted } from '../../../metadata/demotions.ts';
 import type { ReportNodeCommand, Sickness } from '../../../schema/commands/commands.ts';
 import type { BrokerReturns } from '../../brokers/broker-returns.ts';
 import { maxSidelined } from '../../brokers/common-faults.ts';
@@ -31,14 +28,13 @@ import {
   wouldServe,
 } from './circumstances.ts';
 import { diagnose } from './diagnosis.ts';
-import { ORDER_TIMEOUT_MS } from './log-comparison.ts';
 import { hasDelay, NodeReports } from './node-reports.ts';
 import { OutsideSigns } from './outside-signs.ts';
 import { RecentPast } from './recent-past.ts';
 import { Relapses } from './relapses.ts';
 import { endAfterMs, type Restraint, SickCase, type Treatment } from './sick-case.ts';
 import { storyOf } from './story.ts';
-import { type Finding, isHang, isOnLinks, MANDATES, RECOVERY_SPREAD_MS } from './symptoms.ts';
+import { type Finding, isHang, isOnLinks, isSlow, MANDATES, RECOVERY_SPREAD_MS } from './symptoms.ts';
 import { reportIntervalMs } from './watch-plan.ts';
 
 /** The shortest time between two examinations, and the longest while a broker is sick. */
@@ -103,6 +99,10 @@ export class SickBrokers implements SicknessView {
     return this.caseOf(brokerId)?.isSidelined === true;
   }
 
+  showsSymptom(brokerId: number): boolean {
+    return this.caseOf(brokerId)?.hasSymptom === true && settingRestraintOf(this.#context.options) === null;
+  }
+
   /** Whether a heartbeat must not unfence the broker. */
   isHeldFenced(brokerId: number): boolean {
     // An earlier controller has fenced it, and this one does not know yet whether it still hangs.
@@ -115,22 +115,6 @@ export class SickBrokers implements SicknessView {
     return sick?.finding.symptom === 'DISK_HUNG' && sick.isAtRest;
   }
 
-  /** Until when partitions without a leader wait for this member of their ISR (invariant 8). */
-  awaitedUntilMs(brokerId: number): number {
-    const comparison = this.caseOf(brokerId)?.removal.comparison ?? null;
-    if (comparison === null) return isDemoted(this.#context.state, brokerId) ? 0 : this.#sessionEndMs(brokerId);
-    // `sidelining.ts` ends the wait sooner, when the tails are saved.
-    return this.#sessionEndMs(brokerId) + ORDER_TIMEOUT_MS;
-  }
-
-  /** Whether a hung broker would have lost its leaderships on Kafka by now, or the operator has demoted it. */
-  isOverdue(brokerId: number, nowMs: number): boolean {
-    const { state } = this.#context;
-    if (state.brokers.get(brokerId)?.fenced !== true)
-      return hasMissedSession(this.#context, this.#past, brokerId, nowMs);
-    return nowMs >= this.#sessionEndMs(brokerId) || isDemoted(state, brokerId);
-  }
-
   /** Whether nodes must report often, because the replies may soon have orders for them. */
   expectsOrders(nowMs: number): boolean {
     if (settingRestraintOf(this.#context.options) !== null) return false;
@@ -139,21 +123,11 @@ export class SickBrokers implements SicknessView {
     return this.#past.hasNewStall(nowMs) || [...this.#cases.values()].some(({ isAtRest }) => !isAtRest);
   }
 
-  /** Whether the node's broker may have to take leaderships without a comparison. The node must then read its logs. */
-  needsReadingOf(nodeId: number, nowMs: number): boolean {
-    const { state, options } = this.#context;
-    const mayLead = (brokerId: number): boolean => brokerId !== nodeId && state.partitions.inIsrOf(brokerId) > 0;
-    if (settingRestraintOf(options) !== null) return false;
-    return this.#past.suspects(nowMs).some(mayLead);
-  }
-
   noteReport(report: ReportNodeCommand, now: Now): void {
     const nowMs = now.monotonicMs;
-    const hasTopics = this.reports.note(report, reportIntervalMs(this.#context.state.brokers), nowMs);
-    for (const { removal } of this.#cases.values()) {
-      const hasEvidence = report.hasBroker && removal.comparison?.noteReport(report, nowMs) === true;
-      if (hasEvidence || hasTopics) removal.dueMs = 0;
-    }
+    this.reports.note(report, reportIntervalMs(this.#context.state.brokers), nowMs);
+    for (const { removal } of this.#cases.values())
+      if (report.hasBroker && removal.comparison?.noteReport(report, nowMs) === true) removal.dueMs = 0;
     this.#past.noteReport(report, nowMs);
     const isDelayed = hasDelay(report) || report.lockOutId !== undefined;
     const sick = this.caseOf(report.nodeId);
@@ -177,7 +151,6 @@ export class SickBrokers implements SicknessView {
   notePromotion(brokerId: number, nowMs: number): void {
     this.#relapses.forget(brokerId);
     this.#signs.forget(brokerId);
-    this.#past.forgetLoad();
     const sick = this.#cases.get(brokerId);
     if (sick === undefined) return;
     sick.notePromotion();
@@ -202,7 +175,6 @@ export class SickBrokers implements SicknessView {
     for (const sick of this.#cases.values()) {
       sick.update(findings.get(sick.brokerId) ?? null, limitFactorOf(reports), now);
       if (sick.isOver(nowMs)) this.#release(sick, nowMs);
-      else if (sick.mandate !== 'NOTHING' && !sick.isPromoted) this.#past.noteRelief(sick.finding, nowMs);
     }
     this.#sidelineWithinLimit([...findings.values()], now);
     this.#notBeforeMs = Math.max(this.#notBeforeMs, nowMs + MIN_PAUSE_MS);
@@ -222,7 +194,7 @@ export class SickBrokers implements SicknessView {
     };
     const probed = diagnose(reports, circumstancesOf(this.#context, memory, limitFactorOf(reports), nowMs))
       .flatMap((finding) => this.#despiteLockOut(finding, nowMs) ?? [])
-      .map((finding): Finding => (this.#hasLasted(finding, nowMs) ? { ...finding, mandate: 'FORCED_MOVES' } : finding));
+      .map((finding): Finding => (this.#hasLasted(finding, nowMs) ? { ...finding, mandate: 'MOVES' } : finding));
     const weightOf = ({ isCertain, mandate }: Finding): number => (isCertain ? MANDATES.indexOf(mandate) : -1);
     const all = [...this.#signs.findings(reports, nowMs), ...probed].sort((a, b) => weightOf(a) - weightOf(b));
     return new Map(all.map((finding) => [finding.brokerId, finding]));
@@ -237,19 +209,13 @@ export class SickBrokers implements SicknessView {
     return finding.isCertain ? finding : (earlier ?? finding);
   }
 
-  /** Whether a hang has lasted for so long that its partitions may wait no longer, or the operator has said so. */
+  /** Whether a hang has outlasted the clients' timeouts, or a session, after which Kafka needs no lock-out either. */
   #hasLasted(finding: Finding, nowMs: number): boolean {
-    const { brokerId, hungMs } = finding;
-    return hungMs >= endAfterMs(this.#context.options) || (isHang(finding) && this.isOverdue(brokerId, nowMs));
-  }
-
-  /** 0: the broker will not serve again with this registration, or does not want to. */
-  #sessionEndMs(brokerId: number): number {
-    const { state, sessions, options } = this.#context;
-    const [broker, session] = [state.brokers.get(brokerId), sessions.get(brokerId)];
-    if (broker === undefined || state.brokers.clusterKind() !== 'kafka' || isGone(this.#context, broker)) return 0;
-    if (session?.wantFence === true || session?.lacksDirectory === true) return 0;
-    return (session?.lastContactMs ?? this.#past.sinceMs) + options.brokerSessionTimeoutMs;
+    const { state, options } = this.#context;
+    if (!isHang(finding)) return false;
+    const isUnfenced = state.brokers.get(finding.brokerId)?.fenced === false;
+    const hasMissed = isUnfenced && hasMissedSession(this.#context, this.#past, finding.brokerId, nowMs);
+    return hasMissed || finding.hungMs >= endAfterMs(options);
   }
 
   /** Invariant 3. A broker whose session has expired is simply gone, unless its own node still sees it hang. */
@@ -269,6 +235,8 @@ export class SickBrokers implements SicknessView {
     this.#cases.delete(brokerId);
     const broker = state.brokers.get(brokerId);
     if (broker !== undefined && !isGone(this.#context, broker)) this.#recovered.push(brokerId);
+    // Its symptom may have held up the return of other brokers' leaderships.
+    returns.noteReplicaChange(nowMs);
     if (!sick.isSidelined) return;
     if (!sick.isPromoted) this.#relapses.noteReturn(brokerId, nowMs);
     // Every return of a leadership makes clients wait, so Kafka's switch holds for this one too.
@@ -302,21 +270,19 @@ export class SickBrokers implements SicknessView {
     const areTooMany = affected > limit || nowMs < this.#commonFaultUntilMs;
     for (const finding of waiting) {
       const isAlone = serving.length === 1 && servingIds.has(finding.brokerId);
-      this.#treat(finding, this.#restraintOf(finding, { isAlone, areTooMany }, nowMs), now);
+      this.#treat(finding, this.#restraintOf(finding, { isAlone, areTooMany }), now);
     }
     for (const sick of this.#cases.values())
       if (sick.isSidelined && !sick.hasSymptom && countOf(this.sidelinedIds) > limit) this.#release(sick, nowMs);
   }
 
-  #restraintOf(finding: Finding, others: { isAlone: boolean; areTooMany: boolean }, nowMs: number): Restraint | null {
-    const { state, options } = this.#context;
-    const bySetting = settingRestraintOf(options);
+  #restraintOf(finding: Finding, others: { isAlone: boolean; areTooMany: boolean }): Restraint | null {
+    const bySetting = settingRestraintOf(this.#context.options);
     if (bySetting !== null) return bySetting;
+    if (isSlow(finding)) return 'ONLY_SLOW'; // invariant 4
     if (finding.mandate === 'NOTHING') return 'SHOWS_LIFE';
     if (others.isAlone) return 'ONLY_BROKER';
-    if (others.areTooMany) return 'TOO_MANY';
-    const hasLoad = state.brokers.get(finding.brokerId)?.fenced === false;
-    return hasLoad && this.#past.followsLoad(finding, nowMs) ? 'FOLLOWS_LOAD' : null; // invariant 4
+    return others.areTooMany ? 'TOO_MANY' : null;
   }
 
   #treat(finding: Finding, restraint: Restraint | null, now: Now): void {
@@ -325,8 +291,6 @@ export class SickBrokers implements SicknessView {
       restraint === null
         ? { stage: 'SIDELINED', stayWellMs: this.#relapses.stayWellMs(brokerId, now.monotonicMs) }
         : { stage: 'REPORTED', restraint };
-    if (restraint === null) for (const id of [brokerId, ...finding.peers]) this.#context.returns.noteFault(id);
-    if (restraint === 'FOLLOWS_LOAD') this.#past.noteLoad(now.monotonicMs);
     const sick = this.#cases.get(brokerId);
     const broker = this.#context.state.brokers.get(brokerId);
     if (sick !== undefined) sick.treat(treatment);

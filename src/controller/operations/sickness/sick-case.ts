@@ -3,8 +3,8 @@
  *
  * Invariants:
  * 1. Leaderships move only while the last examination has confirmed the symptom.
- * 2. A broker stays fenced while it has its symptom, unless it still serves and a partition needs it, or the controller
- *    has given up on that symptom (`step-back.ts`).
+ * 2. A broker stays fenced while it has its symptom, unless it is only slow, or still serves and a partition needs it,
+ *    or the controller has given up on that symptom (`step-back.ts`).
  * 3. A node is told to end its broker only if that has hung for long, is fenced, and is in no ISR or ELR. The count
  *    that shows this began after the fencing.
  */
@@ -16,10 +16,19 @@ import type { LifeContext } from './circumstances.ts';
 import type { Dependents, Partitions } from './dependents.ts';
 import { newRemoval, type Removal } from './removal.ts';
 import { StepBack, type StepBackReason } from './step-back.ts';
-import { type Finding, isPause, type Mandate, QUIET_MS, RECOVERY_SPREAD_MS, rankOf, secondsText } from './symptoms.ts';
+import {
+  type Finding,
+  isPause,
+  isSlow,
+  type Mandate,
+  QUIET_MS,
+  RECOVERY_SPREAD_MS,
+  rankOf,
+  secondsText,
+} from './symptoms.ts';
 
 /** Why the controller does not act. */
-export type Restraint = 'REPORT_ONLY' | 'NO_FAST_FENCING' | 'SHOWS_LIFE' | 'FOLLOWS_LOAD' | 'TOO_MANY' | 'ONLY_BROKER';
+export type Restraint = 'REPORT_ONLY' | 'NO_FAST_FENCING' | 'SHOWS_LIFE' | 'ONLY_SLOW' | 'TOO_MANY' | 'ONLY_BROKER';
 
 /** `stayWellMs`: how long it must stay well before it returns. */
 export type Treatment =
@@ -27,7 +36,7 @@ export type Treatment =
   | { readonly stage: 'SIDELINED'; readonly stayWellMs: number }
   | { readonly stage: 'RECOVERING'; readonly stayWellMs: number };
 
-/** The partitions whose leaders were forced to change, and when the last one was. */
+/** The partitions whose new leaders may lack messages, and when the last one was. */
 export type Risk = Readonly<Partitions> & { readonly untilTimestampMs: number; readonly areAllSaved: boolean };
 
 /** What the last examination has found. `other`: another symptom, which has not lasted yet. */
@@ -125,9 +134,9 @@ export class SickCase {
   /** Invariant 2. Unless it has only paused, it must stay well first. Leaders wait for it once it is unfenced. */
   get mustStayFenced(): boolean {
     if (!this.isSidelined || this.stepBackReason !== null) return false;
-    if (isPause(this.#finding) && !this.#isPaused) return false;
+    if (isSlow(this.#finding) || (isPause(this.#finding) && !this.#isPaused)) return false;
     const found = this.#dependents;
-    return this.#finding.isDown || found === null || found.needing.count + found.staying.count === 0;
+    return this.#finding.isDown || found === null || found.needing.count + found.lossless.count === 0;
   }
 
   get endOrder(): EndOrder | null {
@@ -167,7 +176,7 @@ export class SickCase {
     this.#isAtRest = isAtRest;
   }
 
-  /** Notes a forced move of a partition. `isSaved`: its node has the tail. */
+  /** Notes a move that may lose messages. `isSaved`: its node has the tail. */
   noteRisk(name: string, isSaved: boolean, { wallMs }: Now): void {
     const { count = 0, example = name, areAllSaved = true } = this.#risk ?? {};
     this.#risk = { count: count + 1, example, areAllSaved: areAllSaved && isSaved, untilTimestampMs: wallMs };
@@ -214,7 +223,7 @@ export class SickCase {
   }
 }
 
-/** How long a broker may hang before it loses all leaderships, and its node ends it. */
+/** How long a broker may hang before it loses leaderships without a lock-out, and its node ends it. */
 export function endAfterMs({ sickBrokers, brokerSessionTimeoutMs }: ControllerOptions): number {
   return sickBrokers.endAfterMs > 0 ? sickBrokers.endAfterMs : Math.max(brokerSessionTimeoutMs, LASTING_MS);
 }

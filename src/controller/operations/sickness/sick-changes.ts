@@ -10,6 +10,7 @@
  */
 import { timeText } from '../../../base/text/time-text.ts';
 import type { BrokerRegistration } from '../../../metadata/brokers.ts';
+import type { PartitionChangeRecord } from '../../../metadata/records.ts';
 import { SYMPTOM_TEXTS } from '../../../schema/symptom-texts.ts';
 import { BatchBuilder } from '../../batch-builder.ts';
 import { registrationChange } from '../../brokers/broker-heartbeat.ts';
@@ -18,7 +19,6 @@ import type { Steps } from '../../outcome.ts';
 import { HEAD_START_MS } from '../../partitions/busy-topics.ts';
 import { lastBatch } from '../../partitions/row-scan.ts';
 import type { Decision } from '../context.ts';
-import { STAYS } from './move-risk.ts';
 import { nextStep } from './next-step.ts';
 import type { SickCase } from './sick-case.ts';
 import { SickReplicas } from './sick-replicas.ts';
@@ -44,15 +44,14 @@ export function* removalSteps(
       return;
     }
     const leadership = replicas.leadershipAt(row);
-    const asFollower = endsFenced ? STAYS : replicas.mediationAt(row);
-    const move = leadership === null ? asFollower : replicas.moveOf(row, leadership);
-    const drop = !endsFenced && move.kind === 'stays' ? replicas.dropAt(row) : null;
-    if (drop !== null) builder.addChange(drop);
-    if (first.size > 0 && !first.has(row) && replicas.isOrdinary(row, move)) return; // invariant 2
-    const change = endsFenced ? replicas.changeForFencing(row, move) : replicas.changeForMove(row, move);
-    if (change !== null) builder.addChange(change);
-    if (move.kind === 'forced')
+    const move = leadership === null ? null : replicas.moveOf(leadership);
+    if (move?.kind === 'risky')
       sick.noteRisk(replicas.nameAt(row), move.tail !== null && removal.comparison?.hasSaved === true, now);
+    if (first.size > 0 && !first.has(row) && (move === null || replicas.isOrdinary(row, move))) return; // invariant 2
+    let change: PartitionChangeRecord | null;
+    if (move !== null) change = replicas.changeForMove(row, move, endsFenced);
+    else change = endsFenced ? replicas.changeForFollower(row) : replicas.dropAt(row);
+    if (change !== null) builder.addChange(change);
   };
   removal.changedMs = now.monotonicMs;
   removal.changeOffset = decision.nextOffset;
@@ -69,7 +68,7 @@ export function* removalSteps(
   yield* lastBatch(builder);
 }
 
-/** The partitions that wait for the broker must not wait for its next heartbeat too. */
+/** The partitions that the broker still leads must not wait for its next heartbeat. */
 export function unfencingSteps(decision: Decision, broker: BrokerRegistration): Steps {
   decision.sickness.noteArrival(broker.brokerId, decision.now.monotonicMs);
   return arrivalSteps(decision, { ...broker, fenced: false }, registrationChange(broker, { fenced: false }));

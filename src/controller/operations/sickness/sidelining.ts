@@ -4,8 +4,7 @@
  *
  * Invariants:
  * 1. When `tick` returns null, `dueMs` is in the future.
- * 2. A comparison ends when nothing more can be done. Only that of a fenced, hung broker stays, for the partitions that
- *    wait.
+ * 2. A comparison ends when nothing more can be done.
  */
 
 import { assertNever, must } from '../../../base/assert.ts';
@@ -16,12 +15,11 @@ import type { ControllerContext, Decision } from '../context.ts';
 import { silentMs, wouldServe } from './circumstances.ts';
 import type { Dependents } from './dependents.ts';
 import { LogComparison } from './log-comparison.ts';
-import { attemptOf, nextStep, type Step } from './next-step.ts';
+import { attemptOf, nextStep, readsLeader, type Step } from './next-step.ts';
 import type { SickCase } from './sick-case.ts';
 import { removalSteps, unfencingSteps } from './sick-changes.ts';
 import type { Measure } from './step-back.ts';
 import { type Survey, survey } from './survey.ts';
-import { isHang } from './symptoms.ts';
 
 /** The pauses between two surveys: at rest, and while a removal is under way. */
 const REST_MS = 1_000;
@@ -62,8 +60,6 @@ export class Sidelining {
 
   #dueMsOf(sick: SickCase): number {
     if (!sick.isSidelined || this.#context.sickness.caseOf(sick.brokerId) === null) return NEVER;
-    // A paused partition would seem to wait for this broker. The pause ends first.
-    if (this.#context.returnQueue.hasPaused(sick.brokerId)) return NEVER;
     return (this.#surveys.get(sick) ?? sick.removal).dueMs;
   }
 
@@ -87,7 +83,7 @@ export class Sidelining {
     if (removal.comparison?.isBroken === true) removal.comparison = null;
     // The end of its session, or of a head start, may have taken leaderships from it.
     const last = sick.dependents;
-    if (broker.fenced && (last?.wasFenced !== true || last.leaderships.length > found.leaderships.length))
+    if (broker.fenced && (last?.wasFenced !== true || last.leads > found.leads))
       removal.changeOffset = decision.nextOffset - 1;
     const measure = measureOf(nextStep(decision, sick, found), found);
     if (measure !== null) sick.stepBack.giveUpIfRepeated(measure, sick.finding);
@@ -118,19 +114,14 @@ export class Sidelining {
     }
   }
 
-  #beginComparison(decision: Decision, { brokerId, removal }: SickCase, { leaderships }: Dependents): void {
-    const { reports } = decision.sickness;
-    const readable = leaderships.map((one) => ({
-      ...one,
-      successors: one.successors.filter((nodeId) => reports.canReadEnds(nodeId)),
-    }));
-    removal.comparison = new LogComparison(
-      brokerId,
-      readable,
-      reports.takeOrderId(decision.now),
-      decision.now.monotonicMs,
-    );
-    if (!reports.isLockedOut(brokerId)) removal.changeOffset ??= 0;
+  #beginComparison(decision: Decision, sick: SickCase, { leaderships }: Dependents): void {
+    const { sickness, now } = decision;
+    const { reports } = sickness;
+    const { brokerId, removal } = sick;
+    const locksOut = readsLeader(decision, sick);
+    const order = { leaderId: brokerId, readsLeader: locksOut, orderId: reports.takeOrderId(now) };
+    removal.comparison = new LogComparison(order, leaderships, (id) => reports.canReadEnds(id), now.monotonicMs);
+    if (locksOut && !reports.isLockedOut(brokerId)) removal.changeOffset ??= 0;
   }
 }
 
@@ -143,9 +134,8 @@ function measureOf(step: Step, { wasFenced, dropping }: Dependents): Measure | n
 
 /** Invariant 2. */
 function endAttempt(sick: SickCase, found: Dependents): void {
-  const { removal, mandate, finding } = sick;
+  const { removal, mandate } = sick;
   if (mandate === 'NOTHING') removal.attempt = null;
-  else if (found.wasFenced && isHang(finding)) return;
   else if (removal.comparison !== null) removal.attempt = attemptOf(sick, found);
   removal.comparison = null;
 }

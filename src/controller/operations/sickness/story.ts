@@ -32,8 +32,8 @@ const RESTRAINTS: Readonly<Record<Restraint, string>> = {
   TOO_MANY: 'The controller does not act, because too many brokers have problems at once. Look for a common cause.',
   SHOWS_LIFE:
     'The controller does not act, because the broker may only be busy. Other leaders could lose its last messages.',
-  FOLLOWS_LOAD:
-    'The controller does not act, because the symptom has followed the leaderships from another broker. The load is the cause.',
+  ONLY_SLOW:
+    'The controller does not act, because the broker still works. The load may be the cause, and would move too.',
   ONLY_BROKER: 'The controller does not act, because no other broker serves.',
 };
 
@@ -48,8 +48,6 @@ const STEP_BACKS: Readonly<Record<StepBackReason, string>> = {
 const AS_ON_KAFKA =
   'As on Kafka, only its session now decides whether it is fenced. It gets leaderships back when the symptom is gone.';
 
-const BREAKS_TRANSACTIONS = 'On Kafka 4.3 and later, that can break transactions.';
-
 const LESS_LOAD = 'Lower the load, as with a quota, or give the brokers more capacity.';
 
 export function storyOf(context: Context, sick: SickCase): Sickness {
@@ -60,7 +58,7 @@ export function storyOf(context: Context, sick: SickCase): Sickness {
   const demotion = `To move its leaderships all the same, run: quorate brokers demote ${brokerId}`;
   if (treatment.stage === 'REPORTED') {
     const { restraint } = treatment;
-    const mayBeLoad = restraint === 'SHOWS_LIFE' || restraint === 'FOLLOWS_LOAD';
+    const mayBeLoad = restraint === 'SHOWS_LIFE' || restraint === 'ONLY_SLOW';
     return {
       ...common,
       done: RESTRAINTS[restraint],
@@ -78,7 +76,7 @@ export function storyOf(context: Context, sick: SickCase): Sickness {
     return { ...common, done: [wait, ...riskOf(sick)].join(' '), remedy };
   }
   const done = [...movesOf(context, sick), ...riskOf(sick), ...ordersOf(context, sick)].join(' ');
-  const keepsLeaders = (sick.dependents?.staying.count ?? 0) > 0;
+  const keepsLeaders = (sick.dependents?.lossless.count ?? 0) > 0;
   const wayOut = keepsLeaders ? ` ${demotion}` : '';
   return { ...common, done, remedy: `${repair} The broker returns by itself when it is well.${wayOut}` };
 }
@@ -94,25 +92,23 @@ function repairOf({ state }: Context, finding: Finding): string {
 
 function movesOf({ state }: Context, { brokerId, finding, dependents, removal }: SickCase): readonly string[] {
   if (dependents === null) return ['The controller is moving its leaderships to other brokers.'];
-  const { staying, needing, pinning, transactional } = dependents;
-  const why = 'because another leader could lose messages sent with acks=1';
+  const { lossless, withoutSuccessor, needing } = dependents;
+  const kept = [
+    ...(lossless.count === 0 ? [] : [`The broker still leads ${partitionsText(lossless)}, whose topic is lossless.`]),
+    ...(withoutSuccessor.count === 0
+      ? []
+      : [`The broker still leads ${partitionsText(withoutSuccessor)}, which no other replica can take over.`]),
+  ];
   if (state.brokers.get(brokerId)?.fenced === true) {
-    const waiting = staying.count === 0 ? [] : [`It lets ${partitionsText(staying)} wait for the broker, ${why}.`];
-    return ['The controller has taken it out of leaderships and ISRs, and keeps it fenced.', ...waiting];
+    if (kept.length === 0) return ['The controller has taken it out of leaderships and ISRs, and keeps it fenced.'];
+    const done = 'The controller has moved the leaderships that may move, and keeps the broker fenced.';
+    return [done, ...kept, 'As on Kafka, that lasts until it works again or its session ends.'];
   }
   const moves = Number.isFinite(removal.changedMs) ? ['The controller has moved the leaderships that may move.'] : [];
-  if (staying.count > 0) moves.push(`The broker still leads ${partitionsText(staying)}, ${why}.`);
-  if (pinning.count > 0)
-    moves.push(
-      `It is not fenced, because it leads ${partitionsText(pinning)}, which is lossless or would elect uncleanly.`,
-    );
-  else if (needing.count > 0 && !finding.isDown)
+  moves.push(...kept);
+  if (needing.count > 0 && !finding.isDown)
     moves.push(`It is not fenced, because it is needed by ${partitionsText(needing)}.`);
   else if (finding.mayServeBrokers) moves.push('It is not fenced, because other brokers may still reach it.');
-  else if (transactional.count > 0)
-    moves.push(
-      `It is not fenced, because ${partitionsText(transactional)} would have no leader. ${BREAKS_TRANSACTIONS}`,
-    );
   else if (isHang(finding) && removal.comparison === null && !Number.isFinite(removal.changedMs))
     moves.push('It is not fenced, because its node cannot lock its clients out; see quorate doctor --cluster.');
   else moves.push('It is not fenced.');
@@ -131,11 +127,9 @@ function riskOf({ risk, sinceTimestampMs }: SickCase): readonly string[] {
   ];
 }
 
-function ordersOf({ options }: Context, { finding, dependents, isEnded, mandate }: SickCase): readonly string[] {
+function ordersOf({ options }: Context, { finding, dependents, isEnded }: SickCase): readonly string[] {
   if (!isHang(finding)) return [];
   if (isEnded) return ['Its node was told to end its process.'];
-  if (mandate === 'FORCED_MOVES' && dependents !== null && dependents.staying.count > 0)
-    return ['Its node cannot save those messages. So, as on Kafka, the wait lasts while the broker sends heartbeats.'];
   if (dependents !== null && dependents.complete.count > 0)
     return [
       `Its node does not end it, because it may have the only complete copy of ${partitionsText(dependents.complete)}.`,

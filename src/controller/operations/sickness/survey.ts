@@ -5,7 +5,6 @@ import type { Steps } from '../../outcome.ts';
 import { type RowSearch, visitRows } from '../../partitions/row-scan.ts';
 import type { Decision } from '../context.ts';
 import { addPartition, type Dependents, noDependents } from './dependents.ts';
-import { maySkipMarkers } from './open-transactions.ts';
 import type { SickCase } from './sick-case.ts';
 import { SickReplicas } from './sick-replicas.ts';
 
@@ -20,8 +19,7 @@ export type Survey = Generator<readonly MetadataRecord[], Dependents, void>;
 export function* survey(decision: Decision, sick: SickCase): Survey {
   const { partitions, brokers } = decision.state;
   const replicas = new SickReplicas(decision, sick);
-  const skipsMarkers = maySkipMarkers(decision.state);
-  const found = noDependents(brokers.get(sick.brokerId)?.fenced === true);
+  const found = noDependents(brokers.get(sick.brokerId)?.fenced === true, partitions.leadsOf(sick.brokerId));
   yield* visitReplicas(decision, sick.brokerId, new BatchBuilder(decision.options), (row) => {
     const name = replicas.nameAt(row);
     const isNeeded = !replicas.canSpareSick(row);
@@ -29,18 +27,16 @@ export function* survey(decision: Decision, sick: SickCase): Survey {
     if (isNeeded) addPartition(found.needing, name);
     if (isEligible || (isNeeded && partitions.isInIsr(row, sick.brokerId))) addPartition(found.complete, name);
     const leadership = replicas.leadershipAt(row);
-    const move = leadership === null ? replicas.mediationAt(row) : replicas.moveOf(row, leadership);
-    if (move.kind !== 'stays') addPartition(found.movable, name);
-    else if (!found.wasFenced && replicas.dropAt(row) !== null) addPartition(found.dropping, name);
-    if (leadership === null) return;
-    const isPinned = replicas.forbidsFencing(row, leadership);
-    if (isPinned) addPartition(found.pinning, name);
-    if (move.kind === 'stays' && !found.wasFenced && skipsMarkers) addPartition(found.transactional, name);
-    if (leadership.successors.length === 0) return;
-    if (!isPinned && found.leaderships.length < MAX_COMPARED_LOGS) found.leaderships.push(leadership);
-    if (move.kind === 'stays') addPartition(found.staying, name);
-    const { topic, topicId, partition } = leadership;
-    if (move.kind === 'forced' && move.tail !== null) found.tails.push({ topic, topicId, partition, ...move.tail });
+    if (leadership === null) {
+      if (!found.wasFenced && replicas.dropAt(row) !== null) addPartition(found.dropping, name);
+      if (partitions.leaderOf(row) !== sick.brokerId) return;
+      addPartition(replicas.successorsAt(row).length > 0 ? found.lossless : found.withoutSuccessor, name);
+    } else if (found.leaderships.length < MAX_COMPARED_LOGS) {
+      found.leaderships.push(leadership);
+      const move = replicas.moveOf(leadership);
+      const { topic, topicId, partition } = leadership;
+      if (move.kind === 'risky' && move.tail !== null) found.tails.push({ topic, topicId, partition, ...move.tail });
+    }
   });
   return found;
 }

@@ -13,10 +13,11 @@ export const RECOVERY_SPREAD_MS = 2_000;
 export type Symptom = Exclude<AnySymptom, 'FOLLOWERS_LOST'>;
 
 /**
- * What the evidence lets the controller do. NOTHING: the broker shows life, and is probably only busy. SAFE_MOVES: the
- * fault may pass by itself, so no message may be put at risk. FORCED_MOVES: it does not pass, and producers are stuck.
+ * What the evidence lets the controller do. NOTHING: the broker shows life, and is only slow or busy. AFTER_LOCK_OUT: it
+ * may wake up and acknowledge what waits in its sockets, so it loses leaderships only while its clients are locked out.
+ * MOVES: it loses them with or without a lock-out.
  */
-export const MANDATES = ['NOTHING', 'SAFE_MOVES', 'FORCED_MOVES'] as const;
+export const MANDATES = ['NOTHING', 'AFTER_LOCK_OUT', 'MOVES'] as const;
 export type Mandate = (typeof MANDATES)[number];
 
 /** The verdict about one broker at one moment. */
@@ -69,8 +70,8 @@ export function isPause(finding: Finding): boolean {
   return isHang(finding) || finding.symptom === 'LOST';
 }
 
-/** The load can cause such a symptom, so it may show only while the broker serves. */
-export function isSlow({ symptom }: Finding): boolean {
+/** Such a symptom is only reported. The load may be its cause, and would follow the leaderships. */
+export function isSlow({ symptom }: Pick<Finding, 'symptom'>): boolean {
   return symptom === 'DISK_SLOW' || symptom === 'LINK_SLOW';
 }
 

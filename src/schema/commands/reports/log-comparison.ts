@@ -36,7 +36,7 @@ export interface LogTail extends ComparedLog {
 export interface ReadEndsOrder {
   readonly orderId: number;
   readonly logs: readonly ComparedLog[];
-  /** The broker must have applied the metadata up to and including this offset first. Left out: it need not. */
+  /** The broker must have applied the metadata up to and including this offset first. Only release 0.6 sends it. */
   readonly afterOffset?: number | undefined;
 }
 

@@ -105,11 +105,11 @@ test('does not sideline a recovering broker again for a short delay', () => {
 
 test('still counts the whole delay of a sick broker that was unfenced because a partition needs it', () => {
   const nodes = new ReportingNodes(SPREAD);
-  nodes.inject({ kind: 'slow-link', node: 1 });
+  nodes.inject({ kind: 'port', node: 1 });
   nodes.pass(4_000);
   nodes.silent.add(3);
   nodes.world.run(heartbeat(nodes.world, 3, { wantShutDown: true, wantFence: true }));
-  nodes.pass(4_000, () => expect(nodes.sick).toEqual(['1 LINK_SLOW SIDELINED']));
+  nodes.pass(4_000, () => expect(nodes.sick).toEqual(['1 UNREACHABLE SIDELINED']));
   expect(nodes.sicknessOf(1)?.seen[0]).toMatch(/for [78]\.\d s/);
 });
 
@@ -118,7 +118,6 @@ test('drops no follower of a leader that may only have paused', () => {
     [3, 2, 1],
     [2, 3, 1],
   ]);
-  for (const name of ['t0', 't1']) nodes.plainTopics.add(name);
   const pause: Fault = { kind: 'lost', node: 3 };
   // After the pause, one node gets responses later than the other.
   nodes.inject(pause, { kind: 'cut', node: 2, other: 3 });

@@ -1,20 +1,17 @@
 /** The device of broker 1 hangs. Its node cannot read the logs, and heartbeats go on. */
 import { expect, test } from 'vitest';
-import { demotion } from '../../requests.ts';
 import { successorOf } from '../moves/move-world.ts';
-import { type Fault, ReportingNodes, SICK_BROKERS } from './reporting-nodes.ts';
+import { type Fault, ReportingNodes } from './reporting-nodes.ts';
 
 const UNCHANGED = ['1: 1,2,3', '1: 1,2,3', '2: 1,2,3'];
-const T0_WAITS = ['-1: 1,2,3', '2: 2,3', '2: 2,3'];
 const ALL_MOVED = ['2: 2,3', '2: 2,3', '2: 2,3'];
 const STUCK_FLUSH: Fault = { kind: 'hung-disk', node: 1, operation: 'FLUSH' };
 const STUCK_BROKER: Fault = { kind: 'long-queue', node: 1 };
 
-/** Broker 1 leads t1, which has only idempotent producers, and t0, which has a tail. */
-function cluster(endAfterMs = 0): ReportingNodes {
+/** Broker 1 leads t0, which has a tail, and t1. */
+function cluster(): ReportingNodes {
   const led = [1, 2, 3];
-  const nodes = new ReportingNodes([led, led, [2, 1, 3]], { sickBrokers: { ...SICK_BROKERS, endAfterMs } });
-  nodes.plainTopics.add('t0');
+  const nodes = new ReportingNodes([led, led, [2, 1, 3]]);
   nodes.tails.add('t0');
   return nodes;
 }
@@ -31,48 +28,11 @@ test.each<[string, readonly Fault[]]>([
   ['appends wait', [{ kind: 'hung-disk', node: 1 }]],
   ['only flushes and the broker wait', [STUCK_FLUSH, STUCK_BROKER]],
   ['flushes wait and appends are slow', [STUCK_FLUSH, { kind: 'slow-disk', node: 1, operation: 'APPEND' }]],
-])("moves the idempotent topics on the followers' evidence if %s, and fences the broker once", (_, faults) => {
+])('moves all leaderships if %s, and fences the broker once', (_, faults) => {
   const nodes = hang(cluster(), faults);
-  expect([nodes.sick, nodes.layout]).toEqual([['1 DISK_HUNG SIDELINED'], T0_WAITS]);
+  expect([nodes.sick, nodes.layout]).toEqual([['1 DISK_HUNG SIDELINED'], ALL_MOVED]);
   nodes.pass(20_000, () => expect(nodes.fenced).toEqual([1]));
   expect(nodes.lockOuts).toEqual([1]);
-});
-
-test('lets the other topics wait for as long as on Kafka, and names the way out', () => {
-  const nodes = hang(cluster());
-  nodes.pass(60_000);
-  expect([nodes.layout, nodes.endOrders]).toEqual([T0_WAITS, []]);
-  expect(nodes.sicknessOf(1)).toMatchObject({
-    done: expect.stringContaining('cannot save those messages'),
-    remedy: expect.stringContaining('quorate brokers demote 1'),
-  });
-  nodes.mend();
-  nodes.pass(600);
-  expect(nodes.partitions[0]?.leader).toBe(1);
-});
-
-test('forces no move while the node cannot save a tail that it could compare', () => {
-  const nodes = cluster();
-  nodes.inject({ kind: 'hung-disk', node: 1 });
-  nodes.pass(4_000);
-  nodes.unreadable.add(1);
-  nodes.pass(40_000);
-  expect(nodes.layout).toEqual(T0_WAITS);
-  nodes.unreadable.clear();
-  nodes.pass(600);
-  expect([nodes.layout, nodes.saved.length > 0]).toEqual([ALL_MOVED, true]);
-});
-
-test.each<[string, number, (nodes: ReportingNodes) => unknown]>([
-  ['the operator demotes the broker', 0, ({ world }) => world.run(demotion([1]))],
-  ['the operator has set a time', 10_000, () => {}],
-  ['the session ends', 0, ({ silent }) => silent.add(1)],
-])('moves the other topics without their tails when %s', (_, endAfterMs, act) => {
-  const nodes = hang(cluster(endAfterMs));
-  expect(nodes.layout).toEqual(T0_WAITS);
-  act(nodes);
-  nodes.pass(10_000);
-  expect(nodes.layout).toEqual(ALL_MOVED);
 });
 
 test('does not start again when a flush shows why the broker stands still', () => {
@@ -82,7 +42,7 @@ test('does not start again when a flush shows why the broker stands still', () =
   nodes.pass(800);
   nodes.inject(STUCK_FLUSH);
   nodes.pass(3_200);
-  expect([nodes.layout, nodes.lockOuts]).toEqual([T0_WAITS, [1]]);
+  expect([nodes.layout, nodes.lockOuts]).toEqual([ALL_MOVED, [1]]);
 });
 
 test('locks out a broker that still serves but cannot follow the next controller, when Kafka would fence it', () => {

@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import { LOSSLESS_TOPICS } from '../../../../src/base/lossless-topics.ts';
 import { changeSettings, createTopics, topic } from '../../requests.ts';
 import { partitionsNamed, successorOf } from '../moves/move-world.ts';
-import { ALL_IN_SYNC, type Fault, ReportingNodes, SPREAD, WITHOUT_1 } from './reporting-nodes.ts';
+import { ALL_IN_SYNC, type Fault, ReportingNodes, SPREAD } from './reporting-nodes.ts';
 
-/** Broker 1 leads t0 and t1, and follows in t2. Only t0 has producers that are not idempotent, and a tail. */
+/** Broker 1 leads t0 and t1, and follows in t2. Only t0 has a tail. */
 function mixed(minInsyncReplicas = 2, size = 3): ReportingNodes {
   const nodes = new ReportingNodes(
     [
@@ -16,22 +16,46 @@ function mixed(minInsyncReplicas = 2, size = 3): ReportingNodes {
     { minInsyncReplicas },
     size,
   );
-  nodes.plainTopics.add('t0');
   nodes.tails.add('t0');
   return nodes;
 }
 
 const ALL_BROKERS = { resourceType: 'BROKER', resourceName: '' } as const;
 
-test.each(['slow-disk', 'slow-link'] as const)('%s: moves only idempotent topics, and lets none wait', (kind) => {
+test.each([
+  ['slow-disk', 'DISK_SLOW'],
+  ['slow-link', 'LINK_SLOW'],
+] as const)('%s: only reports the broker, and names the command that moves its leaderships', (kind, symptom) => {
   const nodes = mixed();
+  const before = nodes.partitions;
   nodes.inject({ kind, node: 1 });
-  nodes.pass(8_000);
-  expect([nodes.layout, nodes.fenced, nodes.lockOuts]).toEqual([['1: 1,2,3', '2: 2,3', '2: 1,2,3'], [], []]);
-  expect(nodes.sicknessOf(1)).toMatchObject({
-    done: expect.stringContaining('still leads partition t0-0'),
-    remedy: expect.stringContaining('quorate brokers demote 1'),
-  });
+  nodes.pass(40_000);
+  expect([nodes.sick, nodes.partitions, nodes.fenced, nodes.lockOuts]).toEqual([
+    [`1 ${symptom} REPORTED`],
+    before,
+    [],
+    [],
+  ]);
+  expect(nodes.sicknessOf(1)?.remedy).toContain('quorate brokers demote 1');
+});
+
+test.each(['frozen', 'hung-disk'] as const)('%s: acts in time on a broker whose disk has long been slow', (kind) => {
+  const nodes = mixed();
+  nodes.inject({ kind: 'slow-disk', node: 1 });
+  nodes.pass(60_000);
+  nodes.inject({ kind, node: 1 });
+  nodes.pass(2_400);
+  expect(nodes.fenced).toEqual([1]);
+});
+
+test('unfences a broker whose disk no longer hangs, but is slow', () => {
+  const nodes = mixed();
+  nodes.inject({ kind: 'hung-disk', node: 1 });
+  nodes.pass(4_000);
+  nodes.mend();
+  nodes.inject({ kind: 'slow-disk', node: 1 });
+  nodes.pass(20_000, () => nodes.catchUp());
+  expect([nodes.sick, nodes.layout[0], nodes.fenced]).toEqual([['1 DISK_SLOW SIDELINED'], '2: 1,2,3', []]);
 });
 
 test('does not guess which end of a slow link is at fault while the third node is down', () => {
@@ -45,8 +69,8 @@ test('does not guess which end of a slow link is at fault while the third node i
 
 test.each<[Fault['kind'], number]>([
   ['port', 2_000],
-  ['frozen', 9_600],
-  ['hung-disk', 30_600],
+  ['frozen', 2_400],
+  ['hung-disk', 2_400],
 ])('%s: moves a partition within %i ms, but only when its tail is saved', (kind, ms) => {
   const nodes = mixed();
   nodes.inject({ kind, node: 1 } as Fault);
@@ -84,7 +108,9 @@ test.each(['port', 'client-port', 'hung-disk'] as const)('%s: never moves a loss
   expect(changeSettings(nodes.world, ALL_BROKERS, { [LOSSLESS_TOPICS]: 't, t0*' })).toBeNull();
   nodes.inject({ kind, node: 1 });
   nodes.pass(40_000);
-  expect([nodes.partitions.map(({ leader }) => leader), nodes.fenced, nodes.endOrders]).toEqual([[1, 2, 2], [], []]);
+  expect([nodes.partitions.map(({ leader }) => leader), nodes.endOrders]).toEqual([[1, 2, 2], []]);
+  // Clients would not find a fenced broker, and one with a blocked port may still serve some of them.
+  expect(nodes.fenced).toEqual(kind === 'hung-disk' ? [1] : []);
 });
 
 /** Brokers 2 and 3 cannot be fenced, because each has the only replica of a partition. */
@@ -114,11 +140,11 @@ test.each(['a b', 'a,,b', '*a', 'a;b'])('rejects "%s" as the lossless topics', (
   expect(changeSettings(world, ALL_BROKERS, { [LOSSLESS_TOPICS]: value })).toMatchObject({ code: 'INVALID_CONFIG' });
 });
 
-test('forces no move at a blocked port if the leader may go on alone', () => {
+test('moves the leaderships from a blocked port also if the leader could go on alone', () => {
   const nodes = mixed(1);
   nodes.inject({ kind: 'port', node: 1 });
   nodes.pass(5_000);
-  expect(nodes.layout.slice(0, 2)).toEqual(['1: 1,2,3', '2: 2,3']);
+  expect(nodes.layout.slice(0, 2)).toEqual(['2: 2,3', '2: 2,3']);
 });
 
 test('does not take a machine that wakes up for a blocked port', () => {
@@ -140,11 +166,7 @@ test.each<[Fault, string]>([
   const nodes = new ReportingNodes(SPREAD);
   nodes.inject(fault);
   nodes.pass(29_000);
-  expect([nodes.notices, nodes.replies.get(2)?.needsReading, nodes.replies.get(1)?.showsLife]).toEqual([
-    [],
-    undefined,
-    true,
-  ]);
+  expect([nodes.notices, nodes.replies.get(1)?.showsLife]).toEqual([[], true]);
   nodes.pass(10_000);
   expect([nodes.sick, nodes.layout, nodes.endOrders]).toEqual([[`1 ${symptom} REPORTED`], ALL_IN_SYNC, []]);
 });
@@ -175,22 +197,6 @@ test('does not call a busy broker frozen while it looks for a new active control
   expect(nodes.sick).toEqual([]);
   nodes.pass(600);
   expect(nodes.sick).toEqual(['1 FROZEN SIDELINED']);
-});
-
-test('stops when slowness follows the leaderships, and says that the load is the cause', () => {
-  const nodes = new ReportingNodes(SPREAD);
-  const slowDown = (node: number): void => {
-    nodes.inject({ kind: 'slow-disk', node });
-    nodes.pass(4_000);
-    nodes.mend();
-  };
-  slowDown(1);
-  slowDown(2);
-  expect([nodes.sick, nodes.layout]).toEqual([['1 DISK_SLOW RECOVERING', '2 DISK_SLOW REPORTED'], WITHOUT_1]);
-  expect(nodes.sicknessOf(2)?.done).toContain('The load is the cause.');
-  nodes.pass(60_000, () => nodes.catchUp());
-  slowDown(1);
-  expect([nodes.sick, nodes.layout]).toEqual([['1 DISK_SLOW REPORTED'], ALL_IN_SYNC]);
 });
 
 test('does not wait longer at a blocked port while the nodes are overloaded', () => {

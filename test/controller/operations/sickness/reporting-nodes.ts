@@ -52,19 +52,16 @@ export class ReportingNodes {
   readonly silent = new Set<number>();
   /** Brokers that load their logs. */
   readonly starting = new Set<number>();
-  /** Topics with producers that are not idempotent. */
-  readonly plainTopics = new Set<string>();
-  readonly transactionalTopics = new Set<string>();
-  /** Nodes that have yet to find out who writes to their topics. */
-  readonly stillReading = new Set<number>();
   /** Topics whose leader has messages without a producer id that its followers lack. */
   readonly tails = new Set<string>();
   /** Nodes that try to lock clients out, but cannot, as with an agent in a frozen JVM. */
   readonly leaky = new Set<number>();
   /** Nodes whose reads of logs never end. */
   readonly unreadable = new Set<number>();
-  /** Nodes of release 0.5. */
-  readonly withoutPauses = new Set<number>();
+  /** Nodes that can read logs, but save no tail. */
+  readonly unableToSave = new Set<number>();
+  /** Nodes whose brokers lack the last message that the other followers have. */
+  readonly behind = new Set<number>();
   /** The nodes that have locked clients out, once for each time. */
   readonly lockOuts: number[] = [];
   readonly saved: LogTail[] = [];
@@ -158,8 +155,6 @@ export class ReportingNodes {
       );
       return { ...each, address: `broker${each.brokerId}:443`, waitingMs, slowForMs: 0, isUnreachable: waitingMs > 0 };
     });
-    const isAsked = this.replies.get(nodeId)?.needsReading === true && !this.stillReading.has(nodeId);
-    const idempotentTopics = this.#topics.filter((name) => !this.plainTopics.has(name));
     return {
       kind: 'ReportNode',
       nodeId,
@@ -168,8 +163,6 @@ export class ReportingNodes {
       disks,
       brokers,
       clientPorts,
-      ...(isAsked && { idempotentTopics }),
-      ...(isAsked && !this.withoutPauses.has(nodeId) && { transactionalTopics: [...this.transactionalTopics] }),
       ...this.#resultsOf(nodeId),
     };
   }
@@ -182,22 +175,16 @@ export class ReportingNodes {
   #resultsOf(nodeId: number): Partial<ReportNodeCommand> {
     const { readEnds, saveTails } = (!this.unreadable.has(nodeId) && this.replies.get(nodeId)) || {};
     const ends = (readEnds?.logs ?? []).map((log) => {
-      const isLeader =
-        readEnds?.afterOffset === undefined ? this.isLockedOut(nodeId) : !this.#prefers(log.topic, nodeId);
-      const endOffset = isLeader && this.tails.has(log.topic) ? 12 : 10;
+      const isLeader = partitionsNamed(this.world, log.topic)[0]?.leader === nodeId;
+      const endOffset = isLeader && this.tails.has(log.topic) ? 12 : 10 - Number(this.behind.has(nodeId));
       return { ...log, endOffset, endEpoch: 0, plainEndOffset: endOffset, plainEpoch: 0 };
     });
     return {
       canLockOut: true,
-      canAwaitMetadata: this.withoutPauses.has(nodeId) ? undefined : true,
       lockOutId: this.isLockedOut(nodeId) ? this.lockOuts.lastIndexOf(nodeId) : undefined,
       logEnds: readEnds && { orderId: readEnds.orderId, ends },
-      savedOrderId: saveTails?.orderId,
+      savedOrderId: this.unableToSave.has(nodeId) ? undefined : saveTails?.orderId,
     };
-  }
-
-  #prefers(topicName: string, nodeId: number): boolean {
-    return partitionsNamed(this.world, topicName)[0]?.replicas[0] === nodeId;
   }
 
   #act(id: number): void {

@@ -24,7 +24,7 @@ test.each(KINDS)('%s: does nothing if it lasts for less than a second, however o
   expect(nodes.notices).toEqual([]);
 });
 
-test.each(['port', 'hung-disk', 'slow-disk'] as const)('%s: only reports if it hits two of three brokers', (kind) => {
+test.each(['port', 'hung-disk'] as const)('%s: only reports if it hits two of three brokers', (kind) => {
   const nodes = new ReportingNodes(SPREAD);
   nodes.inject({ kind, node: 1 });
   nodes.pass(500);

@@ -25,7 +25,6 @@ export function nodeReport({ state, now, nowMs }: World, words: Words): ReportNo
       ...{ brokerId, brokerEpoch, address: `broker${brokerId}:9092`, hasResponded: true },
       ...{ waitingMs: waits.get(brokerId) ?? 0, slowForMs: 0, isUnreachable: waits.has(brokerId) },
     })),
-    idempotentTopics: words.list('idempotent'),
     canLockOut: true,
     lockOutId: words.number('lock', 0) || undefined,
     logEnds: { orderId: idOf('order'), ends },
@@ -34,12 +33,11 @@ export function nodeReport({ state, now, nowMs }: World, words: Words): ReportNo
 }
 
 export function reportReplyText(reply: ReportNodeReply): string {
-  const { watched, end, needsReading, lockOutEpoch, letIn, readEnds, saveTails, disconnectFrom } = reply;
+  const { watched, end, lockOutEpoch, letIn, readEnds, saveTails, disconnectFrom } = reply;
   const logs = readEnds?.logs.map(({ topic, partition }) => `${topic}-${partition}`);
   const tails = saveTails?.tails.map(({ topic, partition, fromOffset }) => `${topic}-${partition} from ${fromOffset}`);
   return [
     `reply probe ${watched.map(({ brokerId }) => brokerId).join()}`,
-    ...(needsReading === true ? ['find idempotent topics'] : []),
     ...(lockOutEpoch === undefined ? [] : ['lock clients out']),
     ...(letIn === undefined ? [] : [`let clients in at offset ${letIn.offset}`]),
     ...(readEnds === undefined ? [] : [`order ${readEnds.orderId % 1e6}: read the ends of ${logs}`]),

@@ -5,7 +5,7 @@ import { type Finding, observation } from '../../../../src/controller/operations
 import { heartbeat } from '../../requests.ts';
 import { ReportingNodes } from './reporting-nodes.ts';
 
-const HANG: Finding = { ...observation(1, 'FROZEN', 60_000, []), mandate: 'FORCED_MOVES', hungMs: 60_000 };
+const HANG: Finding = { ...observation(1, 'FROZEN', 60_000, []), mandate: 'MOVES', hungMs: 60_000 };
 const SAFE = { replicas: [2, 3], isFenced: true, wasFenced: true, complete: 0, limitFactor: 1, stillHangs: true };
 
 test.each<[string, Partial<typeof SAFE>, boolean]>([
@@ -22,7 +22,7 @@ test.each<[string, Partial<typeof SAFE>, boolean]>([
   world.run(heartbeat(world, 1, { wantFence: isFenced }));
   const now = { monotonicMs: world.nowMs, wallMs: 0 };
   const sick = new SickCase(world, 1, HANG, { stage: 'SIDELINED', stayWellMs: 5_000 }, now);
-  sick.noteSurvey({ ...noDependents(wasFenced), complete: { count: complete, example: '' } }, true);
+  sick.noteSurvey({ ...noDependents(wasFenced, 0), complete: { count: complete, example: '' } }, true);
   sick.update(HANG, limitFactor, now);
   if (!stillHangs) sick.update(null, limitFactor, now);
   expect(sick.endOrder !== null).toBe(isEnded);

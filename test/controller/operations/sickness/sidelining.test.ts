@@ -11,9 +11,7 @@ test.each<[Fault['kind'], number, string, number[]]>([
   ['hung-disk', 2_200, 'DISK_HUNG', []],
   ['frozen', 2_200, 'FROZEN', []],
   ['port', 1_600, 'UNREACHABLE', [1]],
-  ['lost', 1_400, 'LOST', []],
-  ['slow-link', 3_200, 'LINK_SLOW', [1]],
-  ['slow-disk', 3_200, 'DISK_SLOW', [1]],
+  ['lost', 1_600, 'LOST', []],
 ])('%s: takes the broker out within %i ms, and brings it back when it has stayed well', (kind, ms, symptom, fenced) => {
   const nodes = new ReportingNodes(SPREAD);
   nodes.inject({ kind, node: 1 } as Fault);
@@ -110,20 +108,6 @@ test('does not call a broker lost because of its own lock-out', () => {
   expect(nodes.sick).toEqual(['3 LINK_BROKEN SIDELINED']);
 });
 
-test('lets the third replica lead a partition that needs both ends of a broken link', () => {
-  const nodes = new ReportingNodes(
-    [
-      [2, 3, 1],
-      [3, 2, 1],
-      [2, 3],
-    ],
-    { minInsyncReplicas: 3 },
-  );
-  nodes.inject({ kind: 'cut', node: 2, other: 3 });
-  nodes.pass(5_000, () => nodes.catchUp());
-  expect(nodes.layout).toEqual(['1: 1,2,3', '1: 1,2,3', '2: 2,3']);
-});
-
 test('blames the node that reaches nobody, not those that it complains about', () => {
   const nodes = new ReportingNodes(SPREAD);
   nodes.inject({ kind: 'cut', node: 1, other: 2 }, { kind: 'cut', node: 1, other: 3 });
@@ -131,7 +115,7 @@ test('blames the node that reaches nobody, not those that it complains about', (
   expect([nodes.sick, nodes.layout]).toEqual([['1 UNREACHABLE SIDELINED'], WITHOUT_1]);
 });
 
-test.each<Fault['kind']>(['port', 'slow-link', 'slow-disk'])(
+test.each<Fault['kind']>(['port', 'client-port'])(
   '%s: leaves the broker in each partition that needs it, for as long as the fault lasts',
   (kind) => {
     const nodes = new ReportingNodes([[1, 2, 3], [1], [1, 2]]);
@@ -141,17 +125,17 @@ test.each<Fault['kind']>(['port', 'slow-link', 'slow-disk'])(
   },
 );
 
-test('says why a slow broker is not fenced', () => {
+test('says why a broker with a blocked port is not fenced', () => {
   const nodes = new ReportingNodes([[1, 2, 3], [1]]);
-  nodes.inject({ kind: 'slow-link', node: 1 });
+  nodes.inject({ kind: 'port', node: 1 });
   nodes.pass(4_000);
   expect(nodes.layout).toEqual(['2: 2,3', '1: 1']);
   expect(nodes.sicknessOf(1)?.done).toContain('It is not fenced, because it is needed by partition t1-0.');
 });
 
-test('lets a fenced slow broker back when a partition falls below its minimum', () => {
+test('lets a fenced broker with a blocked port back when a partition falls below its minimum', () => {
   const nodes = new ReportingNodes(SPREAD);
-  nodes.inject({ kind: 'slow-link', node: 1 });
+  nodes.inject({ kind: 'port', node: 1 });
   nodes.pass(4_000);
   nodes.silent.add(3);
   nodes.world.run(heartbeat(nodes.world, 3, { wantShutDown: true, wantFence: true }));
@@ -279,7 +263,7 @@ test('forgets a lost broker when its session has expired, so that it does not us
 test.each([0, 20, 40])('does not fence a broker that only partition %i of many needs', (needed) => {
   const replicas = Array.from({ length: 41 }, (_, at) => (at === needed ? [2, 1] : [2, 3, 1]));
   const nodes = new ReportingNodes(replicas, { maxScanRowsPerStep: 1_000 });
-  nodes.inject({ kind: 'slow-disk', node: 1 });
+  nodes.inject({ kind: 'port', node: 1 });
   nodes.pass(6_000, () => expect(nodes.fenced).toEqual([]));
   expect(nodes.sicknessOf(1)?.done).toContain(`needed by partition t${needed}-0`);
 });
@@ -331,7 +315,6 @@ test('explains who saw what, what was done, and what to fix', () => {
 });
 
 test.each<[Fault, number, number[], string]>([
-  [{ kind: 'slow-link', node: 1 }, 2, [2, 3, 1], '2: 1,2,3'],
   [{ kind: 'port', node: 1 }, 2, [2, 3, 1], '2: 1,2,3'],
   [{ kind: 'cut', node: 1, other: 2 }, 4, [4, 3, 2, 1], '4: 1,2,3,4'],
 ])('leaves a partition alone once %j delays it no more', (fault, minInsyncReplicas, replicas, layout) => {

@@ -19,14 +19,14 @@ function behindLoadBalancer(nodes: ReportingNodes): (ms: number) => void {
     });
 }
 
-/** Broker 1 was fenced for a slow disk. That is mended, but its load balancer has dropped it. */
+/** Broker 1 was fenced for a blocked port for replicas. That is mended, but its load balancer has dropped it. */
 function fencedAndUnreachable(): { nodes: ReportingNodes; pass: (ms: number) => void } {
   const nodes = new ReportingNodes(SPREAD);
   const pass = behindLoadBalancer(nodes);
-  const slowDisk: Fault = { kind: 'slow-disk', node: 1 };
-  nodes.inject(slowDisk);
+  const blockedPort: Fault = { kind: 'port', node: 1 };
+  nodes.inject(blockedPort);
   pass(5_000);
-  nodes.mend(slowDisk);
+  nodes.mend(blockedPort);
   pass(10_000);
   expect([nodes.sick, nodes.fenced]).toEqual([['1 UNREACHABLE SIDELINED'], [1]]);
   return { nodes, pass };
@@ -84,7 +84,7 @@ test.each(['port', 'client-port'] as const)(
 
 test('keeps a broker fenced for a symptom that its fencing cannot cause', () => {
   const nodes = new ReportingNodes(SPREAD);
-  nodes.inject({ kind: 'slow-disk', node: 1 });
+  nodes.inject({ kind: 'hung-disk', node: 1 });
   nodes.pass(25_000);
   expect(nodes.fenced).toEqual([1]);
 });
