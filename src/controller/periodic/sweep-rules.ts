@@ -60,8 +60,8 @@ export function uncleanRule(context: ControllerContext): SweepRule {
 }
 
 /**
- * Elects for the partitions that a controller of release 0.6 has paused: they have no leader, although a replica in sync
- * could lead. One pass at the start of a term finds them.
+ * Elects for the partitions that a controller of release 0.6 has paused: they have no leader, although a replica in
+ * sync could lead. One pass at the start of a term finds them.
  */
 export function leftoverPauseRule(context: ControllerContext): SweepRule {
   const rule = leaderlessRule(context, (row, acceptable) => acceptable.successorOf(row, () => false) !== NO_LEADER);

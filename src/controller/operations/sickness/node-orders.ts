@@ -2,7 +2,8 @@
  * What a node must do about sick brokers. The orders travel in the replies to its reports.
  *
  * Invariants:
- * 1. Clients are locked out while the leader's logs are compared, while a fenced broker hangs, and after a move from a blocked port.
+ * 1. Clients are locked out while the leader's logs are compared, while a fenced broker hangs, and after a move from a
+ *    blocked port.
  * 2. Afterwards the node learns which metadata its broker must have applied first. A controller that does not know the
  *    change names all of its log.
  * 3. The other brokers' connections are ended only when their requests have another broker to go to.

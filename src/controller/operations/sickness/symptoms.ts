@@ -13,9 +13,9 @@ export const RECOVERY_SPREAD_MS = 2_000;
 export type Symptom = Exclude<AnySymptom, 'FOLLOWERS_LOST'>;
 
 /**
- * What the evidence lets the controller do. NOTHING: the broker shows life, and is only slow or busy. AFTER_LOCK_OUT: it
- * may wake up and acknowledge what waits in its sockets, so it loses leaderships only while its clients are locked out.
- * MOVES: it loses them with or without a lock-out.
+ * What the evidence lets the controller do. NOTHING: the broker shows life, and is only slow or busy. AFTER_LOCK_OUT:
+ * it may wake up and acknowledge what waits in its sockets, so it loses leaderships only while its clients are locked
+ * out. MOVES: it loses them with or without a lock-out.
  */
 export const MANDATES = ['NOTHING', 'AFTER_LOCK_OUT', 'MOVES'] as const;
 export type Mandate = (typeof MANDATES)[number];
