@@ -6,6 +6,8 @@ export const LISTENER_PORTS = { CLIENTS: 9092, CONTROLLER: 9093, REPLICAS: 9094 
 export const LISTENERS: readonly string[] = Object.keys(LISTENER_PORTS);
 /** Quorate's console and metrics. */
 export const HTTP_PORT = 9190;
+/** Of the topic of the groups, and of that of the transactions. */
+export const COORDINATOR_PARTITIONS = 3;
 
 /** `combined`: each of three nodes is broker and controller. `separate`: the controllers have three more machines. */
 export const LAYOUTS = ['combined', 'separate'] as const;
@@ -65,8 +67,8 @@ export function nodeProperties(
     // These let three brokers start quickly on one small host.
     'group.initial.rebalance.delay.ms=0',
     'log.cleaner.dedupe.buffer.size=2097152',
-    'offsets.topic.num.partitions=3',
-    'transaction.state.log.num.partitions=3',
+    `offsets.topic.num.partitions=${COORDINATOR_PARTITIONS}`,
+    `transaction.state.log.num.partitions=${COORDINATOR_PARTITIONS}`,
     ...settings,
   ];
   const byKey = new Map(lines.map((line) => [line.split('=', 1)[0], line]));

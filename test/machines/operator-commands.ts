@@ -14,12 +14,19 @@ export async function sicknessProblem(nodes: KafkaNodes, shouldPromote: boolean)
   const listed = await run(...onNode(nodes, voter, 'brokers', 'list', '--json'));
   if (listed.code !== 0) return listed.stderr.trim();
   const brokers: readonly Listed[] = JSON.parse(listed.stdout);
-  const ids = brokers.filter(({ sickness }) => shouldPromote && sickness).map(({ id }) => `${id}`);
-  const promoted =
-    ids.length === 0 ? null : await run(...onNode(nodes, voter, 'brokers', 'promote', ...ids, '--wait', '0'));
-  if (promoted !== null && promoted.code !== 0) return promoted.stderr.trim();
+  const ids = brokers.filter(({ sickness }) => shouldPromote && sickness).map(({ id }) => id);
+  const problem = ids.length === 0 ? null : await promotionProblem(nodes, ids);
+  if (problem !== null) return problem;
   const out = brokers.find(({ fenced, sickness }) => fenced || sickness);
   return out === undefined ? null : `broker ${out.id} is ${out.sickness?.symptom ?? 'fenced'}`;
+}
+
+/** Promotes the brokers. Returns why that failed, as it may during an election; null: it succeeded. */
+export async function promotionProblem(nodes: KafkaNodes, ids: readonly number[]): Promise<string | null> {
+  const { code, stderr } = await run(
+    ...onNode(nodes, nodes.voters[0] ?? 1, 'brokers', 'promote', ...ids.map(String), '--wait', '0'),
+  );
+  return code === 0 ? null : stderr.trim();
 }
 
 /**

@@ -39,13 +39,8 @@ public class Workload {
   static final Map<TopicPartition, Long> groupOffsets = new ConcurrentHashMap<>();
 
   public static void main(String[] args) throws Exception {
-    Thread.setDefaultUncaughtExceptionHandler((thread, error) -> {
-      error.printStackTrace();
-      exit(1);
-    });
-    brokers = args[0];
-    history = new PrintWriter(new BufferedWriter(new FileWriter(args[1], StandardCharsets.UTF_8)));
-    createTopics();
+    open(args);
+    createTopics(TOPICS);
     var writers = List.of(new Idempotent("default", Map.of()), new Idempotent("tuned", TUNED), new Committer());
     var copier = new Copier();
     var members = List.of(new Member("member-1"), new Member("member-2"));
@@ -64,6 +59,15 @@ public class Workload {
     ends.putAll(readLog(COPIES));
     awaitCatchUp(() -> ends.keySet().stream().allMatch(one -> hasReached(groupOffsets, ends, one)));
     exit(0);
+  }
+
+  static void open(String[] args) throws IOException {
+    Thread.setDefaultUncaughtExceptionHandler((thread, error) -> {
+      error.printStackTrace();
+      exit(1);
+    });
+    brokers = args[0];
+    history = new PrintWriter(new BufferedWriter(new FileWriter(args[1], StandardCharsets.UTF_8)));
   }
 
   static synchronized void exit(int code) {
@@ -92,14 +96,14 @@ public class Workload {
     return partitions;
   }
 
-  static void createTopics() throws Exception {
+  static void createTopics(NewTopic... topics) throws Exception {
     try (var admin = Admin.create(Map.of("bootstrap.servers", brokers)); var consumer = newConsumer(Map.of())) {
-      admin.createTopics(List.of(TOPICS)).all().get();
+      admin.createTopics(List.of(topics)).all().get();
       var level = admin.describeFeatures().featureMetadata().get().finalizedFeatures().get("transaction.version");
       transactionVersion = level == null ? 0 : level.maxVersionLevel();
       note("start", "transactionVersion", transactionVersion);
       // A broker that is still creating a partition may reject a producer's first batch, and accept the second.
-      consumer.endOffsets(partitionsOf(TOPICS), Duration.ofMillis(CATCH_UP_MS));
+      consumer.endOffsets(partitionsOf(topics), Duration.ofMillis(CATCH_UP_MS));
     }
   }
 
@@ -116,6 +120,11 @@ public class Workload {
         "socket.connection.setup.timeout.ms", REQUEST_TIMEOUT_MS, "socket.connection.setup.timeout.max.ms", GIVE_UP_MS));
     all.putAll(settings);
     return new KafkaConsumer<>(all, new StringDeserializer(), new StringDeserializer());
+  }
+
+  /** Messages with a key are only load. */
+  static boolean isInHistory(ConsumerRecord<String, String> record) {
+    return record.key() == null;
   }
 
   static int idOf(ConsumerRecord<String, String> record) {
@@ -158,6 +167,7 @@ public class Workload {
       consumer.assign(partitionsOf(topics));
       boolean isRead = awaitCatchUp(() -> {
         for (var record : consumer.poll(POLL)) {
+          if (!isInHistory(record)) continue;
           note("logged", "partition", partitionOf(record), "offset", record.offset(), "id", idOf(record));
           ends.put(partitionOf(record), record.offset() + 1);
         }

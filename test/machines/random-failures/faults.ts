@@ -19,6 +19,12 @@ export function failuresOf({ kind, role, peer }: Fault, nodes: NodesByRole): rea
   switch (kind) {
     case 'blocked-port':
       return [{ kind, node, port: LISTENER_PORTS.REPLICAS }];
+    case 'controller-fail-over':
+      return [{ kind: 'blocked-port', node: nodes.active, port: LISTENER_PORTS.CONTROLLER }];
+    case 'killed-cluster':
+      return NODE_IDS.map((one) => ({ kind: 'killed-node', node: one }));
+    case 'stopped-cluster':
+      return NODE_IDS.map((one) => ({ kind: 'stopped-node', node: one }));
     case 'slow-link':
       return [{ kind, node, kilobitsPerSecond: SLOW_KILOBITS }];
     case 'cut-link':

@@ -1,4 +1,5 @@
-/** What the clients did and saw. Workload.java writes each event as a line of JSON, with its time in `atMs`. */
+/** What the clients did and saw. They write each event as a line of JSON, with its wall time in `atMs`. */
+import { readFileSync } from 'node:fs';
 
 /** A message at a place in the log. `partition`: topic and number, as in `pairs-2`. */
 export interface Placed {
@@ -18,13 +19,41 @@ export interface Send {
   readonly copyOf: number | null;
 }
 
-export type HistoryEvent =
+/** A transaction begins that also commits an offset. The offset is its own number, and no other one uses the group. */
+export interface Begin {
+  readonly kind: 'begin';
+  readonly client: string;
+  readonly transaction: number;
+  readonly transactionalId: string;
+  readonly group: string;
+}
+
+export type HistoryEvent = { readonly atMs: number } & Untimed;
+
+export type Untimed =
   | { readonly kind: 'start'; readonly transactionVersion: number }
   | Send
   /** `offset` is null if the broker recognized a retry, and no longer knew its offset. */
   | { readonly kind: 'ack'; readonly id: number; readonly offset: number | null }
-  /** The client asks for a commit, and then learns that it succeeded. */
-  | { readonly kind: 'commit' | 'committed'; readonly transaction: number }
+  | Begin
+  /** The client asks for a commit, and then learns that it succeeded. Or it asks for an abort. */
+  | { readonly kind: 'commit' | 'committed' | 'abort'; readonly transaction: number }
+  /**
+   * The coordinator has accepted more work of this transactional id, so it sends no marker of the transaction any more.
+   */
+  | { readonly kind: 'completed'; readonly transaction: number }
+  /** At the end, a group has this offset. */
+  | { readonly kind: 'stored'; readonly group: string; readonly offset: number }
+  /**
+   * At the end, a partition has an open transaction that its coordinator has completed. It was last written at
+   * `writtenMs`.
+   */
+  | {
+      readonly kind: 'hanging';
+      readonly partition: string;
+      readonly transactionalId: string | null;
+      readonly writtenMs: number;
+    }
   /** A consumer gets a partition or rewinds it, so it may read messages again. */
   | { readonly kind: 'seek'; readonly client: string; readonly partition: string }
   /** A consumer with `read_committed` gets a message. */
@@ -43,6 +72,12 @@ export const COPIED_CLIENT = 'committer';
 /** `aborted` includes each transaction whose client failed before it asked for a commit. */
 export type Outcome = 'committed' | 'aborted' | 'unknown';
 
+export function readHistory(file: string): History {
+  return readFileSync(file, 'utf8')
+    .split('\n')
+    .flatMap((line) => (line === '' ? [] : JSON.parse(line)));
+}
+
 export function eventsOf<Kind extends HistoryEvent['kind']>(
   history: History,
   kind: Kind,
@@ -53,7 +88,8 @@ export function eventsOf<Kind extends HistoryEvent['kind']>(
 export function transactionOutcomes(history: History): ReadonlyMap<number, Outcome> {
   const outcomes = new Map<number, Outcome>();
   for (const event of history) {
-    if (event.kind === 'send' && event.transaction !== null) outcomes.set(event.transaction, 'aborted');
+    if ((event.kind === 'begin' || event.kind === 'send') && event.transaction !== null)
+      outcomes.set(event.transaction, 'aborted');
     else if (event.kind === 'commit') outcomes.set(event.transaction, 'unknown');
     else if (event.kind === 'committed') outcomes.set(event.transaction, 'committed');
   }

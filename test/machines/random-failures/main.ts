@@ -4,10 +4,19 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { messageOf } from '../../../src/base/error.ts';
 import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
+import { librdkafkaProblem } from '../librdkafka.ts';
 import { machinesProblem } from '../requirements.ts';
 import { type Options, parseOptions, USAGE } from './options.ts';
 import { Run } from './run.ts';
-import { harmlessSchedule, randomSchedule, type Schedule, scheduleLines } from './schedule.ts';
+import { harmlessSchedule, incidentLines, randomIncidents, randomSchedule, scheduleLines } from './schedule.ts';
+import { TestBed } from './test-bed.ts';
+import { TransactionRun } from './transactions/run.ts';
+
+/** What a run will do, as text and as a function that returns its problems. */
+interface Plan {
+  readonly lines: readonly string[];
+  check(bed: TestBed): Promise<readonly string[]>;
+}
 
 async function main(args: string[]): Promise<number> {
   let options: Options;
@@ -22,42 +31,59 @@ async function main(args: string[]): Promise<number> {
     console.log(USAGE);
     return 0;
   }
-  const schedule = scheduleOf(options);
-  console.log([commandOf(options), ...scheduleLines(schedule)].join('\n'));
+  const plan = planOf(options);
+  console.log([commandOf(options), ...plan.lines].join('\n'));
   if (options.isDryRun) return 0;
-  const problem = machinesProblem();
-  if (problem === null) return (await tryRun(options, schedule)) ? 0 : 1;
-  console.error(`The run cannot start: ${problem}`);
-  return 1;
+  const problem = machinesProblem() ?? (options.mode === 'transactions' ? librdkafkaProblem() : null);
+  if (problem !== null) {
+    console.error(`The run cannot start: ${problem}`);
+    return 1;
+  }
+  const results: boolean[] = [];
+  for (const controllers of options.controllers) results.push(await tryRun(options, controllers, plan));
+  return results.includes(false) ? 1 : 0;
 }
 
-async function tryRun(options: Options, schedule: Schedule): Promise<boolean> {
-  const dir = mkdtempSync(join(tmpdir(), `quorate-random-${options.mode}-${options.seed}-`));
+async function tryRun(options: Options, controllers: Options['controllers'][number], plan: Plan): Promise<boolean> {
+  const { mode, seed, release, program, keeps } = options;
+  const dir = mkdtempSync(join(tmpdir(), `quorate-random-${mode}-${seed}-`));
+  const nodes = { controllers, release, program, refusesProbes: mode === 'harmless' };
   const print = (line: string): void => {
     console.log(line);
     appendFileSync(join(dir, 'run.log'), `${line}\n`);
   };
-  print(`files: ${dir}`);
-  const missing = kafkaProblem(options.release) ?? kafkaProblem();
+  print(`controllers: ${controllers}, files: ${dir}`);
+  const missing = kafkaProblem(release) ?? kafkaProblem();
   const problems =
     missing === null
-      ? await Run.execute(options, schedule, dir, print).catch((thrown: unknown) => [messageOf(thrown)])
+      ? await TestBed.run({ nodes, dir, keeps, print }, plan.check).catch((thrown: unknown) => [messageOf(thrown)])
       : [missing];
   for (const problem of problems) print(`PROBLEM: ${problem}`);
   const isGood = problems.length === 0;
   print(isGood ? 'The run is good.' : `The run FAILED. Its files are in ${dir}\nAgain: ${commandOf(options)}`);
-  if (isGood && !options.keeps) rmSync(dir, { recursive: true });
+  if (isGood && !keeps) rmSync(dir, { recursive: true });
   return isGood;
 }
 
-function scheduleOf({ mode, seed, minutes }: Options): Schedule {
-  if (mode === 'busy') return [];
-  return (mode === 'failures' ? randomSchedule : harmlessSchedule)(seed, minutes * 60_000);
+function planOf(options: Options): Plan {
+  const { mode, seed, minutes, failures } = options;
+  if (mode === 'transactions') {
+    const incidents = randomIncidents(seed, failures);
+    return { lines: incidentLines(incidents), check: (bed) => TransactionRun.check(bed, incidents) };
+  }
+  const schedule =
+    mode === 'busy' ? [] : (mode === 'failures' ? randomSchedule : harmlessSchedule)(seed, minutes * 60_000);
+  return { lines: scheduleLines(schedule), check: (bed) => new Run(options, bed).check(schedule) };
 }
 
-function commandOf({ mode, seed, minutes, release, loops }: Options): string {
-  const variant = mode === 'busy' ? `--loops ${loops}` : `--seed ${seed}`;
-  return `npm test -- machines ${mode} ${variant} --minutes ${minutes} --release ${release}`;
+function commandOf({ mode, seed, minutes, failures, controllers, checkout, release, loops }: Options): string {
+  return [
+    `npm test -- machines ${mode}`,
+    mode === 'busy' ? `--loops ${loops}` : `--seed ${seed}`,
+    mode === 'transactions' ? `--failures ${failures} --controllers ${controllers.join()}` : `--minutes ${minutes}`,
+    `--release ${release}`,
+    ...(checkout === '.' ? [] : [`--checkout ${checkout}`]),
+  ].join(' ');
 }
 
 process.exit(await main(process.argv.slice(2)));

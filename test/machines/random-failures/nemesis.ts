@@ -1,31 +1,22 @@
 /** Carries out a schedule on the machines, and counts what it did. */
 import { pause } from '../../e2e/until.ts';
-import { type Machines, NoJvmError } from '../machines.ts';
-import { failuresOf, type NodesByRole, nodesByRole } from './faults.ts';
+import { type NodesByRole, nodesByRole } from './faults.ts';
+import type { Injector } from './injector.ts';
 import type { NodeEvents } from './node-events.ts';
 import type { Operator } from './operator.ts';
-import type { Episode, Fault, FaultKind, Operation, Schedule } from './schedule.ts';
-
-export interface Injected {
-  readonly kind: FaultKind;
-  /** In ISO format, as in the logs. */
-  readonly time: string;
-}
+import type { Episode, Operation, Schedule } from './schedule.ts';
 
 export class Nemesis {
-  readonly faults: Injected[] = [];
   /** Those that succeeded. */
   readonly operations: Operation['kind'][] = [];
-  readonly #machines: Machines;
+  readonly #injector: Injector;
   readonly #events: NodeEvents;
   readonly #operator: Operator;
-  readonly #report: (line: string) => void;
 
-  constructor(machines: Machines, events: NodeEvents, operator: Operator, report: (line: string) => void) {
-    this.#machines = machines;
+  constructor(injector: Injector, events: NodeEvents, operator: Operator) {
+    this.#injector = injector;
     this.#events = events;
     this.#operator = operator;
-    this.#report = report;
   }
 
   /** Returns after `lengthMs` at the earliest. All faults are mended then. */
@@ -42,32 +33,12 @@ export class Nemesis {
   async #runEpisode({ faults, operation, promotes }: Episode): Promise<void> {
     if (promotes) await this.#operator.promote(({ sickness }) => sickness?.stage === 'RECOVERING');
     const nodes = nodesByRole(this.#events.lastLeader());
-    await Promise.all([this.#operate(operation, nodes), ...faults.map((fault) => this.#runFault(fault, nodes))]);
+    await Promise.all([this.#operate(operation, nodes), ...faults.map((fault) => this.#injector.run(fault, nodes))]);
     if (operation?.kind === 'demote') await this.#operator.promote(({ demotion }) => demotion !== undefined);
   }
 
   async #operate(operation: Operation | null, nodes: NodesByRole): Promise<void> {
     if (operation !== null && (await this.#operator.tryOperation(operation, nodes)))
       this.operations.push(operation.kind);
-  }
-
-  async #runFault(fault: Fault, nodes: NodesByRole): Promise<void> {
-    await pause(fault.afterMs);
-    const failures = failuresOf(fault, nodes);
-    const peer = fault.kind === 'cut-link' ? ` to node ${nodes[fault.peer]}` : '';
-    const what = `${fault.kind} of node ${nodes[fault.role]} (${fault.role})${peer}`;
-    const time = new Date().toISOString();
-    try {
-      for (const failure of failures) this.#machines.inject(failure);
-    } catch (thrown) {
-      if (!(thrown instanceof NoJvmError)) throw thrown;
-      this.#report(`left out ${what}: ${thrown.message}`);
-      return;
-    }
-    this.faults.push({ kind: fault.kind, time });
-    this.#report(what);
-    await pause(fault.lengthMs);
-    for (const failure of failures) await this.#machines.mend(failure);
-    this.#report(`mended ${what}`);
   }
 }

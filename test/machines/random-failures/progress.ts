@@ -50,7 +50,7 @@ export function loadProblems({ acknowledged, read }: Progress, minutes: number):
   ];
 }
 
-function lack(what: string, count: number, min: number): readonly string[] {
+export function lack(what: string, count: number, min: number): readonly string[] {
   return count >= min ? [] : [`too little progress: ${count} ${what}, but the run needs ${Math.ceil(min)}`];
 }
 

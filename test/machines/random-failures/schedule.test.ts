@@ -1,7 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import { conflictOf } from '../failure.ts';
 import { failuresOf, nodesByRole } from './faults.ts';
-import { BLIP_MS, endOf, FAULT_KINDS, harmlessSchedule, randomSchedule, SESSION_MS } from './schedule.ts';
+import {
+  BLIP_MS,
+  endOf,
+  FAULT_KINDS,
+  harmlessSchedule,
+  isOfCluster,
+  randomIncidents,
+  randomSchedule,
+  SESSION_MS,
+} from './schedule.ts';
 
 const MINUTE_MS = 60_000;
 const HOUR = randomSchedule(1, 60 * MINUTE_MS);
@@ -45,4 +54,28 @@ test('a harmless schedule has its pauses after all stalls of half a second', () 
   const texts = faults.map(({ kind, lengthMs }) => `${kind} ${lengthMs}`);
   expect(new Set(texts.slice(0, firstPause))).toEqual(new Set([`hung-disk ${BLIP_MS}`, `blackout ${BLIP_MS}`]));
   expect(new Set(texts.slice(firstPause))).toEqual(new Set(['frozen-jvm 5000']));
+});
+
+describe('random incidents', () => {
+  test('depend only on their seed, and have as many faults as were asked for', () => {
+    expect(randomIncidents(1, 25).flat()).toHaveLength(25);
+    expect(randomIncidents(1, 25)).toEqual(randomIncidents(1, 25));
+    expect(randomIncidents(1, 25)).not.toEqual(randomIncidents(2, 25));
+  });
+
+  test('have a restart of the cluster and each other kind among 20 faults', () => {
+    const kinds = randomIncidents(1, 20)
+      .flat()
+      .map(({ kind }) => kind);
+    expect(kinds.filter(isOfCluster)).toHaveLength(1);
+    expect(new Set(kinds).size).toBe(11);
+  });
+
+  test('overlap only faults that the machines can have at once', () => {
+    const conflicts = randomIncidents(1, 2_000).flatMap((faults) => {
+      const [first = [], second = []] = faults.map((fault) => failuresOf(fault, nodesByRole(2)));
+      return second.map((failure) => conflictOf(failure, first));
+    });
+    expect(new Set(conflicts)).toEqual(new Set([null]));
+  });
 });

@@ -10,7 +10,9 @@ export const ROLES = ['active', 'follower', 'other follower'] as const;
 export type Role = (typeof ROLES)[number];
 
 /** `isolation` cuts the links to both other nodes, and `blackout` also that to the clients. */
-export type FaultKind = Exclude<Failure['kind'], OfTwinRuns> | 'isolation' | 'blackout';
+type OfNode = Exclude<Failure['kind'], OfTwinRuns> | 'isolation' | 'blackout';
+/** `controller-fail-over` blocks the port of the active controller. The other two end all nodes at once. */
+export type FaultKind = OfNode | 'controller-fail-over' | 'killed-cluster' | 'stopped-cluster';
 type OfTwinRuns =
   | 'hung-device'
   | 'capped-disk'
@@ -63,7 +65,25 @@ export const FAULT_KINDS: readonly FaultKind[] = Object.keys({
   'killed-jvm': true,
   'killed-node': true,
   'lost-machine': true,
-} satisfies Record<FaultKind, true>) as FaultKind[];
+} satisfies Record<OfNode, true>) as FaultKind[];
+
+/**
+ * How often each kind comes among 20 faults of the mode `transactions`. Those that end a JVM are rare, because its
+ * start takes long. The exception is a lost machine, where Quorate and Kafka's controllers differ most.
+ */
+const SHARES = {
+  'lost-machine': 3,
+  'frozen-jvm': 3,
+  'hung-disk': 3,
+  'cut-link': 2,
+  isolation: 2,
+  'controller-fail-over': 2,
+  'blocked-port': 1,
+  'killed-jvm': 1,
+  'killed-node': 1,
+  'stopped-node': 1,
+  restart: 1,
+} as const;
 
 export const SESSION_MS = 9_000;
 export const BLIP_MS = 500;
@@ -120,6 +140,45 @@ export function harmlessSchedule(seed: number, lengthMs: number): Schedule {
   }
 }
 
+/**
+ * The faults of each incident, `count` in all. Some incidents have two, on different nodes. An incident has no time,
+ * because it begins when the cluster has recovered from the last one.
+ */
+export function randomIncidents(seed: number, count: number): readonly (readonly Fault[])[] {
+  const draw = new Draw(seed, 'incidents');
+  const shares = Object.entries(SHARES) as [keyof typeof SHARES, number][];
+  const nextShare = deal(
+    draw,
+    shares.flatMap(([kind, share]) => Array.from({ length: share }, () => kind)),
+  );
+  const nextRestart = deal<FaultKind>(draw, ['killed-cluster', 'stopped-cluster']);
+  const nextLength = deal(draw, [
+    () => draw.between(1_000, 3_000),
+    () => draw.between(3_000, 7_000),
+    () => draw.between(SESSION_MS + 500, SESSION_MS + 3_000),
+  ]);
+  const incidents: Fault[][] = [];
+  for (let drawn = 0; drawn < count; drawn++) {
+    const share = nextShare();
+    const kind = share === 'restart' ? nextRestart() : share;
+    const roles = kind === 'controller-fail-over' ? withPeer(draw, 'active') : drawRoles(draw);
+    const fault = { kind, ...roles, afterMs: draw.below(500), lengthMs: nextLength()() };
+    const [first, second] = incidents.at(-1) ?? [];
+    if (first !== undefined && second === undefined && canOverlap(first, fault) && draw.chance(2))
+      incidents.at(-1)?.push({ ...fault, afterMs: first.afterMs + draw.below(first.lengthMs) });
+    else incidents.push([fault]);
+  }
+  return incidents;
+}
+
+export function isOfCluster(kind: FaultKind): boolean {
+  return kind === 'killed-cluster' || kind === 'stopped-cluster';
+}
+
+function canOverlap(first: Fault, second: Fault): boolean {
+  return !isOfCluster(first.kind) && !isOfCluster(second.kind) && first.role !== second.role;
+}
+
 export function endOf({ atMs, faults }: Episode): number {
   return atMs + Math.max(...faults.map(({ afterMs, lengthMs }) => afterMs + lengthMs));
 }
@@ -128,15 +187,26 @@ export function scheduleLines(schedule: Schedule): readonly string[] {
   return schedule.flatMap(({ atMs, faults, operation, promotes }) => [
     ...(promotes ? [timedLine(atMs, 'promote brokers that wait')] : []),
     ...(operation === null ? [] : [timedLine(atMs, `${operation.kind}, ${operation.role}`)]),
-    ...faults.map(({ kind, role, peer, afterMs, lengthMs }) => {
-      const where = kind === 'cut-link' ? `${role} to ${peer}` : role;
-      return timedLine(atMs + afterMs, `${kind}, ${where}, for ${(lengthMs / 1000).toFixed(1)} s`);
-    }),
+    ...faults.map((fault) => timedLine(atMs + fault.afterMs, faultText(fault))),
   ]);
+}
+
+export function incidentLines(incidents: readonly (readonly Fault[])[]): readonly string[] {
+  return incidents.map((faults, at) => `${`${at + 1}`.padStart(4)}  ${faults.map(faultText).join('; beside it ')}`);
+}
+
+function faultText({ kind, role, peer, lengthMs }: Fault): string {
+  const where = kind === 'cut-link' ? `${role} to ${peer}` : role;
+  return [kind, ...(isOfCluster(kind) ? [] : [where]), `for ${(lengthMs / 1000).toFixed(1)} s`].join(', ');
 }
 
 export function timedLine(atMs: number, text: string): string {
   return `${(atMs / 1000).toFixed(1).padStart(7)} s  ${text}`;
+}
+
+/** The time of day in UTC, as in the logs. */
+export function clockText(wallMs: number): string {
+  return new Date(wallMs).toISOString().slice(11, -1);
 }
 
 /** Returns a function that gives out all items in random order, again and again. */

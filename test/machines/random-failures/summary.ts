@@ -1,10 +1,14 @@
 /** The figures of a run, as lines of text. */
 import { eventsOf, groupBy, type History } from './history.ts';
-import type { Nemesis } from './nemesis.ts';
+import type { Injected } from './injector.ts';
 import type { NodeEvent } from './node-events.ts';
 import type { Progress } from './progress.ts';
 
-export function clusterLines({ faults, operations }: Nemesis, events: readonly NodeEvent[]): readonly string[] {
+export function clusterLines(
+  faults: readonly Injected[],
+  operations: readonly string[],
+  events: readonly NodeEvent[],
+): readonly string[] {
   const details = (name: NodeEvent['event'], detailOf: (one: NodeEvent) => unknown): string =>
     tally(events.filter(({ event }) => event === name).map((one) => `${detailOf(one)}`));
   return [
@@ -27,7 +31,7 @@ export function clientLines(history: History, { sent, acknowledged, read, transa
   ];
 }
 
-function tally(names: readonly string[]): string {
+export function tally(names: readonly string[]): string {
   return countsText([...groupBy(names.toSorted(), (name) => name)].map(([name, same]) => [name, same.length]));
 }
 

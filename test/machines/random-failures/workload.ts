@@ -1,15 +1,14 @@
 /** Runs Workload.java on the clients' machine, and reads its history. */
 import { type ChildProcess, spawn } from 'node:child_process';
-import { closeSync, createReadStream, openSync, readFileSync } from 'node:fs';
+import { closeSync, openSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
 import { KAFKA_VERSION, kafkaClassPath } from '../../../src/jvm/kafka-release.ts';
 import { until } from '../../e2e/until.ts';
 import type { KafkaNodes } from '../kafka-nodes.ts';
-import type { History, HistoryEvent } from './history.ts';
+import { type History, readHistory } from './history.ts';
 
-const SOURCE = join(process.cwd(), 'test', 'machines', 'random-failures', 'Workload.java');
-const JVM = ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-Dorg.slf4j.simpleLogger.showDateTime=true'];
+export const SOURCE = join(process.cwd(), 'test', 'machines', 'random-failures', 'Workload.java');
+export const JVM = ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-Dorg.slf4j.simpleLogger.showDateTime=true'];
 const START_TIMEOUT_MS = 180_000;
 /** The program has its own timeouts, and their messages say more. */
 const FINISH_TIMEOUT_MS = 600_000;
@@ -42,10 +41,7 @@ export class Workload {
     if (!this.#hasEnded) this.#child.stdin?.end('\n');
     await until(() => this.#hasEnded, 'the clients to finish', FINISH_TIMEOUT_MS);
     if (this.#child.exitCode !== 0) throw this.#failure();
-    const history: HistoryEvent[] = [];
-    for await (const line of createInterface({ input: createReadStream(this.#historyFile) }))
-      history.push(JSON.parse(line));
-    return history;
+    return readHistory(this.#historyFile);
   }
 
   get #hasEnded(): boolean {
