@@ -27,15 +27,25 @@ export const KAFKA_SMOKE = [
   smokeStep('logins/controllers', '-t OAuth'),
 ];
 
+/** A virtual environment of Python, for librdkafka's clients. */
+const LIBRDKAFKA = 'node_modules/.cache/librdkafka';
+
 /**
- * This seed hangs a disk, loses a machine, blocks a port and moves replicas. The last 17 s are calm, so that
- * transactions make enough progress on a slow host too. The step needs the compiled tests, and fails where the
- * machines cannot run.
+ * The first seed hangs a disk, loses a machine, blocks a port and moves replicas. The last 17 s are calm, so that
+ * transactions make enough progress on a slow host too. The second seed loses a machine while long transactions end.
+ * Then it hangs a disk, changes the active controller and pauses a JVM. The step needs the compiled tests, and fails
+ * where the machines cannot run.
  * @type {import('./run-steps.mjs').Step}
  */
 export const RANDOM_FAILURES = [
   'Kafka: random failures',
-  `${program('machines/random-failures/main')} --seed 579 --minutes 1.15`,
+  [
+    `${program('machines/random-failures/main')} --seed 579 --minutes 1.15`,
+    `python3 -m venv ${LIBRDKAFKA}`,
+    `${LIBRDKAFKA}/bin/pip install --quiet confluent-kafka==2.16.2`,
+    `export QUORATE_BENCH_PYTHON=${LIBRDKAFKA}/bin/python`,
+    `${program('machines/random-failures/main')} transactions --seed 82249 --failures 4`,
+  ].join(' && '),
 ];
 
 /**

@@ -79,6 +79,8 @@ jobs:
         include:
           - name: Random failures
             command: npm test -- machines --seed "$GITHUB_RUN_NUMBER" --minutes 20
+          - name: Transactions under random failures
+            command: npm test -- machines transactions --seed "$GITHUB_RUN_NUMBER" --failures 60
           - name: Twin runs
             command: npm test -- twins --runs 3 --kafka-runs 2
           - name: Twin runs of hung devices
