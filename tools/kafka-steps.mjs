@@ -50,14 +50,15 @@ export const RANDOM_FAILURES = [
 
 /**
  * A pause in which a careless move loses messages with acks=1. The median of three runs outlasts a slow moment of the
- * host. Then a rolling restart takes one node through its turn. The step has the same needs as the one above.
+ * host. Then comes a pause that is too short for a fencing, and a rolling restart takes one node through its turn.
+ * The step has the same needs as the one above.
  * @type {import('./run-steps.mjs').Step}
  */
 export const TWIN_RUN = [
   'Kafka: twin run',
   [
-    `${program('machines/twin-runs/main')} --cases pause-5,broken-file --once broken-file --runs 3 --kafka-runs 2`,
-    '--warm-up 3 --producers java-acks1,java-default,java-transactions',
+    `${program('machines/twin-runs/main')} --cases pause-5,pause-2,broken-file --once pause-2,broken-file`,
+    '--runs 3 --kafka-runs 2 --warm-up 3 --producers java-acks1,java-default,java-transactions',
   ].join(' '),
 ];
 

@@ -84,7 +84,7 @@ jobs:
           - name: Twin runs
             command: npm test -- twins --runs 3 --kafka-runs 2
           - name: Twin runs of hung devices
-            command: npm test -- twins --runs 3 --kafka-runs 2 hung-xfs hung-xfs-active hung-ext4 hung-ext4-active hung-disk-return
+            command: npm test -- twins --runs 3 --kafka-runs 2 hung-xfs hung-xfs-active hung-ext4 hung-ext4-active
           - name: Twin runs of networks
             command: npm test -- twins --runs 3 --kafka-runs 2 balanced-pause lost-zone cut-zones lost-zone-active cut-zones-active distant distant-crash distant-pause
           - name: Rolling restarts

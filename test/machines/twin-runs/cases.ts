@@ -40,8 +40,9 @@ export type Procedure = (stage: Stage) => Promise<void>;
 export interface Setup {
   /** More lines for each server.properties. */
   readonly settings: readonly string[];
-  /** Of Java's producers and consumers. If there are any, the applications on librdkafka do not run. */
+  /** Of Java's producers and consumers. The applications on librdkafka then run only if they have settings too. */
   readonly javaSettings: readonly string[];
+  readonly librdkafkaSettings: readonly string[];
   /** All listeners use SASL over TLS. */
   readonly isSecured: boolean;
   /** The nodes begin with an old release of this program. Each run then gets a new cluster. */
@@ -61,14 +62,20 @@ export interface Setup {
   readonly hasLoadBalancers: boolean;
 }
 
-/** What Quorate must reach in a case, whatever Kafka does. Each limit is for the median of its runs. */
+/** What Quorate must reach in a case. `goals.ts` says how each is measured. */
 export interface Goals {
-  /** The longest wait of an application whose topic has only idempotent producers, without the return. */
-  readonly idempotentWaitMs?: number;
-  /** The longest wait of a send for its result while the leaderships return. */
-  readonly returnWaitMs?: number;
+  /** The wait of the slowest application, without the return of the leaderships. */
+  readonly waitMs?: number;
+  /** By how much that wait may be longer than on Kafka. */
+  readonly overKafkaMs?: number;
+  readonly overKafkaPercent?: number;
   /** From the mend until all replicas are in sync. */
   readonly inSyncMs?: number;
+  readonly fencings?: number;
+  /** Acknowledged messages. */
+  readonly lost?: number;
+  /** Those that the failure has cost, and that are in no saved tail. */
+  readonly unsaved?: number;
 }
 
 export interface Case extends Partial<Setup> {
@@ -101,8 +108,11 @@ export interface Case extends Partial<Setup> {
   readonly hasSingleReplicas?: boolean;
   /** Each disk writes its dirty pages at this interval, as Linux does by default. */
   readonly writebackMs?: number;
-  /** A network or a device fails for long. Producers with acks=all can go on only at the cost of those with acks=1. */
-  readonly forcesChoice?: boolean;
+  /**
+   * Leaderships move earlier than on Kafka, which can cost the messages with acks=1 that no follower had. Says whether
+   * the node can save those.
+   */
+  readonly tails?: 'saved' | 'unreadable';
   /** Nothing fails, so no more leaderships may move than on Kafka. */
   readonly isOnlyLoad?: boolean;
   /** On combined nodes, Kafka has no such process, so nothing fails there. Quorate's producers may wait this long. */
@@ -115,31 +125,41 @@ export const LASTING_MS = 12_000;
 const LASTING = { lengthMs: LASTING_MS, endsEarly: true } as const;
 const FATAL = { ...LASTING, keepsVictim: true } as const;
 /** What the manual advises for a lost machine. */
-const SHORT_TIMEOUTS = ['request.timeout.ms=1500', 'socket.connection.setup.timeout.ms=2000'];
+const SHORT_TIMEOUTS = {
+  javaSettings: ['request.timeout.ms=1500', 'socket.connection.setup.timeout.ms=2000'],
+  librdkafkaSettings: ['socket.timeout.ms=1500', 'socket.connection.setup.timeout.ms=2000'],
+};
+const NOTHING_UNSAVED: Goals = { unsaved: 0 };
+const SIDELINING = { ...LASTING, tails: 'saved', goals: { ...NOTHING_UNSAVED, waitMs: 5_000 } } as const;
+const AS_ON_KAFKA: Goals = { overKafkaPercent: 10 };
 const ONE_THREAD = ['num.io.threads=1'];
 
 export const frozenJvm = ({ node }: Target): readonly Failure[] => [{ kind: 'frozen-jvm', node }];
 
+const hungDisk = ({ node }: Target): readonly Failure[] => [{ kind: 'hung-disk', node }];
+
+/** They end before a broker is sick. */
+const SHORT_STOPS = [1, 2, 2.5].flatMap((seconds): readonly Case[] => {
+  const stop = { lengthMs: seconds * 1000, goals: { overKafkaMs: 300, fencings: 0, lost: 0 } };
+  return [
+    { ...stop, name: `pause-${seconds}`, title: `a JVM pauses for ${seconds} s`, failures: frozenJvm },
+    { ...stop, name: `disk-pause-${seconds}`, title: `a disk stops for ${seconds} s`, failures: hungDisk },
+  ];
+});
+
 const HANGS: readonly Case[] = [
-  { name: 'frozen-jvm', title: 'a JVM is frozen', ...LASTING, role: 'follower', failures: frozenJvm },
-  {
-    name: 'hung-disk',
-    title: 'a disk hangs',
-    ...LASTING,
-    role: 'follower',
-    failures: ({ node }) => [{ kind: 'hung-disk', node }],
-  },
+  { name: 'frozen-jvm', title: 'a JVM is frozen', ...SIDELINING, role: 'follower', failures: frozenJvm },
+  { name: 'hung-disk', title: 'a file system is frozen', ...SIDELINING, role: 'follower', failures: hungDisk },
 ];
 
 const NETWORK_FAILURES: readonly Case[] = [
   blockedPort('replica-port', 'replicas', LISTENER_PORTS.REPLICAS),
-  blockedPort('client-port', 'clients', LISTENER_PORTS.CLIENTS),
+  { ...blockedPort('client-port', 'clients', LISTENER_PORTS.CLIENTS), goals: NOTHING_UNSAVED },
   {
     name: 'cut-link',
     title: 'the link between two brokers is cut',
-    ...LASTING,
+    ...SIDELINING,
     failures: ({ node, peer }) => [{ kind: 'cut-link', node, peer }],
-    forcesChoice: true,
   },
 ];
 
@@ -168,32 +188,44 @@ const LOST_MACHINE: Case = {
 };
 
 export const CASES: readonly Case[] = [
-  ...[1, 2, 5].map((seconds) => ({
-    name: `pause-${seconds}`,
-    title: `a JVM pauses for ${seconds} s`,
-    lengthMs: seconds * 1000,
+  ...SHORT_STOPS,
+  {
+    name: 'pause-5',
+    title: 'a JVM pauses for 5 s',
+    lengthMs: 5_000,
     failures: frozenJvm,
-  })),
+    tails: 'saved',
+    goals: NOTHING_UNSAVED,
+  },
   ...HANGS,
-  ...variants(HANGS, 'active', "on the active controller's node", { role: 'active' }),
+  ...variants(HANGS, 'active', "on the active controller's node", { role: 'active', goals: NOTHING_UNSAVED }),
   ...variants(HANGS, 'single', 'beside a topic with one replica', { hasSingleReplicas: true }),
-  ...variants(HANGS, 'after-pauses', 'after pauses of the two other brokers', { earlierPausesMs: 3000 }),
-  ...variants(HANGS, 'wide', 'at 5,000 messages a second on 300 partitions', { moreLoads: [WIDE], slower: 3 }),
+  ...variants(HANGS, 'after-pauses', 'after pauses of the two other brokers', { earlierPausesMs: 4000 }),
+  ...variants(HANGS, 'wide', 'at 5,000 messages a second on 300 partitions', {
+    moreLoads: [WIDE],
+    slower: 3,
+    goals: NOTHING_UNSAVED,
+  }),
   ...NETWORK_FAILURES,
-  ...variants(NETWORK_FAILURES, 'lossless', "beside a topic that has chosen Kafka's behaviour", { load: LOSSLESS }),
+  ...variants([...HANGS, ...NETWORK_FAILURES], 'lossless', 'beside a lossless topic', { load: LOSSLESS }),
   LOST_MACHINE,
-  ...variants([LOST_MACHINE], 'tuned', "and Java's clients have short timeouts", { javaSettings: SHORT_TIMEOUTS }),
+  ...variants([LOST_MACHINE], 'tuned', 'and the clients have short timeouts', {
+    ...SHORT_TIMEOUTS,
+    goals: { waitMs: 5_000 },
+  }),
   {
     name: 'lost-packets',
     title: "a tenth of a node's packets is lost",
     lengthMs: LASTING_MS,
     failures: ({ node }) => [{ kind: 'lost-packets', node, percent: 10 }],
+    goals: AS_ON_KAFKA,
   },
   {
     name: 'slow-link',
     title: "a node's link carries 200 kbit a second",
     lengthMs: LASTING_MS,
     failures: ({ node }) => [{ kind: 'slow-link', node, kilobitsPerSecond: 200 }],
+    goals: AS_ON_KAFKA,
   },
   {
     name: 'slow-tls',
@@ -201,6 +233,7 @@ export const CASES: readonly Case[] = [
     lengthMs: 25_000,
     failures: ({ node }) => [{ kind: 'slow-jvm', node, processors: 0.1 }],
     firstPauseMs: 10_000,
+    tails: 'saved',
     isSecured: true,
   },
   {
@@ -244,6 +277,7 @@ export const CASES: readonly Case[] = [
     lengthMs: LASTING_MS,
     load: HEAVY,
     settings: ONE_THREAD,
+    goals: AS_ON_KAFKA,
   },
   {
     name: 'overload',
@@ -294,8 +328,7 @@ function blockedPort(name: string, users: string, port: number): Case {
   return {
     name,
     title: `the port for ${users} is blocked`,
-    ...LASTING,
+    ...SIDELINING,
     failures: ({ node }) => [{ kind: 'blocked-port', node, port }],
-    forcesChoice: true,
   };
 }

@@ -13,7 +13,7 @@ import type { Sent } from './figures.ts';
 import { type Load, topicOf } from './loads.ts';
 
 const SOURCES = join(process.cwd(), 'test', 'machines', 'twin-runs', 'clients');
-const PYTHON = process.env.QUORATE_BENCH_PYTHON ?? 'python3';
+export const PYTHON: string = process.env.QUORATE_BENCH_PYTHON ?? 'python3';
 const CONSUMER = ['auto.offset.reset=earliest', 'enable.auto.commit=false'];
 /** An application is late if it is further behind than its interval and this time. */
 const PROMPT_MS = 1000;
@@ -61,6 +61,7 @@ export interface ClientOptions {
   readonly release: string;
   /** Of the Java applications' producers and consumers, as `key=value`. */
   readonly javaSettings: readonly string[];
+  readonly librdkafkaSettings: readonly string[];
   readonly logDir: string;
 }
 
@@ -200,7 +201,7 @@ export class Clients {
   }
 
   #settingsOf({ client }: Load): readonly string[] {
-    return client === 'java' ? this.#options.javaSettings : [];
+    return client === 'java' ? this.#options.javaSettings : this.#options.librdkafkaSettings;
   }
 
   #processOf({ client }: Load): ClientProcess<Responses> {

@@ -2,22 +2,22 @@
 import { FILE_SYSTEMS } from '../disk.ts';
 import { rackMatesOf } from '../node-properties.ts';
 import { type Case, frozenJvm, LASTING_MS, variants } from './cases.ts';
-import { FLOOD, WIDE } from './loads.ts';
+import { FLOOD } from './loads.ts';
 
 const HUNG_DEVICES = FILE_SYSTEMS.map(
   (device): Case => ({
     name: `hung-${device}`,
     title: `a device with ${device} hangs at 2 MB a second`,
-    // The page cache takes up to 16 s of the load. Then the hang outlasts the clients' request timeout.
-    lengthMs: 55_000,
+    // The page cache takes up to 16 s of the load. The rest of the hang is twice as long as the goal.
+    lengthMs: 28_000,
     role: 'follower',
     device,
     load: FLOOD,
     // A follower calls fsync at the first batch of a new topic. In a steady load, it waits for no flush.
     loadAheadMs: 4_000,
     failures: ({ node }) => [{ kind: 'hung-device', node }],
-    forcesChoice: true,
-    goals: { idempotentWaitMs: 5_000 },
+    tails: 'unreadable',
+    goals: { waitMs: 6_000 },
   }),
 );
 
@@ -39,7 +39,7 @@ const ZONE_FAILURES: readonly Case[] = [
       rackMatesOf(target.node, 'zones').flatMap((node) =>
         rackMatesOf(target.peer, 'zones').map((peer) => ({ kind: 'cut-link', node, peer })),
       ),
-    forcesChoice: true,
+    tails: 'saved',
   },
 ];
 
@@ -50,22 +50,13 @@ export const CLOUD_CASES: readonly Case[] = [
   ...HUNG_DEVICES,
   ...variants(HUNG_DEVICES, 'active', "on the active controller's node", { role: 'active' }),
   {
-    name: 'hung-disk-return',
-    title: 'a disk hangs at 5,000 messages a second with acks=1, and the leaderships return',
-    lengthMs: LASTING_MS,
-    role: 'follower',
-    moreLoads: [WIDE],
-    slower: 3,
-    failures: ({ node }) => [{ kind: 'hung-disk', node }],
-    goals: { returnWaitMs: 2_000 },
-  },
-  {
     name: 'balanced-pause',
     title: 'a JVM pauses for 25 s behind a load balancer that follows readiness',
     lengthMs: 25_000,
     role: 'follower',
     hasLoadBalancers: true,
     failures: frozenJvm,
+    tails: 'saved',
     goals: { inSyncMs: 30_000 },
   },
   ...ZONE_FAILURES,
@@ -90,5 +81,6 @@ export const CLOUD_CASES: readonly Case[] = [
     title: 'nodes are 60 ms apart, and a JVM is frozen',
     role: 'follower',
     failures: frozenJvm,
+    tails: 'saved',
   },
 ];

@@ -94,7 +94,7 @@ export class Cluster {
     const mendedMs = Date.now();
     const toMs = mendedMs + AFTERMATH_MS;
     const ofOwnLoad = episode.load === undefined ? {} : await this.#finishLoad(episode.load, fromMs, toMs);
-    await this.#recovery.untilWhole(!restartsBroker(episode, target));
+    await this.#recovery.untilWhole(!restartsBroker(episode, target), toMs);
     await pause(Math.max(0, toMs - Date.now()));
     const figures = { ...(await this.#figures(loads, await this.#clients.take(loads), fromMs, toMs)), ...ofOwnLoad };
 

@@ -22,15 +22,14 @@ test('counts losses, failures and waits until the recovery, and the percentile a
   expect(figuresOf(trace, 1000, 3000)).toEqual({
     acknowledged: 5,
     lost: 2,
+    lostInFailure: 1,
     lostAtReturn: 1,
-    savedAtReturn: 0,
-    unsaved: 1,
+    unsaved: 0,
     failed: 1,
     longestMs: 800,
     longestAtMs: 3000,
     stalledPercent: 0,
     outageMs: 500,
-    returnMs: 800,
     p99Ms: 500,
     rate: 1,
   });

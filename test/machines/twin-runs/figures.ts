@@ -20,12 +20,12 @@ export interface Figures {
   readonly acknowledged: number;
   /** They were acknowledged, but are not in the topic, or the group has passed over them. */
   readonly lost: number;
-  /** Those of them that were sent when the failure was over, and the leaderships returned. */
-  readonly lostAtReturn: number;
-  /** Those of these that are in a saved tail. */
-  readonly savedAtReturn: number;
-  /** All lost ones that are in no saved tail. */
+  /** Those of them that were sent before the leaderships could return. */
+  readonly lostInFailure: number;
+  /** Those of these that are in no saved tail. */
   readonly unsaved: number;
+  /** The other lost ones. */
+  readonly lostAtReturn: number;
   /** Sends, or whole transactions. */
   readonly failed: number;
   /** From a send until the group has committed the message. Without a group, until the result. */
@@ -34,8 +34,6 @@ export interface Figures {
   readonly longestAtMs: number;
   /** The longest wait without those at the return of the leaderships. */
   readonly outageMs: number;
-  /** The longest wait of a send for its result at that return. */
-  readonly returnMs: number;
   /** The share of the partitions in which a message waited for more than {@link STALL_MS}. */
   readonly stalledPercent: number;
   readonly p99Ms: number;
@@ -78,6 +76,7 @@ export function figuresOf(trace: Trace, fromMs: number, toMs: number): Figures {
   const acknowledged = affected.filter(([, , , isAcknowledged]) => isAcknowledged);
   // The failure can also cost a message that was acknowledged just before it.
   const lost = sent.filter((one) => isLost(one, trace));
+  const lostInFailure = lost.filter(([, dueMs]) => dueMs < toMs);
   const failed = sent.filter(([, , , isAcknowledged]) => !isAcknowledged);
   const longestMs = quantile(affected.map(waitOf), 1);
   const earlyWaits = affected.filter(([, dueMs]) => dueMs < toMs).map(waitOf);
@@ -85,16 +84,15 @@ export function figuresOf(trace: Trace, fromMs: number, toMs: number): Figures {
   return {
     acknowledged: acknowledged.length,
     lost: lost.length,
-    lostAtReturn: lost.filter(([, dueMs]) => dueMs >= toMs).length,
-    savedAtReturn: lost.filter(([number, dueMs]) => dueMs >= toMs && inTails.has(number)).length,
-    unsaved: lost.filter(([number]) => !inTails.has(number)).length,
+    lostInFailure: lostInFailure.length,
+    unsaved: lostInFailure.filter(([number]) => !inTails.has(number)).length,
+    lostAtReturn: lost.length - lostInFailure.length,
     // A transaction has one message in each partition.
     failed: failed.filter((one) => !isTransactional || partitionOf(one) === 0).length,
     longestMs,
     longestAtMs: (affected.find((one) => waitOf(one) === longestMs)?.[1] ?? Number.NaN) - fromMs,
     stalledPercent: (100 * partitionsIn(affected.filter((one) => waitOf(one) > STALL_MS))) / partitionsIn(affected),
     outageMs: quantile(earlyWaits, 1),
-    returnMs: sent.reduce((max, [, dueMs, doneMs]) => (dueMs >= toMs ? Math.max(max, doneMs - dueMs) : max), 0),
     p99Ms: quantile(earlyWaits, 0.99),
     rate: (1000 * acknowledged.filter(([, , doneMs]) => doneMs < toMs).length) / (toMs - fromMs),
   };

@@ -58,7 +58,7 @@ export const LARGE_CASES: readonly Case[] = [
       rackMatesOf(target.node).flatMap((node) =>
         ALL_NODE_IDS.filter((peer) => rackOf(peer) !== rackOf(node)).map((peer) => ({ kind: 'cut-link', node, peer })),
       ),
-    forcesChoice: true,
+    tails: 'saved',
   },
   {
     ...IN_RACKS,
@@ -69,7 +69,7 @@ export const LARGE_CASES: readonly Case[] = [
       replicasFrom(node, 'racks')
         .slice(1, 2)
         .map((peer) => ({ kind: 'cut-link', node, peer })),
-    forcesChoice: true,
+    tails: 'saved',
   },
   { ...WITH_MUCH_DATA, name: 'log-recovery', title: 'a node crashes, and recovers large logs', incident: 'recovery' },
   {

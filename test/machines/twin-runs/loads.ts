@@ -103,19 +103,12 @@ export const LARGE: Load = { ...SMALL, name: 'large', bytes: 100_000, intervalMs
 /** 2 MB a second. */
 export const FLOOD: Load = { ...LARGE, name: 'flood', intervalMs: 150 };
 
-/** Its topic has chosen Kafka's behaviour. */
+/** Its topic is in `quorate.lossless.topics`. */
 export const LOSSLESS: Load = { ...SMALL, name: 'lossless-acks1', settings: [ACKS_1] };
 
 export function acksOf({ settings }: Load): '0' | '1' | 'all' {
   if (settings.includes(ACKS_0)) return '0';
   return settings.includes(ACKS_1) ? '1' : 'all';
-}
-
-/** Java's producers are idempotent by default, and those of librdkafka are not. */
-export function isIdempotent(load: Load): boolean {
-  const { client, mode, settings } = load;
-  if (mode === 'transactions' || settings.includes('enable.idempotence=true')) return true;
-  return client === 'java' && acksOf(load) === 'all' && !settings.includes('enable.idempotence=false');
 }
 
 export function topicOf({ name, topic = name }: Load): string {

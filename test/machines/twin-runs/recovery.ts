@@ -48,21 +48,22 @@ export class Recovery {
   /**
    * Waits until all replicas are in sync, the preferred ones lead, and all applications are prompt.
    * `byItself`: Quorate returns the leaderships. Otherwise the test elects them, which can lose messages with acks=1.
+   * It does so only from the wall time `electFromMs` on, so that such a loss does not count as the failure's.
    */
-  async untilWhole(byItself = false): Promise<void> {
+  async untilWhole(byItself = false, electFromMs = 0): Promise<void> {
     const { controllers, promotion } = this.#options;
     this.inSyncSinceMs = Number.NaN;
     if (controllers === 'quorate' && promotion === 'always')
       await this.#until(() => sicknessProblem(this.#nodes, true));
     // A broker that has just woken up may describe the past, so the cluster must be whole twice in a row.
     await this.#until(async () => {
-      const problem = await this.#repair(byItself);
+      const problem = await this.#repair(byItself, electFromMs);
       if (problem !== null) return problem;
       const [sickness] = await Promise.all([
         controllers === 'quorate' ? sicknessProblem(this.#nodes, false) : null,
         pause(POLL_MS),
       ]);
-      return sickness ?? this.#repair(byItself);
+      return sickness ?? this.#repair(byItself, electFromMs);
     });
   }
 
@@ -94,11 +95,12 @@ export class Recovery {
   }
 
   /** Returns what is still wrong; null: nothing. */
-  async #repair(byItself: boolean): Promise<string | null> {
+  async #repair(byItself: boolean, electFromMs: number): Promise<string | null> {
     const { controllers, idlePartitions } = this.#options;
     // With many partitions, the way in which Quorate returns them matters. Kafka would wait for five minutes.
     const isOverdue = Date.now() - this.inSyncSinceMs > OWN_RETURN_MS;
-    const mode = controllers === 'quorate' && (idlePartitions > 0 || (byItself && !isOverdue)) ? 'wait' : 'elect';
+    const isLeftToQuorate = controllers === 'quorate' && (idlePartitions > 0 || (byItself && !isOverdue));
+    const mode = isLeftToQuorate || Date.now() < electFromMs ? 'wait' : 'elect';
     const { isInSync, isBalanced, activeController } = await this.#clients.java.execute('balance', mode);
     this.activeController = activeController;
     this.inSyncSinceMs = isInSync ? this.inSyncSinceMs || Date.now() : Number.NaN;

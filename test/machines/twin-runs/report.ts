@@ -1,15 +1,15 @@
 /** The line of a run, the table of a case, and the summary of all cases. */
 import { CONTROLLERS } from '../../../bench/options.ts';
 import { quantile } from '../../../bench/table.ts';
-import type { Case } from './cases.ts';
 import { type Figures, type Outcome, STALL_MS } from './figures.ts';
 import { acksOf, type Load } from './loads.ts';
 import { summarizeSteps } from './steps.ts';
-import { type Finding, GOAL_TITLES, goalsOf, MEASURES, reachedIn, type Twins, valuesOf } from './verdict.ts';
+import { type Finding, MEASURES, type Twins, valuesOf } from './verdict.ts';
 
 const TITLES: Readonly<Record<(typeof COLUMNS)[number], string>> = {
   acknowledged: 'acknowledged',
-  lost: 'lost',
+  lostInFailure: 'lost',
+  lostAtReturn: 'lost at the return',
   failed: 'failed',
   longestMs: 'longest wait (ms)',
   p99Ms: 'p99 (ms)',
@@ -35,9 +35,9 @@ function sumOf(figure: keyof Figures, counts: (load: Load) => boolean): Count {
 }
 
 const COUNTS: Readonly<Record<string, Count>> = {
-  lost: sumOf('lost', (load) => acksOf(load) !== '0'),
+  lost: sumOf('lostInFailure', (load) => acksOf(load) !== '0'),
+  'of them not saved': sumOf('unsaved', (load) => acksOf(load) !== '0'),
   'lost at the return': sumOf('lostAtReturn', (load) => acksOf(load) !== '0'),
-  'not saved': sumOf('unsaved', (load) => acksOf(load) !== '0'),
   'lost acks=0': sumOf('lost', (load) => acksOf(load) === '0'),
   'failed sends': sumOf('failed', ({ mode }) => mode !== 'transactions'),
   'failed transactions': sumOf('failed', ({ mode }) => mode === 'transactions'),
@@ -57,14 +57,6 @@ export function tableLines(loads: readonly Load[], twins: Twins): readonly strin
     `leadership moves: ${counts('moves')}; fencings: ${counts('fencings')}`,
     `Quorate's steps: ${summarizeSteps(twins.quorate.map(({ steps = {} }) => steps)) || 'none'}`,
   ];
-}
-
-export function goalLines(rules: Pick<Case, 'goals'>, loads: readonly Load[], twins: Twins): readonly string[] {
-  const sides = CONTROLLERS.toReversed().filter((side) => twins[side].length > 0);
-  return goalsOf(rules).map(([goal]) => {
-    const cells = sides.map((side) => `${side} ${cell(reachedIn(twins[side], goal, loads))}`);
-    return `${GOAL_TITLES[goal]} (ms): ${cells.join(', ')}`;
-  });
 }
 
 export function findingText({ load, measure, value, limit, isExcused }: Finding): string {

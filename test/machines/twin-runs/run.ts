@@ -6,12 +6,13 @@ import type { Layout } from '../node-properties.ts';
 import type { Setup } from './cases.ts';
 import { Cluster, type ClusterOptions } from './cluster.ts';
 import type { Outcome } from './figures.ts';
+import { goalResults } from './goals.ts';
 import type { Load } from './loads.ts';
 import type { Options } from './options.ts';
-import { findingText, goalLines, type Result, runText, tableLines } from './report.ts';
+import { findingText, type Result, runText, tableLines } from './report.ts';
 import { withOldRelease } from './restart-procedures.ts';
 import type { Episode, Series } from './schedule.ts';
-import { blamedBrokers, brokenPromises, findingsOf, missedGoals, needlessLoads, needlessMoves } from './verdict.ts';
+import { blamedBrokers, brokenPromises, findingsOf, needlessLoads, needlessMoves } from './verdict.ts';
 
 type Print = (line: string) => void;
 
@@ -70,8 +71,10 @@ export async function runSeries(
   return { results, problems };
 }
 
-function steadyLoadsOf(chosen: readonly Load[], { javaSettings, slower, moreLoads }: Setup): readonly Load[] {
-  const loads = chosen.filter(({ client }) => client === 'java' || javaSettings.length === 0);
+function steadyLoadsOf(chosen: readonly Load[], setup: Setup): readonly Load[] {
+  const { javaSettings, librdkafkaSettings, slower, moreLoads } = setup;
+  const hasOnlyJava = javaSettings.length > 0 && librdkafkaSettings.length === 0;
+  const loads = chosen.filter(({ client }) => client === 'java' || !hasOnlyJava);
   return [...loads.map((load) => ({ ...load, intervalMs: slower * load.intervalMs })), ...moreLoads];
 }
 
@@ -80,13 +83,14 @@ export function episodeText({ name, title, role, lengthMs }: Episode): string {
 }
 
 function compare(layout: Layout, episode: Episode, { loads, twins }: Result, print: Print): readonly string[] {
-  print(['', episodeText(episode), ...tableLines(loads, twins), ...goalLines(episode, loads, twins)].join('\n'));
+  const goals = goalResults(episode, loads, twins);
+  print(['', episodeText(episode), ...tableLines(loads, twins), ...goals.map(({ line }) => line)].join('\n'));
   const canCompare = twins.kafka.length >= 2 && twins.quorate.length > 0;
   const findings = canCompare ? findingsOf(episode, layout, loads, twins) : [];
   const worse = [
     ...findings.filter(({ isExcused }) => !isExcused).map(findingText),
     ...(canCompare ? needlessMoves(episode, twins) : brokenPromises(loads, twins)),
-    ...missedGoals(episode, loads, twins),
+    ...goals.filter(({ verdict }) => verdict === 'missed').map(({ line }) => line),
     ...needlessLoads(twins),
     ...blamedBrokers(twins),
   ];

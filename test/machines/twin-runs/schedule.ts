@@ -52,10 +52,14 @@ export function scheduleOf({
 
 function setupOf(own: Partial<Setup>, chosen: Partial<Setup>): Setup {
   const { isSecured = false, idlePartitions = 0, oldLogMiB = 0, slower = 1, moreLoads = [] } = { ...own, ...chosen };
-  const both = (list: 'settings' | 'javaSettings'): readonly string[] => [
+  const both = (list: 'settings' | 'javaSettings' | 'librdkafkaSettings'): readonly string[] => [
     ...new Set([...(own[list] ?? []), ...(chosen[list] ?? [])]),
   ];
-  const lists = { settings: both('settings'), javaSettings: both('javaSettings') };
+  const lists = {
+    settings: both('settings'),
+    javaSettings: both('javaSettings'),
+    librdkafkaSettings: both('librdkafkaSettings'),
+  };
   const { outdated = null, device = null, roundTripMs = 0, hasLoadBalancers = false } = own;
   const ofCase = { outdated, device, roundTripMs, hasLoadBalancers };
   return { ...lists, ...ofCase, isSecured, idlePartitions, oldLogMiB, slower, moreLoads };

@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest';
 import type { Layout } from '../node-properties.ts';
+import { CALM } from './calm-figures.ts';
 import { CASES } from './cases.ts';
+import { CLOUD_CASES } from './cloud-cases.ts';
 import type { Figures, Outcome } from './figures.ts';
 import { LOSSLESS, STEADY_LOADS } from './loads.ts';
-import { brokenPromises, findingsOf, missedGoals, needlessLoads, needlessMoves } from './verdict.ts';
+import { brokenPromises, findingsOf, needlessLoads, needlessMoves } from './verdict.ts';
 
 type Run = Partial<Figures> & { readonly moves?: number };
 
@@ -12,22 +14,6 @@ interface Setup {
   readonly load?: string;
   readonly layout?: Layout;
 }
-
-const CALM: Figures = {
-  acknowledged: 900,
-  lost: 0,
-  lostAtReturn: 0,
-  savedAtReturn: 0,
-  unsaved: 0,
-  longestAtMs: 0,
-  stalledPercent: 0,
-  failed: 0,
-  longestMs: 100,
-  outageMs: 100,
-  returnMs: 10,
-  p99Ms: 50,
-  rate: 60,
-};
 
 /** The measures that are beyond their limits. */
 function verdict(kafka: readonly Run[], quorate: readonly Run[], setup: Setup = {}): readonly string[] {
@@ -38,7 +24,7 @@ function verdict(kafka: readonly Run[], quorate: readonly Run[], setup: Setup = 
     fencings: 0,
   });
   const loads = [...STEADY_LOADS, LOSSLESS].filter((one) => one.name === load);
-  const [rules] = CASES.filter((one) => one.name === name);
+  const [rules] = [...CASES, ...CLOUD_CASES].filter((one) => one.name === name);
   if (rules === undefined || loads.length === 0) throw new Error(`there is no ${name} or no ${load}`);
   return findingsOf(rules, layout, loads, { kafka: kafka.map(outcome), quorate: quorate.map(outcome) }).map(
     ({ measure, isExcused }) => (isExcused ? `${measure}, excused` : measure),
@@ -46,24 +32,24 @@ function verdict(kafka: readonly Run[], quorate: readonly Run[], setup: Setup = 
 }
 
 test('accepts figures that are equal or better', () => {
-  const slow = { lost: 9, failed: 3, longestMs: 30_000, p99Ms: 29_000, rate: 20 };
+  const slow = { lostInFailure: 9, failed: 3, longestMs: 30_000, p99Ms: 29_000, rate: 20 };
   expect(verdict([slow, slow], [slow])).toEqual([]);
   expect(verdict([slow, slow], [{}])).toEqual([]);
 });
 
 test('rejects a single lost message or failed send in any run, if Kafka has none', () => {
-  expect(verdict([{}, {}], [{}, { lost: 1 }, {}])).toEqual(['lost']);
+  expect(verdict([{}, {}], [{}, { lostInFailure: 1 }, {}])).toEqual(['lostInFailure']);
   expect(verdict([{}, {}], [{}, {}, { failed: 1 }])).toEqual(['failed']);
 });
 
 test("allows as much beyond Kafka's worst run as its runs differ", () => {
   const kafka = [
-    { lost: 10, failed: 1, longestMs: 2000, p99Ms: 1000, rate: 48 },
-    { lost: 14, failed: 2, longestMs: 2500, p99Ms: 1100, rate: 40 },
+    { lostInFailure: 10, failed: 1, longestMs: 2000, p99Ms: 1000, rate: 48 },
+    { lostInFailure: 14, failed: 2, longestMs: 2500, p99Ms: 1100, rate: 40 },
   ];
-  expect(verdict(kafka, [{ lost: 18, failed: 3, longestMs: 4000, p99Ms: 2200, rate: 22 }])).toEqual([]);
-  expect(verdict(kafka, [{ lost: 19, failed: 4, longestMs: 4001, p99Ms: 2201, rate: 21 }])).toEqual([
-    'lost',
+  expect(verdict(kafka, [{ lostInFailure: 18, failed: 3, longestMs: 4000, p99Ms: 2200, rate: 22 }])).toEqual([]);
+  expect(verdict(kafka, [{ lostInFailure: 19, failed: 4, longestMs: 4001, p99Ms: 2201, rate: 21 }])).toEqual([
+    'lostInFailure',
     'failed',
     'longestMs',
     'p99Ms',
@@ -84,31 +70,41 @@ test('ignores one slow run of three, but not one of two', () => {
 });
 
 test('allows the loss of messages in flight only if leaders have moved on Kafka too', () => {
-  expect(verdict([{ moves: 8 }, {}], [{ lost: 6 }])).toEqual([]);
-  expect(verdict([{ moves: 8 }, {}], [{ lost: 7 }])).toEqual(['lost']);
-  expect(verdict([{}, {}], [{ moves: 8, lost: 1 }])).toEqual(['lost']);
+  expect(verdict([{ moves: 8 }, {}], [{ lostInFailure: 6 }])).toEqual([]);
+  expect(verdict([{ moves: 8 }, {}], [{ lostInFailure: 7 }])).toEqual(['lostInFailure']);
+  expect(verdict([{}, {}], [{ moves: 8, lostInFailure: 1 }])).toEqual(['lostInFailure']);
 });
 
 test('never allows a loss with acks=all', () => {
-  const kafka = [{ lost: 5, moves: 8 }, { lost: 1 }];
+  const kafka = [{ lostInFailure: 5, moves: 8 }, { lostInFailure: 1 }];
   for (const load of ['java-default', 'librdkafka-default', 'java-transactions'])
-    expect(verdict(kafka, [{ lost: 1 }], { name: 'cut-link', load })).toEqual(['lost']);
+    expect(verdict(kafka, [{ lostInFailure: 1 }], { name: 'cut-link', load })).toEqual(['lostInFailure']);
 });
 
-test('excuses a loss with acks=1 only in a lasting failure of the network', () => {
-  const excused = CASES.filter(({ name }) => verdict([{}, {}], [{ lost: 20 }], { name }).includes('lost, excused'));
-  expect(new Set(excused.map(({ name }) => name.replace('-lossless', '')))).toEqual(
-    new Set(['replica-port', 'client-port', 'cut-link']),
-  );
+test('excuses a saved loss with acks=1 only where leaderships move earlier than on Kafka', () => {
+  const saved = (name: string): readonly string[] => verdict([{}, {}], [{ lostInFailure: 20 }], { name });
+  for (const name of ['frozen-jvm', 'hung-disk', 'replica-port', 'cut-link'])
+    expect(saved(name)).toEqual(['lostInFailure, excused']);
+  for (const name of ['pause-2.5', 'lost-machine', 'crash', 'slow-link'])
+    expect(saved(name)).toEqual(['lostInFailure']);
   expect(verdict([{}, {}], [{ failed: 1, longestMs: 9000 }], { name: 'cut-link' })).toEqual(['failed', 'longestMs']);
 });
 
-test('excuses no loss of a forced choice that is in no saved tail', () => {
-  expect(verdict([{}, {}], [{ lost: 20 }, { lost: 9, unsaved: 1 }], { name: 'cut-link' })).toEqual(['lost']);
+test('excuses no loss that is in no saved tail', () => {
+  const runs = [{ lostInFailure: 20 }, { lostInFailure: 9, unsaved: 1 }];
+  expect(verdict([{}, {}], runs, { name: 'cut-link' })).toEqual(['lostInFailure']);
+});
+
+test('lets a hung device lose the messages with acks=1 of four seconds', () => {
+  const losing = (count: number): readonly string[] =>
+    verdict([{}, {}], [{ lostInFailure: count, unsaved: count }], { name: 'hung-xfs' });
+  expect([losing(240), losing(241)]).toEqual([[], ['lostInFailure']]);
 });
 
 test('only reports a loss with acks=0', () => {
-  expect(verdict([{}, {}], [{ lost: 9, unsaved: 9 }], { load: 'java-acks0' })).toEqual(['lost, excused']);
+  expect(verdict([{}, {}], [{ lostInFailure: 9, unsaved: 9 }], { load: 'java-acks0' })).toEqual([
+    'lostInFailure, excused',
+  ]);
 });
 
 test('rejects a loss with acks=all, a failed send and a needless load without a run on Kafka', () => {
@@ -121,8 +117,10 @@ test('rejects a loss with acks=all, a failed send and a needless load without a 
   expect(needlessLoads(twins)).toEqual(['2 transaction logs were loaded without a move, and the limit is 0']);
 });
 
-test("excuses no loss of a topic that has chosen Kafka's behaviour", () => {
-  expect(verdict([{}, {}], [{ lost: 1 }], { name: 'replica-port-lossless', load: LOSSLESS.name })).toEqual(['lost']);
+test('excuses no loss of a lossless topic', () => {
+  expect(verdict([{}, {}], [{ lostInFailure: 1 }], { name: 'replica-port-lossless', load: LOSSLESS.name })).toEqual([
+    'lostInFailure',
+  ]);
 });
 
 test('allows three seconds for a paused server where Kafka has no such process', () => {
@@ -142,32 +140,6 @@ test('gives no verdict without two runs on Kafka', () => {
   expect(() => verdict([{}], [{}])).toThrow('two runs on Kafka');
 });
 
-test('the goal for idempotent producers leaves out the topics that have others too', () => {
-  const missedWith = (slow: string): number => {
-    const figures = Object.fromEntries(
-      STEADY_LOADS.map(({ name }) => [name, name === slow ? { ...CALM, outageMs: 5001 } : CALM]),
-    );
-    const twins = { kafka: [], quorate: [{ figures, moves: 0, fencings: 0 }] };
-    return missedGoals({ goals: { idempotentWaitMs: 5000 } }, STEADY_LOADS, twins).length;
-  };
-  expect(STEADY_LOADS.map(({ name }) => name).filter(missedWith)).toEqual([
-    'java-default',
-    'java-transactions',
-    'librdkafka-idempotent',
-    'librdkafka-transactions',
-  ]);
-});
-
-test('a goal is for the median of the runs, and a run without the figure misses it', () => {
-  const missed = (...times: number[]): readonly string[] => {
-    const quorate = times.map((inSyncMs) => ({ figures: {}, moves: 0, fencings: 0, inSyncMs }));
-    return missedGoals({ goals: { inSyncMs: 30_000 } }, [], { kafka: [], quorate });
-  };
-  expect([missed(1000, 30_000, 90_000), missed()]).toEqual([[], []]);
-  expect(missed(1000, 30_001, 90_000)).toEqual([expect.stringContaining('in sync is 30001 ms')]);
-  expect(missed(1000, Number.NaN, 1000)).toHaveLength(1);
-});
-
 test('a mere load may move no more leaderships than on Kafka', () => {
   const runs = (...counts: number[]) => counts.map((moves) => ({ figures: {}, moves, fencings: 0 }));
   const twins = { kafka: runs(0, 2), quorate: runs(0, 3) };
@@ -176,9 +148,9 @@ test('a mere load may move no more leaderships than on Kafka', () => {
   expect(needlessMoves({}, twins)).toEqual([]);
 });
 
-test('rejects a single message that the return of the leaderships loses, unless it is in a saved tail', () => {
-  expect(verdict([{}, {}], [{ lost: 1, lostAtReturn: 1, unsaved: 1 }])).toEqual(['lost']);
-  expect(verdict([{}, {}], [{ lost: 1, lostAtReturn: 1, unsaved: 1 }], { name: 'cut-link' })).toEqual(['lost']);
-  expect(verdict([{}, {}], [{ lost: 9, lostAtReturn: 9, savedAtReturn: 9 }])).toEqual(['lost, excused']);
-  expect(verdict([{}, {}], [{ lost: 10, lostAtReturn: 9, savedAtReturn: 9 }])).toEqual(['lost']);
+test("lets the return of the leaderships lose the messages in flight, beyond what Kafka's election loses", () => {
+  const kafka = [{ lostAtReturn: 2 }, { lostAtReturn: 2 }];
+  expect(verdict(kafka, [{ moves: 8, lostAtReturn: 8 }])).toEqual([]);
+  expect(verdict(kafka, [{ moves: 8, lostAtReturn: 9 }])).toEqual(['lostAtReturn']);
+  expect(verdict(kafka, [{ moves: 8, lostAtReturn: 1 }], { load: 'java-default' })).toEqual(['lostAtReturn']);
 });

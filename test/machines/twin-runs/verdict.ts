@@ -4,9 +4,9 @@
  */
 import { quantile } from '../../../bench/table.ts';
 import type { Layout } from '../node-properties.ts';
-import type { Case, Goals } from './cases.ts';
+import type { Case } from './cases.ts';
 import type { Figures, Outcome } from './figures.ts';
-import { acksOf, isIdempotent, LOSSLESS, type Load, topicOf } from './loads.ts';
+import { acksOf, LOSSLESS, type Load } from './loads.ts';
 
 /** After any change of leaders, a follower or a client may back off for a second. */
 const WAIT_MARGIN_MS = 1000;
@@ -14,15 +14,11 @@ const WAIT_MARGIN_MS = 1000;
 const MARGIN_SHARE = 0.25;
 /** Each change of leaders can cost the messages with acks=1 that are on their way, on Kafka too. */
 const MOVE_MARGIN_MS = 100;
+/** A broker at a hung device can take messages that no follower gets, until its clients are locked out. */
+const UNREADABLE_TAIL_MS = 4000;
 
-export const MEASURES = ['lost', 'failed', 'longestMs', 'p99Ms', 'rate'] as const;
+export const MEASURES = ['lostInFailure', 'lostAtReturn', 'failed', 'longestMs', 'p99Ms', 'rate'] as const;
 export type Measure = (typeof MEASURES)[number];
-
-export const GOAL_TITLES: Readonly<Record<keyof Goals, string>> = {
-  idempotentWaitMs: 'the longest wait of idempotent producers, transactions and their groups',
-  returnWaitMs: 'the longest wait of a send at the return of the leaderships',
-  inSyncMs: 'the time from the mend until all replicas are in sync',
-};
 
 export interface Twins {
   readonly kafka: readonly Outcome[];
@@ -39,26 +35,27 @@ export interface Finding {
   readonly isExcused: boolean;
 }
 
-type Rules = Pick<Case, 'forcesChoice' | 'unmatchedWaitMs'>;
+type Rules = Pick<Case, 'tails' | 'unmatchedWaitMs'>;
 
 /** The figures that are beyond their limits. */
 export function findingsOf(rules: Rules, layout: Layout, loads: readonly Load[], twins: Twins): readonly Finding[] {
   if (twins.kafka.length < 2 || twins.quorate.length < 1)
     throw new RangeError('a verdict needs two runs on Kafka, and one on Quorate');
   const unmatchedWaitMs = layout === 'combined' ? (rules.unmatchedWaitMs ?? 0) : 0;
-  const hasKafkaMoved = twins.kafka.some(({ moves }) => moves > 0);
   return loads.flatMap((load) =>
     MEASURES.flatMap((measure) => {
       const kafka = valuesOf(twins.kafka, load, measure);
       const value = summaryOf(measure, valuesOf(twins.quorate, load, measure));
-      const isLossOfAcks1 = measure === 'lost' && acksOf(load) === '1';
-      const inFlight = isLossOfAcks1 && hasKafkaMoved ? messagesInFlight(valuesOf(twins.kafka, load, 'rate')) : 0;
+      const lossOfAcks = isLoss(measure) ? acksOf(load) : null;
+      const marginMs = lossOfAcks === '1' ? lossMarginMs(rules, load, measure, twins) : 0;
+      const margin = marginMs > 0 ? Math.ceil((Math.max(...valuesOf(twins.kafka, load, 'rate')) * marginMs) / 1000) : 0;
       // Kafka's own loss is no excuse where the promise is that nothing is lost.
-      const isPromised = measure === 'lost' && acksOf(load) === 'all';
-      const limit = isPromised ? 0 : limitOf(measure, kafka, unmatchedWaitMs) + inFlight;
+      const limit = lossOfAcks === 'all' ? 0 : limitOf(measure, kafka, unmatchedWaitMs) + margin;
       const isWithin = measure === 'rate' ? value >= limit : value <= limit;
-      const isExplained = isLossOfAcks1 && load.name !== LOSSLESS.name && lostForGood(rules, load, twins) <= limit;
-      const isExcused = (isExplained || (measure === 'lost' && acksOf(load) === '0')) && !Number.isNaN(value);
+      const mayBeSaved = measure === 'lostInFailure' && rules.tails !== undefined && load.name !== LOSSLESS.name;
+      const isSaved =
+        lossOfAcks === '1' && mayBeSaved && Math.max(...valuesOf(twins.quorate, load, 'unsaved')) <= limit;
+      const isExcused = (isSaved || lossOfAcks === '0') && !Number.isNaN(value);
       return isWithin ? [] : [{ load: load.name, measure, value, limit, isExcused }];
     }),
   );
@@ -78,31 +75,10 @@ export function needlessLoads(twins: Twins): readonly string[] {
   return value > limit ? [`${value} transaction logs were loaded without a move, and the limit is ${limit}`] : [];
 }
 
-/** The goals of a case, with their limits. */
-export function goalsOf({ goals = {} }: Pick<Case, 'goals'>): readonly (readonly [keyof Goals, number])[] {
-  return Object.entries(goals) as [keyof Goals, number][];
-}
-
-/** One figure for each run. */
-export function reachedIn(runs: readonly Outcome[], goal: keyof Goals, loads: readonly Load[]): readonly number[] {
-  if (goal === 'inSyncMs') return runs.map(({ inSyncMs = Number.NaN }) => inSyncMs);
-  const hasOnlyIdempotent = (load: Load): boolean =>
-    loads.every((one) => topicOf(one) !== topicOf(load) || isIdempotent(one));
-  const [counted, figure] =
-    goal === 'returnWaitMs' ? ([loads, 'returnMs'] as const) : ([loads.filter(hasOnlyIdempotent), 'outageMs'] as const);
-  return runs.map((run) => Math.max(0, ...counted.flatMap((load) => valuesOf([run], load, figure))));
-}
-
-export function missedGoals(rules: Pick<Case, 'goals'>, loads: readonly Load[], { quorate }: Twins): readonly string[] {
-  return goalsOf(quorate.length === 0 ? {} : rules).flatMap(([goal, limitMs]) => {
-    const valueMs = summaryOf('longestMs', reachedIn(quorate, goal, loads));
-    return valueMs <= limitMs ? [] : [`${GOAL_TITLES[goal]} is ${Math.round(valueMs)} ms, and the limit is ${limitMs}`];
-  });
-}
-
 /** What is wrong even without a comparison. */
 export function brokenPromises(loads: readonly Load[], { quorate }: Twins): readonly string[] {
-  const has = (load: Load, measure: Measure): boolean => valuesOf(quorate, load, measure).some((count) => count > 0);
+  const has = (load: Load, measure: keyof Figures): boolean =>
+    valuesOf(quorate, load, measure).some((count) => count > 0);
   return loads.flatMap((load) => [
     ...(acksOf(load) === 'all' && has(load, 'lost') ? [`${load.name} lost messages with acks=all`] : []),
     ...(acksOf(load) !== '0' && has(load, 'failed') ? [`${load.name} has failed sends`] : []),
@@ -122,7 +98,7 @@ export function valuesOf(runs: readonly Outcome[], { name }: Load, measure: keyo
 /** One run with a loss or a failed send counts. One slow run does not, if most runs are faster. */
 function summaryOf(measure: Measure, values: readonly number[]): number {
   if (values.some(Number.isNaN)) return Number.NaN;
-  if (measure === 'lost' || measure === 'failed') return Math.max(...values);
+  if (isLoss(measure) || measure === 'failed') return Math.max(...values);
   return measure === 'rate'
     ? -quantile(
         values.map((value) => -value),
@@ -134,18 +110,19 @@ function summaryOf(measure: Measure, values: readonly number[]): number {
 function limitOf(measure: Measure, kafka: readonly number[], unmatchedWaitMs: number): number {
   const [min, max] = [Math.min(...kafka), Math.max(...kafka)];
   const noise = max - min;
-  if (measure === 'lost' || measure === 'failed') return max + noise;
+  if (isLoss(measure) || measure === 'failed') return max + noise;
   if (measure === 'rate') return min - noise - MARGIN_SHARE * min;
   return Math.max(unmatchedWaitMs, max + noise + Math.max(WAIT_MARGIN_MS, MARGIN_SHARE * max));
 }
 
-/** The worst run's loss without the saved tails that count: those of a forced choice, and those of a return. */
-function lostForGood({ forcesChoice = false }: Rules, load: Load, { quorate }: Twins): number {
-  if (forcesChoice) return Math.max(...valuesOf(quorate, load, 'unsaved'));
-  const saved = valuesOf(quorate, load, 'savedAtReturn');
-  return Math.max(...valuesOf(quorate, load, 'lost').map((count, run) => count - (saved[run] ?? 0)));
+/** For how long the failure or the return may lose messages with acks=1, beyond Kafka's figure. */
+function lossMarginMs({ tails }: Rules, load: Load, measure: Measure, { kafka, quorate }: Twins): number {
+  const hasMoved = (runs: readonly Outcome[]): boolean => runs.some(({ moves }) => moves > 0);
+  if (measure === 'lostAtReturn') return hasMoved(quorate) ? MOVE_MARGIN_MS : 0;
+  if (tails === 'unreadable' && load.name !== LOSSLESS.name) return UNREADABLE_TAIL_MS;
+  return hasMoved(kafka) ? MOVE_MARGIN_MS : 0;
 }
 
-function messagesInFlight(rates: readonly number[]): number {
-  return Math.ceil((Math.max(...rates) * MOVE_MARGIN_MS) / 1000);
+function isLoss(measure: Measure): boolean {
+  return measure === 'lostInFailure' || measure === 'lostAtReturn';
 }

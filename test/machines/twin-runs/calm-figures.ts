@@ -1,0 +1,17 @@
+/** The figures of an application that nothing has disturbed, for tests of the verdict and of the goals. */
+import type { Figures } from './figures.ts';
+
+export const CALM: Figures = {
+  acknowledged: 900,
+  lost: 0,
+  lostInFailure: 0,
+  lostAtReturn: 0,
+  unsaved: 0,
+  longestAtMs: 0,
+  stalledPercent: 0,
+  failed: 0,
+  longestMs: 100,
+  outageMs: 100,
+  p99Ms: 50,
+  rate: 60,
+};

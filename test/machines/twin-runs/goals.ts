@@ -1,0 +1,78 @@
+/** Says whether Quorate has reached the goals of a case. */
+import { quantile } from '../../../bench/table.ts';
+import type { Case, Goals } from './cases.ts';
+import type { Figures, Outcome } from './figures.ts';
+import { acksOf, LOSSLESS, type Load } from './loads.ts';
+import { type Twins, valuesOf } from './verdict.ts';
+
+export interface GoalResult {
+  /** `unclear`: the goal is missed, but Kafka's own runs differ by more than that. */
+  readonly verdict: 'reached' | 'unclear' | 'missed';
+  /** The figures of all runs, the limit and the verdict. */
+  readonly line: string;
+}
+
+interface Rule {
+  readonly title: string;
+  /** Which of Quorate's runs counts. */
+  readonly run: 'median' | 'worst';
+  figureOf(run: Outcome, loads: readonly Load[]): number;
+  /** The limit, if it depends on Kafka's figure. */
+  limitOf?(goal: number, kafka: number): number;
+}
+
+/** A lossless topic waits for as long as on Kafka, and loses what it would there. */
+function figuresIn(run: Outcome, loads: readonly Load[], figure: keyof Figures): readonly number[] {
+  return loads.filter(({ name }) => name !== LOSSLESS.name).flatMap((load) => valuesOf([run], load, figure));
+}
+
+function loss(title: string, figure: keyof Figures): Rule {
+  const figureOf: Rule['figureOf'] = (run, loads) => {
+    const withAcks = loads.filter((load) => acksOf(load) !== '0');
+    return figuresIn(run, withAcks, figure).reduce((sum, one) => sum + one, 0);
+  };
+  return { title, run: 'worst', figureOf };
+}
+
+const WAIT: Rule = {
+  title: 'the wait of the slowest application, without the return (ms)',
+  run: 'median',
+  figureOf: (run, loads) => Math.max(...figuresIn(run, loads, 'outageMs')),
+};
+
+const RULES: Readonly<Record<keyof Goals, Rule>> = {
+  waitMs: WAIT,
+  overKafkaMs: { ...WAIT, limitOf: (goal, kafka) => kafka + goal },
+  overKafkaPercent: { ...WAIT, limitOf: (goal, kafka) => kafka + (kafka * goal) / 100 },
+  inSyncMs: {
+    title: 'the time from the mend until all replicas are in sync (ms)',
+    run: 'median',
+    figureOf: ({ inSyncMs = Number.NaN }) => inSyncMs,
+  },
+  fencings: { title: 'fencings', run: 'worst', figureOf: ({ fencings }) => fencings },
+  lost: loss('lost messages', 'lost'),
+  unsaved: loss('messages that the failure has cost, and that are not saved', 'unsaved'),
+};
+
+/** Leaves out a goal for which a side has no run. */
+export function goalResults(
+  { goals = {} }: Pick<Case, 'goals'>,
+  loads: readonly Load[],
+  twins: Twins,
+): readonly GoalResult[] {
+  return (Object.entries(goals) as [keyof Goals, number][]).flatMap(([name, goal]) => {
+    const { title, run, figureOf, limitOf } = RULES[name];
+    const [kafka = [], quorate = []] = [twins.kafka, twins.quorate].map((runs) =>
+      runs.map((one) => figureOf(one, loads)),
+    );
+    if (quorate.length === 0 || (limitOf !== undefined && kafka.length === 0)) return [];
+    const value = quorate.some(Number.isNaN) ? Number.NaN : quantile(quorate, run === 'median' ? 0.5 : 1);
+    const limitAt = (share: number): number => limitOf?.(goal, quantile(kafka, share)) ?? goal;
+    let verdict: GoalResult['verdict'] = 'missed';
+    if (value <= limitAt(0.5)) verdict = 'reached';
+    else if (value <= limitAt(1)) verdict = 'unclear';
+    const runs = `kafka ${kafka.map(Math.round).join(' ') || 'none'}, quorate ${quorate.map(Math.round).join(' ')}`;
+    const figures = `the ${run} is ${Math.round(value)}, and the limit is ${Math.round(limitAt(0.5))}`;
+    return { verdict, line: `goal ${verdict}: ${title}: ${runs}; ${figures}` };
+  });
+}
