@@ -1,11 +1,12 @@
 /** Brokers without a process: they are registered and unfenced, so that replicas can be placed on them. */
 
 import { must } from '../../src/base/assert.ts';
-import { isFailure, QuorateError } from '../../src/base/error.ts';
+import { isFailure, QuorateError, succeeded } from '../../src/base/error.ts';
 import { randomUuid } from '../../src/base/uuid.ts';
 import type { AdminClient } from '../../src/client/admin-client.ts';
 import { systemRandom } from '../../src/client/system-random.ts';
 import { NEWEST_QUORATE_VERSION, QUORATE_VERSION } from '../../src/metadata/features.ts';
+import type { BrokerDescription } from '../../src/schema/commands/commands.ts';
 import { heartbeatCommand, registerCommand } from '../fixtures/records.ts';
 import { until } from './until.ts';
 
@@ -37,6 +38,23 @@ export async function registerPaperBrokers(
     );
     await admin.execute(heartbeatCommand({ brokerId, brokerEpoch, metadataEndOffset: HAS_SEEN_ALL }));
   }
+}
+
+/** Registers the Kafka brokers 101 to 103. They have no listener, so that the controllers connect to nothing. */
+export async function registerKafkaBrokers(
+  admin: AdminClient,
+  clusterId: string,
+): Promise<readonly BrokerDescription[]> {
+  const features = [
+    { name: 'metadata.version', minVersion: 7, maxVersion: 33 },
+    { name: 'eligible.leader.replicas.version', minVersion: 0, maxVersion: 1 },
+    { name: 'kraft.version', minVersion: 0, maxVersion: 1 },
+  ];
+  for (const brokerId of [101, 102, 103]) {
+    const ids = { incarnationId: randomUuid(systemRandom), logDirs: [randomUuid(systemRandom)] };
+    await admin.execute(registerCommand({ brokerKind: 'kafka', clusterId, brokerId, features, listeners: [], ...ids }));
+  }
+  return (await admin.describeBrokers()).brokers.map(succeeded);
 }
 
 /** Creates a topic on the cluster's first brokers, in one attempt. Throws the QuorateError if it is rejected. */

@@ -1,34 +1,13 @@
 /** Three real controllers get the reports of nodes from this test. Commands, routes and metrics must agree. */
 import { expect, onTestFailed, onTestFinished, test } from 'vitest';
-import { succeeded } from '../../src/base/error.ts';
-import { randomUuid } from '../../src/base/uuid.ts';
-import type { AdminClient } from '../../src/client/admin-client.ts';
-import { systemRandom } from '../../src/client/system-random.ts';
 import type { BrokerDetail, ChangeResult, Overview } from '../../src/server/console/api.ts';
-import { heartbeatCommand, registerCommand } from '../fixtures/records.ts';
+import { heartbeatCommand } from '../fixtures/records.ts';
 import { blockedPortReports } from '../fixtures/sickness.ts';
 import { getJson, postJson } from '../server/console/page-requests.ts';
 import { Cluster, STEADY_LEADER } from './cluster.ts';
-import { PAPER_YAML } from './paper-broker.ts';
+import { PAPER_YAML, registerKafkaBrokers } from './paper-broker.ts';
 import { run } from './program.ts';
 import { pause, until } from './until.ts';
-
-const BROKER_IDS = [101, 102, 103];
-const FEATURES = [
-  { name: 'metadata.version', minVersion: 7, maxVersion: 33 },
-  { name: 'eligible.leader.replicas.version', minVersion: 0, maxVersion: 1 },
-  { name: 'kraft.version', minVersion: 0, maxVersion: 1 },
-];
-
-/** Kafka brokers without a process and without a listener, so that the controllers connect to nothing. */
-async function registerBrokers(admin: AdminClient, clusterId: string): Promise<void> {
-  for (const brokerId of BROKER_IDS) {
-    const ids = { incarnationId: randomUuid(systemRandom), logDirs: [randomUuid(systemRandom)] };
-    await admin.execute(
-      registerCommand({ brokerKind: 'kafka', clusterId, brokerId, features: FEATURES, listeners: [], ...ids }),
-    );
-  }
-}
 
 test('every controller has the story of a sick broker, which only the active one knows', async () => {
   const cluster = await Cluster.create({ controllers: 3, http: true, yaml: `${PAPER_YAML}${STEADY_LEADER}` });
@@ -41,15 +20,13 @@ test('every controller has the story of a sick broker, which only the active one
   });
   cluster.startAll();
   const admin = cluster.admin();
-  await registerBrokers(admin, cluster.clusterId);
-  const brokers = (await admin.describeBrokers()).brokers.map(succeeded);
+  const brokers = await registerKafkaBrokers(admin, cluster.clusterId);
   const report = async (): Promise<void> => {
     const beats = brokers.map(({ brokerId, brokerEpoch }) =>
       heartbeatCommand({ brokerId, brokerEpoch, metadataEndOffset: 2 ** 50 }),
     );
     const reports = blockedPortReports(brokers, 103, isBlocked ? 5_000 : 0);
-    const commands = [...beats, ...reports.map((one) => ({ ...one, idempotentTopics: ['orders'] }))];
-    await Promise.all(commands.map((one) => admin.execute(one)));
+    await Promise.all([...beats, ...reports].map((one) => admin.execute(one)));
   };
   await report();
   reporting = (async () => {
