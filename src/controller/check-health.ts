@@ -5,6 +5,7 @@
  */
 
 import { maskSize } from '../metadata/partitions/isr-mask.ts';
+import { offlineCount } from '../metadata/partitions/offline-partitions.ts';
 import type { CheckHealthReply } from '../schema/commands/commands.ts';
 import { FailedDirectories } from './brokers/failed-directories.ts';
 import { knownDefaults, RowMinimums } from './configs/known-minimums.ts';
@@ -34,7 +35,7 @@ export function checkHealth(decision: Decision): Outcome {
     (): CheckHealthReply => ({
       kind: 'CheckHealth',
       partitions: partitions.liveRows,
-      offlinePartitions: decision.state.partitions.leaderless,
+      offlinePartitions: offlineCount(decision.state),
       underReplicatedPartitions: counts.underReplicated,
       underMinIsrPartitions: counts.underMinIsr,
       failedDirectories: counts.failed.list(),

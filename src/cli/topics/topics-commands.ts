@@ -66,7 +66,7 @@ const DESCRIBE = [
   MATCHING,
   option('--topic-id <id>', 'only the topic with this id'),
   option('--under-replicated-partitions', 'only partitions with replicas out of sync'),
-  option('--unavailable-partitions', 'only partitions without a leader'),
+  option('--unavailable-partitions', 'only partitions without a leader, or with a fenced one'),
   option('--under-min-isr-partitions', 'only partitions with fewer in-sync replicas than the minimum'),
   option('--at-min-isr-partitions', 'only partitions with exactly the minimum of in-sync replicas'),
   option('--topics-with-overrides', 'only topics with settings of their own'),

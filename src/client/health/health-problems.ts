@@ -29,7 +29,10 @@ export const HEALTH_PROBLEMS = {
     what: 'A new client cannot use an advertised listener.',
     see: 'runbooks.md#quoratelistenerfailing',
   },
-  'offline-partitions': { what: 'Partitions have no leader.', see: 'runbooks.md#quorateofflinepartitions' },
+  'offline-partitions': {
+    what: 'Partitions have no leader, or a fenced one.',
+    see: 'runbooks.md#quorateofflinepartitions',
+  },
   'under-min-isr-partitions': {
     what: 'Partitions have fewer replicas in sync than `min.insync.replicas`.',
     see: 'runbooks.md#quorateunderminisrpartitions',

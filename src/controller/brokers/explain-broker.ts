@@ -182,10 +182,14 @@ function explainState(context: QueryContext, broker: BrokerRegistration, failedR
   const fencing = fencingOf(context, broker);
   if (fencing !== null) {
     const last =
-      inSync === 0
+      inSync <= leads
         ? ''
-        : ` It is the last ISR member of ${counted(inSync, 'partition')}, which must wait for it to return.`;
-    const summary = `Broker ${brokerId} is fenced: it leads no partition, and clients are not sent to it.${last}`;
+        : ` It is the last ISR member of ${counted(inSync - leads, 'partition')}, which must wait for it to return.`;
+    const work =
+      leads === 0
+        ? 'it leads no partition, and clients are not sent to it'
+        : `clients are not sent to it, so the ${counted(leads, 'partition')} that it still leads ${leads === 1 ? 'is' : 'are'} offline`;
+    const summary = `Broker ${brokerId} is fenced: ${work}.${last}`;
     return { brokerId, state: 'fenced', summary, reason: sentence(fencing.why), remedy: fencing.remedy };
   }
   if (broker.inControlledShutdown) {

@@ -7,6 +7,7 @@
  * 2. Nor does a partition below its minimum. Its high watermark cannot reach the new epoch, so requests for its latest
  *    offset would fail.
  */
+import { servingLeaderAt } from '../../metadata/partitions/offline-partitions.ts';
 import { knownDefaults, RowMinimums } from '../configs/known-minimums.ts';
 import type { ControllerContext } from '../context.ts';
 import { isTopicOfBrokers } from '../topics/policies.ts';
@@ -15,9 +16,9 @@ import { isTopicOfBrokers } from '../topics/policies.ts';
 export type EpochRenewal = (topicName: string, row: number, isrSize: number) => boolean;
 
 export function epochRenewal(context: ControllerContext): EpochRenewal {
-  const { brokers, partitions } = context.state;
+  const { brokers } = context.state;
   if (brokers.clusterKind() !== 'kafka') return () => false;
   const minimums = new RowMinimums(context.state, knownDefaults(context));
   return (topicName, row, isrSize) =>
-    partitions.leaderOf(row) >= 0 && !isTopicOfBrokers(topicName) && isrSize >= minimums.highestAt(row);
+    servingLeaderAt(context.state, row) >= 0 && !isTopicOfBrokers(topicName) && isrSize >= minimums.highestAt(row);
 }

@@ -1,7 +1,9 @@
 /** ListTopics and DescribeTopics, in steps. The size of a response is counted before anything is collected for it. */
+
 import { type Failure, isFailure } from '../../base/error.ts';
 import { sortedByKey } from '../../base/text/text-order.ts';
 import { partitionView } from '../../metadata/image-readers.ts';
+import { servingLeader } from '../../metadata/partitions/offline-partitions.ts';
 import { Topic } from '../../metadata/topics.ts';
 import type {
   DescribeTopicsCommand,
@@ -115,7 +117,9 @@ function* describeTopic({ state }: ReadContext, topic: Topic): Items<Described> 
         partitions = [];
         configs = [];
       }
-      partitions.push(partitionView(state.partitions, firstRow + n, firstPartition + n));
+      const view = partitionView(state.partitions, firstRow + n, firstPartition + n);
+      const leader = servingLeader(state.brokers, view.leader);
+      partitions.push(leader === view.leader ? view : { ...view, leader });
     }
   }
   yield { name, topicId, partitions, configs };

@@ -2,7 +2,9 @@
  * Partitions without a leader whose brokers may be gone for good, and the commands that give them one. A partition is
  * lost if none of its replicas is online. Replicas that are being added do not count, because they may be empty.
  */
+
 import type { PartitionRecord } from '../records.ts';
+import { servingLeader } from './offline-partitions.ts';
 import type { BrokerLookup } from './reassignment-checks.ts';
 import { whyOffline } from './replica-availability.ts';
 
@@ -13,7 +15,7 @@ export function offlineReplicaIds(brokers: BrokerLookup, { replicas, directories
 }
 
 export function isLost(brokers: BrokerLookup, partition: Partition): boolean {
-  if (partition.leader >= 0) return false;
+  if (servingLeader(brokers, partition.leader) >= 0) return false;
   const offline = offlineReplicaIds(brokers, partition);
   return partition.replicas.every((id) => offline.includes(id) || partition.addingReplicas.includes(id));
 }

@@ -214,7 +214,7 @@ export interface CheckHealthReply {
   readonly kind: 'CheckHealth';
   /** The number of all partitions. */
   readonly partitions: number;
-  /** Partitions without a leader. */
+  /** Partitions without a leader, or with a fenced one. */
   readonly offlinePartitions: number;
   /** Partitions with a replica that is not in sync. */
   readonly underReplicatedPartitions: number;

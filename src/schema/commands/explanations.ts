@@ -58,7 +58,7 @@ export interface ReplicaExplanation {
   readonly isAvailable: boolean;
   /** Its state as a sentence for operators. */
   readonly words: string;
-  /** Where its log ends, if the partition has no leader and the broker has reported it. */
+  /** Where its log ends, if the partition is offline and the broker has reported it. */
   readonly logEnd?: LogEnd;
 }
 
@@ -86,7 +86,7 @@ const electionForecast = message<ElectionForecast>({
   words: [3, string],
 });
 
-/** `under-min-isr`: it has fewer in-sync replicas than min.insync.replicas. `offline`: it has no leader. */
+/** `under-min-isr`: it has fewer in-sync replicas than min.insync.replicas. `offline`: no leader serves it. */
 export type ExplainedPartitionState = 'healthy' | 'under-replicated' | 'under-min-isr' | 'offline';
 const PARTITION_STATES = ['healthy', 'under-replicated', 'under-min-isr', 'offline'] as const;
 

@@ -44,7 +44,7 @@ const isrChange = message<RequestedIsr>({
 
 /** A partition after a change of its ISR. */
 export interface AlteredPartition {
-  /** −1: the partition has no leader. */
+  /** −1: the partition is offline. It has no leader, or its leader is fenced. */
   readonly leader: number;
   readonly leaderEpoch: number;
   /** The broker ids of the in-sync replicas. */
@@ -148,7 +148,7 @@ export const assignReplicasToDirs = ofBroker<AssignReplicasToDirsCommand, Assign
 
 /**
  * - PREFERRED: the first replica becomes the leader, if it is in sync.
- * - UNCLEAN: a partition without a leader gets one, even if that replica lacks committed records.
+ * - UNCLEAN: an offline partition gets a leader, even if that replica lacks committed records.
  * - DESIGNATED: like UNCLEAN, but only the replica that is named for each partition may become the leader.
  */
 export type ElectionType = 'PREFERRED' | 'UNCLEAN' | 'DESIGNATED';

@@ -311,7 +311,7 @@ export interface TopicDetail extends Page<PartitionRow> {
 
 export interface PartitionRow {
   readonly partition: number;
-  /** −1: no leader. */
+  /** −1: no leader, or a fenced one. */
   readonly leader: number;
   readonly leaderEpoch: number;
   /** Starts with the preferred leader. */

@@ -2,6 +2,7 @@
 
 import { HIDDEN, isSecretConfig } from '../../base/secret-configs.ts';
 import type { DefaultMinimums } from '../../metadata/min-isr.ts';
+import { servingLeaderAt } from '../../metadata/partitions/offline-partitions.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { Topic } from '../../metadata/topics.ts';
 import { countRows, noCounts, type PartitionProblem } from '../metrics/row-counts.ts';
@@ -63,7 +64,7 @@ export function partitionRow(
   const worst = BY_WEIGHT.find((problem) => counts[problem] > 0) ?? null;
   return {
     partition,
-    leader: partitions.leaderOf(row),
+    leader: servingLeaderAt(state, row),
     leaderEpoch: partitions.leaderEpochOf(row),
     replicas: partitions.replicasOf(row),
     isr: partitions.isrOf(row),

@@ -117,7 +117,7 @@ export const CONTROLLER_METRICS = {
   quorate_topics: gauge<CommonScrape>('Topics.', ({ state }) => state.topics.size),
   quorate_partitions: gauge<CommonScrape>('Partitions.', ({ partitions }) => partitions.total),
   quorate_partitions_offline: gauge<CommonScrape>(
-    'Partitions without a leader.',
+    'Partitions without a leader, or with a fenced one.',
     ({ partitions }) => partitions.offline,
   ),
   quorate_partitions_under_replicated: gauge<CommonScrape>(

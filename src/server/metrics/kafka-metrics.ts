@@ -90,7 +90,10 @@ const CLUSTER: Metrics = {
   ),
   GlobalTopicCount: integer('Topics.', ({ state }) => state.topics.size),
   GlobalPartitionCount: integer('Partitions.', ({ partitions }) => partitions.total),
-  OfflinePartitionsCount: integer('Partitions without a leader.', ({ partitions }) => partitions.offline),
+  OfflinePartitionsCount: integer(
+    'Partitions without a leader, or with a fenced one.',
+    ({ partitions }) => partitions.offline,
+  ),
   PreferredReplicaImbalanceCount: integer(
     'Partitions whose leader is not the preferred replica, including those without a leader.',
     ({ partitions }) => partitions.notPreferred + partitions.offline,

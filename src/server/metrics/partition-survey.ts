@@ -14,6 +14,7 @@ import type { FileMinimums } from '../../controller/configs/file-minimums.ts';
 import { knownDefaults, type MinimumContext } from '../../controller/configs/known-minimums.ts';
 import { RackRisks } from '../../controller/partitions/rack-risks.ts';
 import type { DefaultMinimums } from '../../metadata/min-isr.ts';
+import { offlineCount } from '../../metadata/partitions/offline-partitions.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { Topic } from '../../metadata/topics.ts';
 import type { FailedDirectory } from '../../schema/commands/brokers.ts';
@@ -73,7 +74,7 @@ export class PartitionSurvey {
     return {
       ...counts,
       total: state.partitions.liveRows,
-      offline: state.partitions.leaderless,
+      offline: offlineCount(state),
       countedMs: this.#last?.wallMs ?? null,
     };
   }

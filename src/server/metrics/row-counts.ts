@@ -5,6 +5,7 @@ import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import { isDemoted } from '../../metadata/demotions.ts';
 import type { DefaultMinimums } from '../../metadata/min-isr.ts';
 import { maskSize } from '../../metadata/partitions/isr-mask.ts';
+import { servingLeaderAt } from '../../metadata/partitions/offline-partitions.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { NO_LEADER } from '../../metadata/records.ts';
 import type { BrokerRow } from '../console/api.ts';
@@ -14,7 +15,7 @@ export const PROBLEMS = { offline: 1, underReplicated: 2, underMinIsr: 4, notPre
 export type PartitionProblem = keyof typeof PROBLEMS;
 
 /**
- * Number of partitions with each problem. A partition without a leader counts only as offline, not as led by another
+ * Number of partitions with each problem. A partition that no leader serves counts as offline, not as led by another
  * than the preferred replica. Nor does one whose preferred replica is demoted.
  */
 export type RowCounts = Record<PartitionProblem, number>;
@@ -45,7 +46,7 @@ export function countRows(
   for (let row = from; row < to; row++) {
     if (!partitions.isLive(row)) continue;
     const isrSize = maskSize(partitions.isrMaskOf(row));
-    const leader = partitions.leaderOf(row);
+    const leader = servingLeaderAt(state, row);
     const preferred = partitions.replicaAt(row, 0);
     let problems = 0;
     if (leader === NO_LEADER) problems |= PROBLEMS.offline;

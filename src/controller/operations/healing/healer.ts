@@ -14,12 +14,14 @@
  * 7. It plans only copies that fit, by reports that it has requested for this plan. It says what does not fit.
  * 8. It gives no share to a broker that a client fills or has emptied. Only a relief never waits for such a client.
  */
+
 import { sometimes } from '../../../base/coverage.ts';
 import { isFailure } from '../../../base/error.ts';
 import { timeText } from '../../../base/text/time-text.ts';
 import { MOVE_JOBS, QUORATE_VERSION } from '../../../metadata/features.ts';
 import type { MoveJob } from '../../../metadata/moves/move-records.ts';
 import { jobsNewestFirst, runningJob } from '../../../metadata/moves/move-tables.ts';
+import { offlineCount } from '../../../metadata/partitions/offline-partitions.ts';
 import type { Steps } from '../../../planner/draft.ts';
 import { HEALING_PAUSED } from '../../../schema/commands/move-jobs.ts';
 import { reserveOf } from '../../configs/disk-reserve.ts';
@@ -284,7 +286,7 @@ export class Healer {
     const job = runningJob(state);
     if (job !== null) return because(`job ${job.jobId} is running`);
     const isRepair = goal.gone.length > 0;
-    if (!isRepair && state.partitions.leaderless > 0) return because('partitions are offline');
+    if (!isRepair && offlineCount(state) > 0) return because('partitions are offline');
     const risk = isRepair ? null : (missingRackOf(state, targetIds(decision)) ?? unknownMinimumOf(decision));
     if (risk !== null) return because(risk);
     const mover = otherMoverOf(decision, goal);
@@ -299,7 +301,7 @@ export class Healer {
     const active = state.brokers.active().map(({ brokerId, logDirs }) => [brokerId, logDirs]);
     const targets = targetIds(this.#context);
     const lastJobId = jobsNewestFirst(state)[0]?.jobId;
-    return JSON.stringify([goal, active, targets, lastJobId, state.partitions.leaderless, reserveOf(this.#context)]);
+    return JSON.stringify([goal, active, targets, lastJobId, offlineCount(state), reserveOf(this.#context)]);
   }
 }
 

@@ -5,6 +5,7 @@ import { DEFAULT_BROKER_RESOURCE } from '../../../metadata/configs.ts';
 import { SET_MINIMUM_FOR_ALL, unknownMinimumTexts } from '../../../metadata/min-isr.ts';
 import type { MoveJob } from '../../../metadata/moves/move-records.ts';
 import { noLeaderText } from '../../../metadata/partitions/lost-partitions.ts';
+import { servingLeaderAt } from '../../../metadata/partitions/offline-partitions.ts';
 import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
 import type { MetadataRecord } from '../../../metadata/records.ts';
 import { HEALING_PAUSED } from '../../../schema/commands/move-jobs.ts';
@@ -39,7 +40,7 @@ export function largeOutageOf({ brokers }: ReadonlyState, { holders }: Survey): 
 export function offlinePartitionOf(state: ReadonlyState, { offline: { count, firstRow } }: Survey): string | null {
   const { brokers, partitions, topics } = state;
   // The survey is some steps old.
-  if (count === 0 || !partitions.isLive(firstRow) || partitions.leaderOf(firstRow) >= 0) return null;
+  if (count === 0 || !partitions.isLive(firstRow) || servingLeaderAt(state, firstRow) >= 0) return null;
   const topic = topics.byNumber(partitions.topicNumberOf(firstRow));
   if (topic === undefined) return null;
   const partition = partitionAt(state, topic, firstRow);

@@ -2,6 +2,7 @@
 
 import { counted } from '../../../base/text/sentences.ts';
 import type { PartitionMove } from '../../../metadata/moves/move-records.ts';
+import { servingLeaderAt } from '../../../metadata/partitions/offline-partitions.ts';
 import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
 import { partitionOf } from '../../../metadata/topics.ts';
 import { type BrokerSpace, shortageText } from '../../../planner/broker-space.ts';
@@ -117,7 +118,7 @@ function layoutOf(state: ReadonlyState, row: number, gone: ReadonlySet<string>, 
   const replicas = partitions.replicasOf(row);
   const lost: number[] = [];
   const isMoving = partitions.addingOf(row).length + partitions.removingOf(row).length > 0;
-  let fixed = isMoving || partitions.leaderOf(row) < 0;
+  let fixed = isMoving || servingLeaderAt(state, row) < 0;
   for (const [position, brokerId] of replicas.entries()) {
     const absence = absenceAt(state, row, position);
     if (absence === null) continue;

@@ -1,4 +1,5 @@
 /** Finds the replicas that are missing, the brokers that have none, and the partitions without a leader. */
+import { servingLeaderAt } from '../../../metadata/partitions/offline-partitions.ts';
 import { whyOffline } from '../../../metadata/partitions/replica-availability.ts';
 import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
 import type { Steps } from '../../../planner/draft.ts';
@@ -33,7 +34,7 @@ export function* takeSurvey(state: ReadonlyState): Steps<Survey> {
   let isCopying = false;
   yield* eachRow(state, (row) => {
     isCopying ||= partitions.addingOf(row).length > 0;
-    const isOffline = partitions.leaderOf(row) < 0;
+    const isOffline = servingLeaderAt(state, row) < 0;
     if (isOffline && offline.count++ === 0) offline.firstRow = row;
     for (let position = 0; position < partitions.replicaCountOf(row); position++) {
       holders.add(partitions.replicaAt(row, position));

@@ -7,9 +7,11 @@
  * 3. A copy waits while its brokers do not report. If the controller has no way to ask them, an operator's job goes on
  *    unchecked. Healing never does.
  */
+
 import { DISK_RESERVE, NO_DISK_CHECKS } from '../../../base/disk-reserve.ts';
 import type { MoveJob, PlannedMove } from '../../../metadata/moves/move-records.ts';
 import { gainedBy } from '../../../metadata/moves/move-tables.ts';
+import { servingLeader } from '../../../metadata/partitions/offline-partitions.ts';
 import type { PartitionRecord } from '../../../metadata/records.ts';
 import { rowOf } from '../../../metadata/topics.ts';
 import { BrokerSpace, shortageText } from '../../../planner/broker-space.ts';
@@ -73,7 +75,7 @@ export class CopySpace {
     for (const copy of copies) {
       const shortage = accountOf(copy)?.space.shortageFor(this.#sizeOf(copy), copy.name) ?? null;
       // Without a leader nothing is copied, and nobody knows which logs will be needed.
-      if (shortage === null || leader < 0) continue;
+      if (shortage === null || servingLeader(this.#decision.state.brokers, leader) < 0) continue;
       // The text names what is missing for the whole reserve, which a new start needs.
       const missing = this.#accountForNew(copy.brokerId)?.space.shortageFor(0, copy.name) ?? shortage;
       return `its copy was stopped before it filled the disk: ${shortageText([missing], this.#reservePercent)}`;

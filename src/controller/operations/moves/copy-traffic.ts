@@ -1,7 +1,9 @@
 /** Measures what each broker's rates have to carry for the active moves, from the sizes that the brokers report. */
+
 import type { ActiveMove } from '../../../metadata/moves/move-records.ts';
 import { gainedBy, moveKey } from '../../../metadata/moves/move-tables.ts';
 import { FOLLOWER_RATE, LEADER_RATE, rateKey } from '../../../metadata/moves/throttles.ts';
+import { servingLeaderAt } from '../../../metadata/partitions/offline-partitions.ts';
 import { rowOf } from '../../../metadata/topics.ts';
 import type { Decision } from '../context.ts';
 import { MAX_REPORT_AGE_MS } from './copy-ledger.ts';
@@ -41,7 +43,7 @@ export class CopyTraffic {
       const topic = state.topics.byId(move.topicId);
       if (topic === undefined) continue;
       const row = rowOf(topic, move.partition);
-      const leader = state.partitions.leaderOf(row);
+      const leader = servingLeaderAt(state, row);
       const isFetching = (brokerId: number): boolean => brokerId !== leader && state.brokers.isActive(brokerId);
       const receivers = gainedBy(move).filter(isFetching);
       if (leader < 0 || receivers.length === 0) continue;

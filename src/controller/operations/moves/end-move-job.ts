@@ -1,7 +1,9 @@
 /** Ends a job that has no active moves: drops its waiting moves, restores the rates, and stores the outcome. */
+
 import type { MoveJob, MoveJobState, MoveProblem } from '../../../metadata/moves/move-records.ts';
 import { throttleRemovals } from '../../../metadata/moves/throttles.ts';
 import { noLeaderText } from '../../../metadata/partitions/lost-partitions.ts';
+import { servingLeaderAt } from '../../../metadata/partitions/offline-partitions.ts';
 import type { MetadataRecord } from '../../../metadata/records.ts';
 import { partitionOf } from '../../../metadata/topics.ts';
 import { partitionAt } from '../../lookups.ts';
@@ -85,7 +87,7 @@ function problemAt({ state }: Decision, job: MoveJob, row: number): MoveProblem 
   const { brokers, topics, partitions } = state;
   const topic = topics.byNumber(partitions.topicNumberOf(row));
   if (topic === undefined) return null;
-  if (partitions.leaderOf(row) < 0) {
+  if (servingLeaderAt(state, row) < 0) {
     const described = partitionAt(state, topic, row);
     return { topic: topic.name, partition: described.partition, reason: noLeaderText(brokers, topic.name, described) };
   }

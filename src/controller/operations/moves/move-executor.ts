@@ -11,8 +11,10 @@
  * 5. No move waits for a broker or a leader without a limit. A copy between available brokers may take any time.
  * 6. A job that has ended has no waiting moves, no active moves and no throttles.
  */
+
 import type { MoveJob } from '../../../metadata/moves/move-records.ts';
 import { moveKey, runningJob } from '../../../metadata/moves/move-tables.ts';
+import { offlineCount } from '../../../metadata/partitions/offline-partitions.ts';
 import { type TickOutcome, unit } from '../../outcome.ts';
 import type { ControllerContext, Decision } from '../context.ts';
 import { cancellation } from './cancel-move-job.ts';
@@ -81,7 +83,7 @@ export class MoveExecutor {
     const round = new MoveRound(decision, job, CopySpace.of(decision, job, this.#ledger));
     this.#advanceActive(round, job, nowMs);
     // Healing looks for outages only every few seconds.
-    const isHeld = job.type === 'HEALING' && decision.state.partitions.leaderless > acceptedOffline;
+    const isHeld = job.type === 'HEALING' && offlineCount(decision.state) > acceptedOffline;
     if (admitsMoves && !isHeld) this.#admitWaiting(round, nowMs);
     if (this.#headroom?.throttle !== job.throttleBytesPerSecond)
       this.#headroom = new ThrottleHeadroom(job.throttleBytesPerSecond, nowMs);

@@ -1,9 +1,11 @@
 /** One round of work on the running job: what happens to each move, and the records that result. */
+
 import { assertNever } from '../../../base/assert.ts';
 import { sometimes } from '../../../base/coverage.ts';
 import type { ActiveMove, MoveJob, MoveProblem, PlannedMove } from '../../../metadata/moves/move-records.ts';
 import { gainedBy } from '../../../metadata/moves/move-tables.ts';
 import { Throttles } from '../../../metadata/moves/throttles.ts';
+import { servingLeader } from '../../../metadata/partitions/offline-partitions.ts';
 import type { MetadataRecord, PartitionRecord } from '../../../metadata/records.ts';
 import { rulesFor } from '../../configs/replication-rules.ts';
 import { valueSizeProblem } from '../../kafka-size.ts';
@@ -179,7 +181,7 @@ export class MoveRound {
 
   /** `reason` null: the job is cancelled. */
   #giveUp(move: ActiveMove, partition: PartitionRecord, reason: string | null): 'ended' {
-    if (move.isStarted && !canUndo(partition)) {
+    if (move.isStarted && !this.#canUndo(partition)) {
       sometimes('controller: move left as a reassignment');
       const left = 'its reassignment continues without the job, because the new replicas may be needed';
       return this.#skip(move, reason === null ? left : `${reason}; ${left}`);
@@ -190,7 +192,7 @@ export class MoveRound {
 
   /** Unlike {@link #giveUp}, this never leaves a copy running. */
   #stopCopies(move: ActiveMove, partition: PartitionRecord, reason: string): 'ended' {
-    if (!move.isStarted || canUndo(partition)) return this.#giveUp(move, partition, reason);
+    if (!move.isStarted || this.#canUndo(partition)) return this.#giveUp(move, partition, reason);
     this.#change(move, partition, shortenedGoal(partition));
     return this.#skip(move, reason);
   }
@@ -209,12 +211,16 @@ export class MoveRound {
     return 'ended';
   }
 
+  #canUndo(partition: PartitionRecord): boolean {
+    return canUndo({ ...partition, leader: servingLeader(this.#decision.state.brokers, partition.leader) });
+  }
+
   /** Without this, a new broker would lead nothing until the next check of preferred leaders. */
   #electPreferred(move: PlannedMove, partition: PartitionRecord): void {
-    const { options, returns, now } = this.#decision;
+    const { state, options, returns, now } = this.#decision;
     const preferred = move.to[0] ?? -1;
     if (!options.autoLeaderRebalance || preferred === move.from[0] || !partition.isr.includes(preferred)) return;
-    if (partition.leader >= 0 && !returns.isUnstable(preferred, now.monotonicMs))
+    if (servingLeader(state.brokers, partition.leader) >= 0 && !returns.isUnstable(preferred, now.monotonicMs))
       this.#change(move, partition, goalOf(partition, 'PREFERRED'));
   }
 

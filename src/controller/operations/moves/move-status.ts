@@ -1,6 +1,8 @@
 /** Compares a move with its partition, and says what can happen next. */
+
 import type { PlannedMove } from '../../../metadata/moves/move-records.ts';
 import { gainedBy } from '../../../metadata/moves/move-tables.ts';
+import { servingLeader } from '../../../metadata/partitions/offline-partitions.ts';
 import { awaitedReplicas } from '../../../metadata/partitions/reassignment-checks.ts';
 import { whyOffline } from '../../../metadata/partitions/replica-availability.ts';
 import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
@@ -45,6 +47,7 @@ export function statusOf(state: ReadonlyState, move: PlannedMove, isStarted: boo
 /** Why the move cannot complete at present, or null. */
 export function obstacleOf({ brokers }: ReadonlyState, move: PlannedMove, partition: PartitionRecord): string | null {
   if (partition.leader < 0) return 'it has no leader';
+  if (servingLeader(brokers, partition.leader) < 0) return `its leader, broker ${partition.leader}, is fenced`;
   for (const brokerId of awaitedReplicas(move.from, move.to)) {
     const reason = whyOffline(brokers.get(brokerId), partition.directories[partition.replicas.indexOf(brokerId)]);
     if (reason === 'failed-directory') return `its log directory on broker ${brokerId} has failed`;
