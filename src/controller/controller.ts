@@ -15,6 +15,7 @@ import { type Failure, isFailure } from '../base/error.ts';
 import type { Random } from '../base/random.ts';
 import type { BrokerRegistration } from '../metadata/brokers.ts';
 import { ELR_FEATURE } from '../metadata/features.ts';
+import { offlineCount } from '../metadata/partitions/offline-partitions.ts';
 import type { ReadonlyState } from '../metadata/readonly-state.ts';
 import type { MetadataRecord } from '../metadata/records.ts';
 import { newestRestart } from '../metadata/restart-job.ts';
@@ -395,7 +396,7 @@ export class ControllerCore {
    * is needed.
    */
   refreshLogEnds(nowMs: number): (() => boolean) | null {
-    if (this.#context.state.partitions.leaderless === 0 || !canRequestLogEnds(this.#context)) return null;
+    if (offlineCount(this.#context.state) === 0 || !canRequestLogEnds(this.#context)) return null;
     return this.#term?.work.logEndElections.refresh(nowMs) ?? null;
   }
 

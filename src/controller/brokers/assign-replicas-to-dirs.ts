@@ -56,7 +56,7 @@ function* assignments(
       return failure('NOT_LEADER_OR_FOLLOWER', `${what}, only on ${replicas.join(', ')}`);
     }
     const goal = {
-      ...goalOf(partition, electionFor(decision, topic.name)),
+      ...goalOf(partition, electionFor(decision, topic.name, partition.leader)),
       directories: directories.with(at, directory),
       isr: isDirectoryOnline(logDirs, directory) ? isr : isr.filter((member) => member !== brokerId),
     };

@@ -37,14 +37,17 @@ export function brokerHeartbeat(decision: Decision, command: BrokerHeartbeatComm
   session.lacksDirectory = !hasDirectory;
   const state = brokerStateOf(broker);
   if (state === 'CONTROLLED_SHUTDOWN') session.shutdownEndOffset ??= decision.nextOffset;
-  const isReady = hasDirectory && !broker.inControlledShutdown && isCaughtUp(broker, session);
+  const leadsPartitions = decision.state.partitions.leadsOf(broker.brokerId) > 0;
+  // A fenced leader first gives up the partitions of a failed directory. Its next heartbeat unfences it.
+  const mustResign = leadsPartitions && lost.size > 0;
+  const isReady = hasDirectory && !mustResign && !broker.inControlledShutdown && isCaughtUp(broker, session);
   const isDeparting = decision.departures.isInHeadStart(broker.brokerId);
   const next = nextBrokerState({
     state,
     wantFence: command.wantFence || !hasDirectory,
     wantShutDown: command.wantShutDown,
     mayUnfence: isReady && !isDeparting && !decision.sickness.isHeldFenced(broker.brokerId),
-    leadsPartitions: decision.state.partitions.leadsOf(broker.brokerId) > 0,
+    leadsPartitions,
     othersKnow: !isDeparting && othersKnow(decision, session),
   });
   const reply: BrokerHeartbeatReply = {

@@ -104,7 +104,8 @@ export function* directoryLossSteps(
     return isLost;
   };
   const scan: Scan = (from, max, out) => partitions.scanBroker(brokerId, from, max, out);
-  const search = { scan, rowCost: 1, visitCost: VISIT_COST, expected: active ? partitions.inIsrOf(brokerId) : 0 };
+  const expected = active || partitions.leadsOf(brokerId) > 0 ? partitions.inIsrOf(brokerId) : 0;
+  const search = { scan, rowCost: 1, visitCost: VISIT_COST, expected };
   yield* visitRows(context, builder, search, (rows, count) => {
     let kept = 0;
     for (let i = 0; i < count; i++) if (isAffected(rows[i] as number)) rows[kept++] = rows[i] as number;

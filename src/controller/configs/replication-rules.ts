@@ -54,11 +54,19 @@ export function canRequestLogEnds({ options, state }: ElectionContext): boolean 
 }
 
 /**
- * The election that follows when a partition of this topic changes. Where brokers report their log ends, an unclean
- * election comes later, in `log-end-elections.ts`.
+ * The election that follows when a partition with this leader changes. If it has none and brokers report their log
+ * ends, an unclean election comes later, in `log-end-elections.ts`.
  */
-export function electionFor(context: ElectionContext, topicName: string): Election {
-  return electsUncleanly(context, topicName) && !canRequestLogEnds(context) ? 'UNCLEAN' : 'ONLINE';
+export function electionFor(context: ElectionContext, topicName: string, leader: number): Election {
+  return electsUncleanly(context, topicName) && (leader >= 0 || !canRequestLogEnds(context)) ? 'UNCLEAN' : 'ONLINE';
+}
+
+/** The log ends that brokers have reported. */
+export function reportedLogEnds({ state, logEnds }: ControllerContext): NonNullable<ElectionRules['logEndOf']> {
+  return (partition, brokerId) => {
+    const broker = state.brokers.get(brokerId);
+    return broker === undefined ? null : (logEnds.get(partition, broker)?.logEnd ?? null);
+  };
 }
 
 /** Whether the partitions of this topic that have no leader wait for others (invariant 1 of `log-end-elections.ts`). */
@@ -76,6 +84,7 @@ export function rulesFor(
     elrEnabled: elrEnabled(context),
     minIsr: minIsrForElections(context, topicName),
     isAcceptable,
+    logEndOf: reportedLogEnds(context),
     isDeferred: isDeferred(context, topicName),
     isDemoted: (brokerId) => isDemoted(context.state, brokerId) || context.sickness.isSidelined(brokerId),
     isFenced: (brokerId) => context.state.brokers.get(brokerId)?.fenced === true,

@@ -88,7 +88,7 @@ function alterOne(
   }
 
   const goal = {
-    ...goalOf(partition, electionFor(context, topic.name)),
+    ...goalOf(partition, electionFor(context, topic.name, partition.leader)),
     isr,
     leaderRecoveryState: wanted.leaderRecoveryState,
   };

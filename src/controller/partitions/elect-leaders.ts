@@ -1,6 +1,8 @@
 /** ElectLeaders: elects the preferred leaders, or any available leader at the risk of losing records. */
+
 import { type Failure, failure } from '../../base/error.ts';
 import { compareText } from '../../base/text/text-order.ts';
+import { fencedLeaderIds, servingLeaderAt } from '../../metadata/partitions/offline-partitions.ts';
 import { REASON_TEXTS, whyOffline } from '../../metadata/partitions/replica-availability.ts';
 import { isRestored } from '../../metadata/partitions/restored-partitions.ts';
 import { partitionOf, rowOf, type Topic } from '../../metadata/topics.ts';
@@ -14,7 +16,7 @@ import { failed, type Outcome, type Steps, unit } from '../outcome.ts';
 import { AcceptableReplicas } from './acceptable-replicas.ts';
 import { designateLeader, replicaLogs, uncleanLeader, undeferredElection } from './log-end-choice.ts';
 import { RowElections } from './row-elections.ts';
-import { lastBatch, leaderless, ledByOthers, visitRows } from './row-scan.ts';
+import { lastBatch, leaderlessOrLedBy, ledByOthers, visitRows } from './row-scan.ts';
 
 type Election = ElectLeadersReply['partitions'][number];
 
@@ -90,7 +92,10 @@ class LeaderElections {
         });
       }
     };
-    const search = this.#type === 'UNCLEAN' ? leaderless(partitions, VISIT_COST) : ledByOthers(partitions, VISIT_COST);
+    const search =
+      this.#type === 'UNCLEAN'
+        ? leaderlessOrLedBy(partitions, fencedLeaderIds(this.#decision.state), VISIT_COST)
+        : ledByOthers(partitions, VISIT_COST);
     yield* visitRows(this.#decision, this.#builder, search, visit);
     yield* lastBatch(this.#builder);
   }
@@ -130,13 +135,13 @@ class LeaderElections {
 
   #isNeeded(row: number): boolean {
     const { partitions } = this.#decision.state;
-    const leader = partitions.leaderOf(row);
+    const leader = servingLeaderAt(this.#decision.state, row);
     return this.#type === 'PREFERRED' ? leader !== partitions.replicaAt(row, 0) : leader < 0;
   }
 
   #elect(topic: Topic, row: number, name: string): Failure | null {
     const partition = this.#type === 'UNCLEAN' ? partitionAt(this.#decision.state, topic, row) : null;
-    if (partition !== null && (isRestored(partition) || canRequestLogEnds(this.#decision))) {
+    if (partition !== null && (partition.leader >= 0 || isRestored(partition) || canRequestLogEnds(this.#decision))) {
       const { accepts } = this.#acceptable;
       const leader =
         undeferredElection(this.#decision, topic.name, partition, accepts)?.leader ??

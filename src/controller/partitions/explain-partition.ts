@@ -7,6 +7,7 @@ import { counted } from '../../base/text/sentences.ts';
 import { isDemoted } from '../../metadata/demotions.ts';
 import { electionLoss, type ReplicaLog, withUnknownLogEnd } from '../../metadata/partitions/log-end.ts';
 import { lastResortText } from '../../metadata/partitions/lost-partitions.ts';
+import { servingLeader } from '../../metadata/partitions/offline-partitions.ts';
 import { type OfflineReason, REASON_TEXTS, whyOffline } from '../../metadata/partitions/replica-availability.ts';
 import { isRestored } from '../../metadata/partitions/restored-partitions.ts';
 import { otherLeaderlessCount } from '../../metadata/partitions/transaction-log.ts';
@@ -28,7 +29,7 @@ import { partitionAt } from '../lookups.ts';
 import { AcceptableReplicas } from './acceptable-replicas.ts';
 import { withSickReplicas } from './explain-sick-replicas.ts';
 import { withThrottle } from './explain-throttle.ts';
-import { replicaLogs, restoreVerdict, uncleanLeader, undeferredElection } from './log-end-choice.ts';
+import { goalOfOffline, replicaLogs, restoreVerdict, uncleanLeader, undeferredElection } from './log-end-choice.ts';
 import { MAX_DEFERRAL_MS } from './log-end-elections.ts';
 import { buildPartitionChange, type ElectionRules, goalOf } from './partition-change.ts';
 
@@ -61,19 +62,21 @@ export function explainPartition(
   const isSick = (brokerId: number): boolean => context.sickness.of(brokerId) !== null;
   const copying = partition.replicas.filter((id) => !partition.isr.includes(id) && offline(id) === null && !isSick(id));
   const wellReplicas = replicas.filter(({ brokerId }) => !isSick(brokerId));
+  const served = { ...partition, leader: servingLeader(context.state.brokers, partition.leader) };
   const ofMetadata =
-    partition.leader < 0
+    served.leader < 0
       ? explainOffline(name, partition, offline, lastResortText(context.state.brokers, topic.name, partition))
       : explainLed(name, partition, needed, wellReplicas, offline);
   return {
     topic: topic.name,
     partition: partition.partition,
-    ...withSickReplicas(withThrottle(ofMetadata, context.state, topic.name, partition, copying), context, partition),
+    ...withSickReplicas(withThrottle(ofMetadata, context.state, topic.name, served, copying), context, served),
     ...(isRestored(partition) && explainRestored(context, partition, logs)),
     ...explainDeferral(context, topic.name, partition, logs, accepts),
     replicas,
     preferredElection: preferredElection(context, partition, rules, offline),
-    uncleanElection: uncleanElection(partition, rules, logs),
+    uncleanElection:
+      served.leader < 0 ? uncleanElection(partition, rules, logs) : noChange(`broker ${served.leader} leads`),
   };
 }
 
@@ -96,7 +99,9 @@ function explainReplica(
 ): ReplicaExplanation {
   const standing = standingOf(partition, brokerId);
   const role = isRestored(partition) ? restoredText(partition, brokerId, away) : replicaText(partition, brokerId, away);
-  const isUnknown = partition.leader < 0 && logEnd === null && away === null && canRequestLogEnds(context);
+  const isAsked =
+    partition.leader < 0 || (servingLeader(context.state.brokers, partition.leader) < 0 && partition.isr.length === 1);
+  const isUnknown = isAsked && logEnd === null && away === null && canRequestLogEnds(context);
   const mark = markOf(context, brokerId);
   const marked = mark === null ? role : `${role} Its broker is ${mark}, and leads only if no other can.`;
   const words = isUnknown ? withUnknownLogEnd(marked, whyNoReport(context, partition, brokerId)) : marked;
@@ -262,8 +267,32 @@ function explainOffline(
   cannotLead: HindranceOf,
   lastResort: string,
 ): Explanation<'offline'> {
+  if (partition.leader >= 0) return explainFencedLeader(name, partition, cannotLead, lastResort);
   const summary = `Partition ${name} is offline: it has no leader, so clients cannot write to it or read from it.`;
   return { ...whyLeaderless(partition, cannotLead, lastResort), state: 'offline', summary };
+}
+
+function explainFencedLeader(
+  name: string,
+  { leader, isr }: PartitionRecord,
+  cannotLead: HindranceOf,
+  lastResort: string,
+): Explanation<'offline'> {
+  const successors = isr.filter((brokerId) => cannotLead(brokerId) === null);
+  const why =
+    successors.length === 0
+      ? 'no other replica is in sync'
+      : 'it may have messages sent with acks=1 that no other replica has';
+  const otherwise =
+    successors.length === 0
+      ? `If that cannot happen, ${lastResort}`
+      : `To let ${brokers(successors, 'or').toLowerCase()} lead now, run: quorate brokers demote ${leader}`;
+  return {
+    state: 'offline',
+    summary: `Partition ${name} is offline: its leader, broker ${leader}, is fenced, so clients cannot write to it or read from it.`,
+    reason: `Broker ${leader} ${cannotLead(leader)?.fullText}. It may stay the leader until its session ends, because ${why}.`,
+    remedy: `The partition is online again as soon as broker ${leader} serves. ${otherwise}`,
+  };
 }
 
 function whyLeaderless(
@@ -301,7 +330,8 @@ function preferredElection(
 ): ElectionForecast {
   const preferred = partition.replicas[0] ?? -1;
   const nothing = (why: string): ElectionForecast => noChange(`broker ${preferred}, the preferred leader, ${why}`);
-  if (partition.leader === preferred) return nothing('leads');
+  if (partition.leader === preferred)
+    return nothing(cannotLead(preferred)?.reason === 'fenced' ? REASON_TEXTS.fenced : 'leads');
   const change = buildPartitionChange(partition, goalOf(partition, 'PREFERRED'), rules);
   if (change?.leader !== preferred)
     return nothing(cannotLead(preferred)?.text ?? `is ${markOf(context, preferred) ?? 'not in sync'}`);
@@ -315,8 +345,7 @@ function uncleanElection(
   rules: ElectionRules,
   replicas: readonly ReplicaLog[],
 ): ElectionForecast {
-  if (partition.leader >= 0) return noChange(`broker ${partition.leader} leads`);
-  const change = buildPartitionChange(partition, goalOf(partition, 'UNCLEAN'), rules);
+  const change = buildPartitionChange(partition, goalOfOffline(partition, 'UNCLEAN'), rules);
   const clean = change?.leader ?? -1;
   if (clean >= 0 && change?.leaderRecoveryState !== 'RECOVERING' && partition.leaderRecoveryState !== 'RECOVERING') {
     return {

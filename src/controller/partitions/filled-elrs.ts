@@ -39,7 +39,7 @@ export function clearFilledElrs(decision: Decision, after: Pick<ConfigsView, 'va
       isDemoted,
       isFenced,
     };
-    return buildPartitionChange(partition, goalOf(partition, electionFor(configs, topicName)), rules);
+    return buildPartitionChange(partition, goalOf(partition, electionFor(configs, topicName, partition.leader)), rules);
   });
 }
 

@@ -9,23 +9,29 @@
 import { bestCandidate, mostComplete, type ReplicaLog } from '../../metadata/partitions/log-end.ts';
 import { isRestored } from '../../metadata/partitions/restored-partitions.ts';
 import type { PartitionChangeRecord, PartitionRecord } from '../../metadata/records.ts';
-import { rulesFor } from '../configs/replication-rules.ts';
+import { reportedLogEnds, rulesFor } from '../configs/replication-rules.ts';
 import type { ControllerContext } from '../context.ts';
-import { buildPartitionChange, type ElectionRules, goalOf } from './partition-change.ts';
+import {
+  buildPartitionChange,
+  type Election,
+  type ElectionRules,
+  goalOf,
+  type PartitionGoal,
+} from './partition-change.ts';
 
 /** What the active controller knows about each replica, in the order of the replicas. */
 export function replicaLogs(
-  { state, logEnds }: ControllerContext,
+  context: ControllerContext,
   partition: PartitionRecord,
   isAcceptable: ElectionRules['isAcceptable'],
 ): readonly ReplicaLog[] {
+  const logEndOf = reportedLogEnds(context);
   return partition.replicas.map((brokerId, at) => {
-    const broker = state.brokers.get(brokerId);
     const directory = partition.directories[at];
     return {
       brokerId,
       isAvailable: directory !== undefined && isAcceptable(brokerId, directory),
-      logEnd: broker === undefined ? null : (logEnds.get(partition, broker)?.logEnd ?? null),
+      logEnd: logEndOf(partition, brokerId),
     };
   });
 }
@@ -46,7 +52,12 @@ export function uncleanLeader(partition: PartitionRecord, logs: readonly Replica
   );
 }
 
-/** The ordinary election of a partition without a leader, as if it were not deferred; null: it finds no leader. */
+/** The goal of an election for an offline partition. If it has a fenced leader, that one leaves. */
+export function goalOfOffline(partition: PartitionRecord, election: Election): PartitionGoal {
+  return { ...goalOf(partition, election), isr: partition.isr.filter((brokerId) => brokerId !== partition.leader) };
+}
+
+/** The ordinary election of an offline partition, as if it were not deferred; null: it finds no leader. */
 export function undeferredElection(
   context: ControllerContext,
   topic: string,
@@ -54,7 +65,7 @@ export function undeferredElection(
   isAcceptable: ElectionRules['isAcceptable'],
 ): PartitionChangeRecord | null {
   const rules = { ...rulesFor(context, topic, isAcceptable), isDeferred: false };
-  const change = buildPartitionChange(partition, goalOf(partition, 'ONLINE'), rules);
+  const change = buildPartitionChange(partition, goalOfOffline(partition, 'ONLINE'), rules);
   return (change?.leader ?? -1) >= 0 ? change : null;
 }
 
@@ -111,7 +122,7 @@ export function designateLeader(
   );
   const replicas = partition.replicas.filter((_, at) => stays[at]);
   const goal = {
-    ...goalOf(partition, 'DESIGNATED'),
+    ...goalOfOffline(partition, 'DESIGNATED'),
     replicas,
     directories: partition.directories.filter((_, at) => stays[at]),
     removingReplicas: partition.removingReplicas.filter((brokerId) => replicas.includes(brokerId)),

@@ -1,6 +1,7 @@
 /**
  * Scans the partitions without a leader, requests the log ends of their replicas, and elects the most complete replica:
  * after a restore, and in topics that allow unclean elections. A scan runs in units, and only after something changed.
+ * It also requests the log ends where the leader is fenced or silent, for the election that replaces that leader.
  *
  * Invariants:
  * 1. `__transaction_state` gets its leaders last. A coordinator that has loaded its log sends the markers of the
@@ -8,13 +9,16 @@
  *    another topic has no leader, only this scan and an operator give one to a partition of `__transaction_state`.
  * 2. Such a partition waits at most `MAX_DEFERRAL_MS` from the moment at which it could have a leader. A new active
  *    controller counts from the start.
- * 3. No partition loses its leader for this.
+ * 3. The scan changes no partition that has a leader. Its departure elects the next one, in the same record, with the
+ *    log ends that are known by then.
  */
 
 import { sometimes } from '../../base/coverage.ts';
+import { offlineCount } from '../../metadata/partitions/offline-partitions.ts';
 import { isRestored } from '../../metadata/partitions/restored-partitions.ts';
 import { TRANSACTIONS_TOPIC } from '../../metadata/partitions/transaction-log.ts';
 import type { PartitionChangeRecord, PartitionRecord } from '../../metadata/records.ts';
+import type { Topic } from '../../metadata/topics.ts';
 import { BatchBuilder } from '../batch-builder.ts';
 import { canRequestLogEnds, electsUncleanly, isDeferred } from '../configs/replication-rules.ts';
 import type { ControllerContext, Decision } from '../context.ts';
@@ -22,6 +26,8 @@ import { partitionAt } from '../lookups.ts';
 import type { TickOutcome } from '../outcome.ts';
 import { AcceptableReplicas } from './acceptable-replicas.ts';
 import { designateLeader, replicaLogs, restoreVerdict, uncleanLeader, undeferredElection } from './log-end-choice.ts';
+import { REFRESH_MS } from './log-end-reports.ts';
+import { leaderlessOrLedBy } from './row-scan.ts';
 
 /**
  * How long an unclean election waits for a replica that does not report. A restored partition waits without a limit.
@@ -29,6 +35,8 @@ import { designateLeader, replicaLogs, restoreVerdict, uncleanLeader, undeferred
 export const LOG_END_TIMEOUT_MS = 3_000;
 /** Brokers that start together arrive within this time. It is a quarter of Kafka's default timeout of a transaction. */
 export const MAX_DEFERRAL_MS = 15_000;
+/** A leader counts as silent after this part of its session without a heartbeat. */
+const SILENT_SHARE = 0.5;
 const ROWS_PER_UNIT = 500;
 /** The pause between two units of a scan. */
 const PAUSE_MS = 10;
@@ -43,6 +51,10 @@ export class LogEndElections {
   #scan: { nextRow: number; readonly number: number; nextScanMs: number; isWaiting: boolean } | null = null;
   #scans = 0;
   #lastCompleteScan = 0;
+  /** When the last scan ended. */
+  #scannedMs = Number.NEGATIVE_INFINITY;
+  readonly #isUnfencedLeader = (brokerId: number): boolean =>
+    this.#context.state.brokers.get(brokerId)?.fenced === false && this.#context.state.partitions.leadsOf(brokerId) > 0;
   /** The deferred partitions of `__transaction_state`, by their numbers. An entry holds only for its leader epoch. */
   readonly #deferrals = new Map<number, { readonly leaderEpoch: number; readonly untilMs: number }>();
 
@@ -52,13 +64,33 @@ export class LogEndElections {
   }
 
   get dueMs(): number {
-    return Math.max(this.#dueMs, this.#earliestMs);
+    return Math.max(Math.min(this.#dueMs, this.#silenceDueMs()), this.#earliestMs);
+  }
+
+  /** No record says that a leader has become silent, so this needs a timer. */
+  #silenceDueMs(): number {
+    if (!canRequestLogEnds(this.#context)) return NEVER;
+    const { sessions, options } = this.#context;
+    const endMs = sessions.nextSilent(this.#isUnfencedLeader)?.dueMs ?? NEVER;
+    return Math.max(endMs - options.brokerSessionTimeoutMs * (1 - SILENT_SHARE), this.#scannedMs + REFRESH_MS);
+  }
+
+  /** The brokers that lead partitions, and are fenced or silent. */
+  #doubtfulLeaderIds({ state, sessions, options, now }: Decision): readonly number[] {
+    const isSilent = (brokerId: number): boolean =>
+      now.monotonicMs - (sessions.get(brokerId)?.lastContactMs ?? NEVER) >=
+      options.brokerSessionTimeoutMs * SILENT_SHARE;
+    return state.brokers
+      .all()
+      .flatMap(({ brokerId, fenced }) =>
+        state.partitions.leadsOf(brokerId) > 0 && (fenced || isSilent(brokerId)) ? brokerId : [],
+      );
   }
 
   /** The metadata has changed, or reports have arrived. */
   noteChange(nowMs: number): void {
     const { state, logEnds } = this.#context;
-    if ((state.partitions.leaderless > 0 || !logEnds.isEmpty) && canRequestLogEnds(this.#context)) this.#scanAt(nowMs);
+    if ((offlineCount(state) > 0 || !logEnds.isEmpty) && canRequestLogEnds(this.#context)) this.#scanAt(nowMs);
   }
 
   /** Starts a scan. The result reports whether a later scan has found that no election has to wait for a report. */
@@ -78,8 +110,11 @@ export class LogEndElections {
     const { partitions, topics } = decision.state;
     this.#scan ??= { nextRow: 0, number: ++this.#scans, nextScanMs: NEVER, isWaiting: false };
     const scan = this.#scan;
+    // The silence that has started the scan may end before the scan does.
+    this.#dueMs = Math.min(this.#dueMs, decision.now.monotonicMs);
     const rows = new Int32Array(ROWS_PER_UNIT);
-    const step = partitions.scanLeaderless(scan.nextRow, decision.options.maxScanRowsPerStep, rows);
+    const search = leaderlessOrLedBy(partitions, this.#doubtfulLeaderIds(decision), 0);
+    const step = search.scan(scan.nextRow, Math.ceil(decision.options.maxScanRowsPerStep / search.rowCost), rows);
     const acceptable = new AcceptableReplicas(decision.state, null);
     const builder = new BatchBuilder(decision.options);
     scan.nextRow = step.nextRow;
@@ -90,6 +125,10 @@ export class LogEndElections {
       }
       const topic = topics.byNumber(partitions.topicNumberOf(row));
       if (topic === undefined) continue;
+      if (partitions.leaderOf(row) >= 0) {
+        this.#prepare(decision, topic, row, acceptable);
+        continue;
+      }
       const partition = partitionAt(decision.state, topic, row);
       const change =
         topic.name === TRANSACTIONS_TOPIC
@@ -103,8 +142,29 @@ export class LogEndElections {
       if (!scan.isWaiting) this.#lastCompleteScan = scan.number;
       this.#dueMs = scan.nextScanMs;
       this.#scan = null;
+      this.#scannedMs = decision.now.monotonicMs;
     }
     return builder.isEmpty ? null : { kind: 'records', records: builder.take(), reply: null };
+  }
+
+  /** Invariant 3. If the leader is fenced, an operator may elect uncleanly in any topic. */
+  #prepare(decision: Decision, topic: Topic, row: number, acceptable: AcceptableReplicas): void {
+    const leader = decision.state.partitions.leaderOf(row);
+    if (!acceptable.isFenced(leader) && !electsUncleanly(decision, topic.name)) return;
+    if (acceptable.successorOf(row, (brokerId) => brokerId === leader) >= 0) return;
+    const partition = partitionAt(decision.state, topic, row);
+    const others = replicaLogs(decision, partition, acceptable.accepts).flatMap(({ brokerId, isAvailable }) =>
+      isAvailable && brokerId !== leader ? brokerId : [],
+    );
+    const waitUntilMs = this.#request(decision, topic.name, partition, others);
+    if (others.length > 1) this.#noteWait(waitUntilMs, decision.now.monotonicMs);
+  }
+
+  /** An election by an operator waits for the reports too. */
+  #noteWait(untilMs: number, nowMs: number): void {
+    if (untilMs <= nowMs || this.#scan === null) return;
+    this.#scan.isWaiting = true;
+    this.#scanAt(untilMs);
   }
 
   /** Invariants 1 and 2. */
@@ -141,10 +201,7 @@ export class LogEndElections {
     const available = logs.filter(({ isAvailable }) => isAvailable).map(({ brokerId }) => brokerId);
     const waitUntilMs = this.#request(decision, topic, partition, available);
     const isWaiting = waitUntilMs > decision.now.monotonicMs && (available.length > 1 || isRestored(partition));
-    if (isWaiting && this.#scan !== null) {
-      this.#scan.isWaiting = true;
-      this.#scanAt(waitUntilMs);
-    }
+    if (isWaiting) this.#noteWait(waitUntilMs, decision.now.monotonicMs);
     let leader: number | null = null;
     if (isRestored(partition)) {
       const verdict = restoreVerdict(decision, partition, logs);

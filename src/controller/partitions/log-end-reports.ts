@@ -1,10 +1,10 @@
 /**
- * The log ends that brokers have reported for partitions without a leader, and the requests for more. This is soft
- * state of the active controller.
+ * The log ends that brokers have reported for partitions that may need an unclean election, and the requests for more.
+ * This is soft state of the active controller.
  *
  * Invariants:
  * 1. A report counts only for the leader epoch and the broker epoch at which it was requested. Without a leader a log
- *    does not change, unless its broker restarts.
+ *    does not change, unless its broker restarts. With one it may grow, so it is requested again and again.
  * 2. A broker has at most one request in flight.
  */
 import { backoffMs } from '../../base/backoff.ts';
@@ -19,6 +19,8 @@ const MAX_PARTITIONS_PER_REQUEST = 1_000;
 const MAX_REQUESTS_IN_FLIGHT = 8;
 const FIRST_BACKOFF_MS = 100;
 const MAX_BACKOFF_MS = 5_000;
+/** How often to read a log that may still grow. */
+export const REFRESH_MS = 1_000;
 
 /** A partition whose log end is wanted. The broker reports it only when it knows this leader epoch. */
 export interface RequestedPartition {
@@ -64,6 +66,7 @@ interface PartitionReports {
 interface Wanted {
   readonly partition: RequestedPartition;
   readonly report: Report;
+  readonly mayGrow: boolean;
 }
 
 interface BrokerQueue {
@@ -101,7 +104,8 @@ export class LogEndReports {
       this.#queues.set(brokerId, queue);
     }
     const { topicId, leaderEpoch } = partition;
-    queue.wanted.push({ partition: { topic, topicId, partition: partition.partition, leaderEpoch }, report });
+    const mayGrow = partition.leader >= 0;
+    queue.wanted.push({ partition: { topic, topicId, partition: partition.partition, leaderEpoch }, report, mayGrow });
     return report;
   }
 
@@ -124,11 +128,13 @@ export class LogEndReports {
   complete(request: LogEndRequest, results: readonly LogEndResult[], nowMs: number): void {
     const wanted = this.#inFlight.end(request.broker.brokerId, request);
     if (wanted === null) return;
-    for (const [index, { report }] of wanted.entries()) {
+    for (const [index, { report, mayGrow }] of wanted.entries()) {
       const result = results[index] ?? { reason: 'the broker left it out of its response', isPermanent: false };
       report.failure = 'reason' in result ? result : null;
-      if (!('reason' in result)) report.logEnd = result;
-      else if (result.isPermanent) report.retryAtMs = nowMs + MAX_BACKOFF_MS;
+      if (!('reason' in result)) {
+        report.logEnd = result;
+        if (mayGrow) report.retryAtMs = nowMs + REFRESH_MS; // invariant 1
+      } else if (result.isPermanent) report.retryAtMs = nowMs + MAX_BACKOFF_MS;
       else report.retryAtMs = nowMs + backoffMs(++report.failures, FIRST_BACKOFF_MS, MAX_BACKOFF_MS);
     }
   }

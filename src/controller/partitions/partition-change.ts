@@ -15,12 +15,15 @@
  *    makes no election unclean.
  * 10. A fenced leader stays until its own departure takes it out of the ISR (`../brokers/fenced-leaders.ts`). If the
  *    election asks for another replica that can lead, it leaves the ISR too. The next leader would wait for it.
+ * 11. An unclean election never waits for log ends. It takes the most complete log that is known, or the first replica.
  *
  * Below metadata.version 12, KRaft increases the leader epoch when an ISR shrinks. Versions here start at 17, so this
  * never happens.
  */
+
 import { sometimes } from '../../base/coverage.ts';
 import type { Uuid } from '../../base/uuid.ts';
+import { type LogEnd, mostComplete } from '../../metadata/partitions/log-end.ts';
 import { awaitedReplicas } from '../../metadata/partitions/reassignment-checks.ts';
 import { isRestored } from '../../metadata/partitions/restored-partitions.ts';
 import type { LeaderRecoveryState, PartitionChangeRecord, PartitionRecord } from '../../metadata/records.ts';
@@ -42,6 +45,8 @@ export interface ElectionRules {
   readonly isDeferred?: boolean;
   /** Whether the replica may lead; see `whyOffline`. */
   readonly isAcceptable: (brokerId: number, directory: Uuid) => boolean;
+  /** Where the log of a replica ends; null or left out: that is not known. */
+  readonly logEndOf?: (partition: PartitionRecord, brokerId: number) => LogEnd | null;
   readonly isDemoted: (brokerId: number) => boolean;
   readonly isFenced: (brokerId: number) => boolean;
 }
@@ -163,7 +168,12 @@ function electLeader(
   const lastKnownCounts = rules.elrEnabled && candidates.length === 0 && partition.lastKnownElr.length === 1;
   if (lastKnownCounts && lastKnown !== undefined && acceptable(lastKnown)) return { leader: lastKnown, unclean: true };
 
-  const anyReplica = mayBeUnclean ? goal.replicas.find(acceptable) : undefined;
+  const logs = (mayBeUnclean ? goal.replicas.filter(acceptable) : []).map((brokerId) => ({
+    brokerId,
+    isAvailable: true,
+    logEnd: rules.logEndOf?.(partition, brokerId) ?? null,
+  }));
+  const anyReplica = (mostComplete(logs) ?? logs[0])?.brokerId; // invariant 11
   return anyReplica === undefined ? { leader: -1, unclean: false } : { leader: anyReplica, unclean: true };
 }
 

@@ -12,7 +12,13 @@ import { MAX_REPLICAS, maskSize } from '../../metadata/partitions/isr-mask.ts';
 import { NO_LEADER, NO_LEADER_CHANGE } from '../../metadata/records.ts';
 import { partitionOf, type Topic } from '../../metadata/topics.ts';
 import { type BatchBuilder, BECOMES_RECOVERING, NO_RECOVERY_CHANGE } from '../batch-builder.ts';
-import { electionFor, elrEnabled, isDeferred, minIsrForElections } from '../configs/replication-rules.ts';
+import {
+  electionFor,
+  elrEnabled,
+  isDeferred,
+  minIsrForElections,
+  reportedLogEnds,
+} from '../configs/replication-rules.ts';
 import type { ControllerContext } from '../context.ts';
 import { partitionAt } from '../lookups.ts';
 import { AcceptableReplicas, type ChangedBroker } from './acceptable-replicas.ts';
@@ -98,6 +104,10 @@ export class RowElections {
       return;
     }
     const uncleanAt = this.#mayBeUnclean(row) ? this.#firstAcceptable(row, count, 0xffff_ffff) : -1;
+    if (uncleanAt >= 0 && !this.#context.logEnds.isEmpty) {
+      this.#decideByValue(row);
+      return;
+    }
     if (uncleanAt >= 0) {
       sometimes('controller: unclean election');
       const recovery = partitions.isRecovering(row) ? NO_RECOVERY_CHANGE : BECOMES_RECOVERING;
@@ -176,6 +186,7 @@ export class RowElections {
         isDeferred: this.#isDeferred(row),
         isAcceptable: this.#acceptable.accepts,
         isDemoted: this.#acceptable.isDemoted,
+        logEndOf: reportedLogEnds(this.#context),
         isFenced: this.#acceptable.isFenced,
       },
     );
@@ -191,7 +202,8 @@ export class RowElections {
 
   #mayBeUnclean(row: number): boolean {
     if (this.#plan.election !== 'ONLINE') return this.#plan.election === 'UNCLEAN';
-    return electionFor(this.#context, this.#topicOf(row).name) === 'UNCLEAN';
+    const leader = this.#context.state.partitions.leaderOf(row);
+    return electionFor(this.#context, this.#topicOf(row).name, leader) === 'UNCLEAN';
   }
 
   // --- order ---------------------------------------------------------------------------------------------------------

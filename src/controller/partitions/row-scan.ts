@@ -3,6 +3,7 @@
 import { MAX_REPLICAS } from '../../metadata/partitions/isr-mask.ts';
 import type { ScanStep } from '../../metadata/partitions/partition-rows.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
+import { NO_LEADER } from '../../metadata/records.ts';
 import type { BatchBuilder } from '../batch-builder.ts';
 import type { ControllerContext } from '../context.ts';
 import { leaderAndIsrBytes } from '../kafka-size.ts';
@@ -28,21 +29,38 @@ export function leaderless(partitions: ReadonlyState['partitions'], visitCost: n
   return { scan, rowCost: 1, visitCost, expected: partitions.leaderless };
 }
 
+/** The partitions without a leader, and those that one of these brokers leads. */
+export function leaderlessOrLedBy(
+  partitions: ReadonlyState['partitions'],
+  brokerIds: readonly number[],
+  visitCost: number,
+): RowSearch {
+  if (brokerIds.length === 0) return leaderless(partitions, visitCost);
+  const leaders = new Set([NO_LEADER, ...brokerIds]);
+  const scan = scanWhere(partitions, (row) => leaders.has(partitions.leaderOf(row)));
+  const expected = brokerIds.reduce((sum, brokerId) => sum + partitions.leadsOf(brokerId), partitions.leaderless);
+  return { scan, rowCost: LED_BY_OTHERS_COST, visitCost, expected };
+}
+
 /** The {@link RowSearch.rowCost} of {@link ledByOthers}. */
 export const LED_BY_OTHERS_COST = 4;
 
 /** The partitions whose leader is not their first replica, or that have no leader. */
 export function ledByOthers(partitions: ReadonlyState['partitions'], visitCost: number): RowSearch {
-  const scan: Scan = (fromRow, maxRows, out) => {
+  const scan = scanWhere(partitions, (row) => partitions.leaderOf(row) !== partitions.replicaAt(row, 0));
+  return { scan, rowCost: LED_BY_OTHERS_COST, visitCost, expected: partitions.liveRows };
+}
+
+function scanWhere(partitions: ReadonlyState['partitions'], isWanted: (row: number) => boolean): Scan {
+  return (fromRow, maxRows, out) => {
     const end = Math.min(partitions.rowEnd, fromRow + maxRows);
     let found = 0;
     let row = fromRow;
     for (; row < end && found < out.length; row++) {
-      if (partitions.leaderOf(row) !== partitions.replicaAt(row, 0) && partitions.isLive(row)) out[found++] = row;
+      if (isWanted(row) && partitions.isLive(row)) out[found++] = row;
     }
     return { found, nextRow: row };
   };
-  return { scan, rowCost: LED_BY_OTHERS_COST, visitCost, expected: partitions.liveRows };
 }
 
 /**

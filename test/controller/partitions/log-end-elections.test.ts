@@ -245,11 +245,11 @@ describe('after a restore', () => {
   });
 });
 
-describe('an unclean election', () => {
+describe('an unclean election of a partition that has no leader', () => {
   function withoutIsr(configs: typeof UNCLEAN): World {
     const world = clusterWith([1, 2, 3], configs);
-    world.run(newIsr(world, 1, 't', 0, { isr: [{ brokerId: 1, brokerEpoch: -1 }] }));
-    world.run(heartbeat(world, 1, { wantFence: true }));
+    for (const brokerId of [2, 3, 1]) world.run(heartbeat(world, brokerId, { wantFence: true }));
+    for (const brokerId of [2, 3]) world.run(heartbeat(world, brokerId));
     return world;
   }
   const ENDS = { 2: { offset: 100, epoch: 0 }, 3: { offset: 300, epoch: 0 } };
