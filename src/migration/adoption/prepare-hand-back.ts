@@ -12,7 +12,12 @@ import { majorityOf } from '../../raft/majority.ts';
 import type { Voter } from '../../raft/membership/voters.ts';
 import { readBesideKafka } from '../follower/kafka-log.ts';
 import type { EndedQuorum } from '../hand-back/end-quorum.ts';
-import { refuseRestoredPartitions, unfinishedMoveWarnings } from '../kafka-files/unfinished-work.ts';
+import {
+  fencedLeaderWarnings,
+  refuseFencedLeaders,
+  refuseRestoredPartitions,
+  unfinishedMoveWarnings,
+} from '../kafka-files/unfinished-work.ts';
 import { knownVoters } from '../stand-in/configured-voters.ts';
 import { hasQuorateController } from './adopt-node.ts';
 import {
@@ -175,8 +180,14 @@ async function fromController(
   const quorum = mayEndQuorum && rolling !== null ? quorumOf(target, plan) : null;
   if (quorum !== null) await rolling?.check(quorum);
   else if (mayEndQuorum && !dryRun && !plan.restoresKafkaLog) refuseBesideQuorum(others, file);
+  // A rolling hand-back asks the running quorum instead, because the files of a stopped node are old.
+  if (mayEndQuorum && quorum === null && !plan.restoresKafkaLog) refuseFencedLeaders(plan.found.state);
   const carryOut = async (): Promise<readonly string[]> => {
-    if (quorum !== null) await rolling?.end(quorum);
+    if (quorum !== null) {
+      await rolling?.end(quorum);
+      // A broker may have failed while the quorum ended.
+      for (const warning of fencedLeaderWarnings(read().found.state)) io.err(warning);
+    }
     // A service manager may start the node at any moment.
     const lock = lockDirectory(source);
     try {

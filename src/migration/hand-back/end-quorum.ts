@@ -5,7 +5,9 @@
  * 1. No node is changed unless all other voters have said that they can take part.
  * 2. It resolves only if all other voters are stand-ins, and none of their brokers knows a leader any more.
  * 3. It resolves only if a majority would vote for this node's log.
+ * 4. It does not end a quorum in which it sees a fenced leader.
  */
+
 import { stateError } from '../../base/common-errors.ts';
 import { type Failure, isFailure, QuorateError } from '../../base/error.ts';
 import type { Host } from '../../base/host.ts';
@@ -15,6 +17,7 @@ import { addressText } from '../../config/address.ts';
 import { majorityOf } from '../../raft/majority.ts';
 import type { HandBackProgress } from '../../schema/hand-back.ts';
 import type { KafkaVoter } from '../follower/ports.ts';
+import { fencedLeadersText } from '../kafka-files/unfinished-work.ts';
 import { type AskNode, isSilence, refusalText } from './ask-nodes.ts';
 
 const POLL_MS = 100;
@@ -28,7 +31,7 @@ export interface EndedQuorum {
   readonly others: readonly KafkaVoter[];
 }
 
-type QuorumAdmin = Pick<Admin, 'describeQuorum' | 'transferLeadership'>;
+type QuorumAdmin = Pick<Admin, 'describeQuorum' | 'transferLeadership' | 'execute'>;
 
 export interface EndQuorumPorts extends Pick<Host, 'monotonicMs' | 'pause'> {
   readonly ask: AskNode;
@@ -66,6 +69,7 @@ export async function endQuorum(ports: EndQuorumPorts, quorum: EndedQuorum): Pro
   if (await checkOtherVoters(ports, quorum))
     await ports.withOwnController(async () => {
       await takeLead(ports, quorum);
+      await untilNoFencedLeader(ports);
       await turnOthers();
     });
   else await turnOthers();
@@ -112,6 +116,21 @@ async function takeLead(ports: EndQuorumPorts, { nodeId }: EndedQuorum): Promise
         problem = thrown.message;
       }
       if (ports.monotonicMs() >= endMs) throw stateError(`this node has not become the leader: ${problem}. ${AGAIN}`);
+    }
+  });
+}
+
+/** Invariant 4. A broker that has crashed loses its leaderships at the end of its session. */
+async function untilNoFencedLeader(ports: EndQuorumPorts): Promise<void> {
+  const endMs = ports.monotonicMs() + STEP_TIMEOUT_MS;
+  await ports.withAdmin(async (admin) => {
+    for (; ; await ports.pause(POLL_MS)) {
+      const { brokers } = await admin.execute({ kind: 'DescribeBrokers', brokerIds: null });
+      const ids = brokers.flatMap((each) =>
+        !isFailure(each) && each.fenced && each.leaderCount > 0 ? each.brokerId : [],
+      );
+      if (ids.length === 0) return;
+      if (ports.monotonicMs() >= endMs) throw stateError(`${fencedLeadersText(ids)}: repair it, or stop it. ${AGAIN}`);
     }
   });
 }

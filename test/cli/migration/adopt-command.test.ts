@@ -1,10 +1,17 @@
+import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { epoch, offset } from '../../../src/base/ids.ts';
+import { ONE_UUID } from '../../../src/base/uuid.ts';
+import { writeBaseSnapshot } from '../../../src/engine/storage/base-snapshot.ts';
 import { lockDirectory } from '../../../src/engine/storage/directory-lock.ts';
+import { NodeDisk } from '../../../src/engine/storage/node-disk.ts';
+import { replayDirectory } from '../../../src/engine/storage/replayed-directory.ts';
 import { freePorts } from '../../e2e/cluster.ts';
+import { partitionRecord, registerRecord } from '../../fixtures/records.ts';
 import { scratchForEachTest } from '../../fixtures/scratch.ts';
 import { topic } from '../../migration/kafka-files/kafka-files.ts';
-import { LEVEL } from '../../migration/kafka-files/kafka-log-files.ts';
+import { LEVEL, stateOf } from '../../migration/kafka-files/kafka-log-files.ts';
 import { useFakeRelease } from '../../node/supervisor/broker/fake-release.ts';
 import { run } from '../run-in-process.ts';
 import { type KafkaNode, writeKafkaNode } from './kafka-node.ts';
@@ -51,5 +58,23 @@ describe.each([
 
   test('is not adopted without --yes if a confirmation is required', async () => {
     expect(await run(['adopt', node.file, ...flags], { mustConfirm: true })).toMatchObject({ exitCode: 2, out: '' });
+  });
+});
+
+test('a node is not handed back while a fenced broker leads a partition', async () => {
+  await run(['adopt', node.file]);
+  const controller = join(node.home, '__cluster_metadata-1');
+  const disk = new NodeDisk(controller);
+  const { voters } = replayDirectory(disk);
+  const partitions = [{ kind: 'Topic', name: 't', topicId: ONE_UUID } as const, partitionRecord({ replicas: [7] })];
+  const records = [LEVEL, registerRecord({ brokerId: 7, fenced: true }), ...partitions];
+  const state = stateOf(records.map((record) => ({ epoch: 4, record })));
+  rmSync(join(controller, '__cluster_metadata-0'), { recursive: true });
+  mkdirSync(join(controller, '__cluster_metadata-0'));
+  const id = { offset: offset(2 ** 20 + 9), epoch: epoch(2005) };
+  writeBaseSnapshot(disk, { id, voters, state, lastContainedLogTimestampMs: 1, tail: [] });
+  expect(await run(['adopt', '--back', node.file])).toMatchObject({
+    exitCode: 5,
+    err: expect.stringContaining('broker 7 is fenced, but still leads partitions'),
   });
 });

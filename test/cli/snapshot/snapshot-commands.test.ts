@@ -11,7 +11,9 @@ import { type MetadataSnapshot, replayMetadata } from '../../../src/client/metad
 import { NodeDisk } from '../../../src/engine/storage/node-disk.ts';
 import { replayDirectory } from '../../../src/engine/storage/replayed-directory.ts';
 import type { MetadataRecord } from '../../../src/metadata/records.ts';
+import { readKafkaMetadata } from '../../../src/migration/kafka-files/kafka-metadata.ts';
 import { encodeSnapshot } from '../../../src/schema/bytes/snapshot.ts';
+import { partitionRecord, registerRecord } from '../../fixtures/records.ts';
 import { scratchForEachTest } from '../../fixtures/scratch.ts';
 import { FakeAdmin } from '../fake-admin.ts';
 import { writeClusterFile } from '../log-directory.ts';
@@ -204,6 +206,23 @@ test('export rejects a snapshot whose secrets are redacted', async () => {
   expect(readdirSync(kafka)).toEqual(['meta.properties']);
   const exported = await run(['snapshot', 'export', file, kafka]);
   expect(exported).toMatchObject({ exitCode: 0, err: expect.stringContaining("Kafka's controllers trust its ISRs") });
+});
+
+test("export gives a fenced leader a session, so that Kafka's controller replaces it if it stays away", async () => {
+  const topicId = 'tbxQsAZZS_mF1CNrPQw4cA' as Uuid;
+  const brokers = [1, 2].map((brokerId) => registerRecord({ brokerId, brokerEpoch: brokerId, fenced: true }));
+  const head = { epoch: epoch(3), endOffset: offset(9), metadataVersion: 21, lastContainedLogTimestampMs: 1 };
+  const records = [...RECORDS, ...brokers, partitionRecord({ topicId, replicas: [1] })];
+  writeFileSync(file, Buffer.concat([...encodeSnapshot({ ...head, kraftVersion: null, voters: null }, [records])]));
+  const kafka = join(dir, 'kafka');
+  mkdirSync(kafka);
+  writeFileSync(
+    join(kafka, 'meta.properties'),
+    `version=1\ncluster.id=${CLUSTER}\nnode.id=1\ndirectory.id=${topicId}\n`,
+  );
+  expect(await run(['snapshot', 'export', file, kafka])).toMatchObject({ exitCode: 0 });
+  const { state } = readKafkaMetadata(new NodeDisk(kafka));
+  expect(state.brokers.all().map(({ fenced }) => fenced)).toEqual([false, true]);
 });
 
 const restoreWithoutId = (...args: string[]): Promise<Outcome> =>

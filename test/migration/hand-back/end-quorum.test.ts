@@ -29,6 +29,8 @@ class Cluster {
   /** null: the leader names the same voters as the files of node 1. */
   voterIds: readonly number[] | null = null;
   transferError: Error | null = null;
+  /** Until when the fenced broker 7 leads a partition. */
+  leadsUntilMs = 0;
   #leaderId = 2;
   #isOwnRunning = false;
   #nowMs = 0;
@@ -56,6 +58,8 @@ class Cluster {
     withAdmin: (work) =>
       work({
         describeQuorum: async () => this.#describe(),
+        execute: async () =>
+          ({ brokers: [{ brokerId: 7, fenced: true, leaderCount: Number(this.#nowMs < this.leadsUntilMs) }] }) as never,
         transferLeadership: async () => {
           if (this.transferError !== null) throw this.transferError;
           if (this.#nowMs < 300) throw new QuorateError('INVALID_REQUEST', 'voter 1 has not caught up');
@@ -127,6 +131,20 @@ describe('the first node of a rolling hand-back', () => {
     const cluster = new Cluster({ step: 'CONTROLLER' }, { step: 'CONTROLLER', refusal });
     await expect(cluster.end()).rejects.toThrow(message);
     expect(cluster.story).toEqual([]);
+  });
+
+  test('waits until a fenced broker has lost its leaderships', async () => {
+    const cluster = new Cluster({ step: 'CONTROLLER' }, { step: 'CONTROLLER' });
+    cluster.leadsUntilMs = 9_000;
+    await cluster.end();
+    expect(cluster.elapsedMs).toBeGreaterThanOrEqual(9_000);
+  });
+
+  test('leaves the quorum running if a fenced broker goes on leading', async () => {
+    const cluster = new Cluster({ step: 'CONTROLLER' }, { step: 'CONTROLLER' });
+    cluster.leadsUntilMs = Number.POSITIVE_INFINITY;
+    await expect(cluster.end()).rejects.toThrow('broker 7 is fenced, but still leads partitions');
+    expect(cluster.story).toEqual(['1 leads']);
   });
 
   test('changes nothing while a controller has no vote', async () => {

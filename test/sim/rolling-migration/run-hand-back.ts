@@ -115,6 +115,7 @@ async function endQuorumFrom(world: MigrationWorld, first: Machine): Promise<boo
     withAdmin: (work) =>
       work({
         describeQuorum: async () => describe(world),
+        execute: async () => describeBrokers(world),
         transferLeadership: async () => {
           for (const { process, server } of world.leaders)
             process?.run(() => server?.driver?.transferLeadership(first.id, false, () => {}));
@@ -159,6 +160,15 @@ function describe({ leaders, controllers }: MigrationWorld): QuorumDescription {
   const [leader] = leaders;
   if (leader === undefined) throw new QuorateError('REQUEST_TIMED_OUT', 'there is no leader');
   return { leaderId: leader.id, voters: controllers, observers: [] } as never;
+}
+
+function describeBrokers({ leaders: [leader] }: MigrationWorld): never {
+  const state = leader?.server?.driver?.inspect().state;
+  if (state === undefined) throw new QuorateError('REQUEST_TIMED_OUT', 'there is no leader');
+  const brokers = state.brokers
+    .all()
+    .map((each) => ({ ...each, leaderCount: state.partitions.leadsOf(each.brokerId) }));
+  return { kind: 'DescribeBrokers', brokers } as never;
 }
 
 function handBackOthers(world: MigrationWorld): void {

@@ -13,7 +13,7 @@ import { loadQuorumState } from '../../../engine/storage/quorum-state-file.ts';
 import { replayDirectory } from '../../../engine/storage/replayed-directory.ts';
 import { missingSecrets, secretText } from '../../../metadata/security/record-secrets.ts';
 import type { MetadataForKafka } from '../../../migration/kafka-files/kafka-controller.ts';
-import { refuseRestoredPartitions } from '../../../migration/kafka-files/unfinished-work.ts';
+import { refuseRestoredPartitions, unfenceLeaders } from '../../../migration/kafka-files/unfinished-work.ts';
 import { exportTarget, exportToDirectory } from './export-directory.ts';
 import { lackText, readSavedFile } from './saved-file.ts';
 
@@ -48,6 +48,7 @@ export function planExport(from: string, directory: string): ExportPlan {
     throw stateError(`${clusters}: format that with -t ${shellWord(source.clusterId)}`);
   }
   refuseRestoredPartitions(source.state);
+  unfenceLeaders(source.state);
   return { directory, clusterId, nodeId, source };
 }
 
