@@ -16,6 +16,7 @@ import { snapshotContent } from '../../../src/metadata/snapshot-content.ts';
 import { rowOf } from '../../../src/metadata/topics.ts';
 import { refuseRestoredPartitions } from '../../../src/migration/kafka-files/unfinished-work.ts';
 import type { ExplainReply, PartitionExplanation } from '../../../src/schema/commands/commands.ts';
+import { registrationChange } from '../../fixtures/records.ts';
 import { brokerEpochOf, heartbeat, newIsr, startBroker, startKafkaBroker, topic } from '../requests.ts';
 import { activeWorld, World } from '../world.ts';
 
@@ -223,6 +224,17 @@ describe('after a restore', () => {
     const epochs = { leaderEpoch: MIN_EPOCH_INCREASE, partitionEpoch: MIN_EPOCH_INCREASE };
     expect(partitionOf(restore(clusterWith([1, 2])))).toMatchObject(epochs);
     expect(partitionOf(restore(clusterWith([1, 2]), true))).toMatchObject({ ...epochs, leader: 1, isr: [1, 2] });
+  });
+
+  test('a fenced leader of a trusted backup is replaced after a session', () => {
+    const old = clusterWith([1, 2]);
+    old.write([registrationChange({ brokerId: 1, brokerEpoch: brokerEpochOf(old, 1), fenced: true })]);
+    const world = restore(old, true, { ...OPTIONS, brokerSessionTimeoutMs: 2_000 });
+    for (let beats = 0; beats < 3; beats++) {
+      for (const brokerId of [2, 3]) world.run(heartbeat(world, brokerId));
+      pass(world, {});
+    }
+    expect(partitionOf(world)).toMatchObject({ leader: 2, isr: [2] });
   });
 
   test("does not hand the metadata to Kafka's controllers until all partitions have leaders", () => {

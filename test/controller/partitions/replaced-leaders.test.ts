@@ -225,6 +225,11 @@ describe.each([0, 1])('with eligible leader replicas at level %i', (level) => {
       expect(cluster.partition).toMatchObject(MOVED);
     });
 
+    test('cannot spare both followers, because the fenced leader does not count as running', () => {
+      const stop = { brokerIds: [2, 3], silentBrokerIds: [], brokerMinInsyncReplicas: 0 };
+      expect(fenced().world.run({ kind: 'DescribeStopImpact', ...stop }).reply).toMatchObject({ offlinePartitions: 1 });
+    });
+
     test('gets a follower that is in sync by an unclean election', () => {
       const cluster = fenced();
       expect(cluster.explained.partitions[0]).toMatchObject({ uncleanElection: { leader: 2 } });
