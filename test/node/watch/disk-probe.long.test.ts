@@ -48,7 +48,8 @@ describe.skipIf(machinesProblem() !== null)('the probes of a disk', () => {
       await stat(disk);
       await pause(10);
     }
-    expect(new Set(waits())).toEqual(new Set([19_001]));
+    // A wait counts from a tick before its probe.
+    expect(new Set(waits())).toEqual(new Set([19_201]));
     await machines.mend(failure);
     await untilDone();
     expect(context.successes).toBe(4 * DIRS);
