@@ -1,6 +1,7 @@
 /** Controllers that run production code on simulated disks, clocks and network, and the log that they commit. */
 import { randomUuid, type Uuid } from '../../../src/base/uuid.ts';
 import { Counters } from '../counters.ts';
+import { LeaderRemovals } from '../oracles/leader-removals.ts';
 import { LogMirror } from '../oracles/log-mirror.ts';
 import { Violation } from '../oracles/oracle.ts';
 import { type Scenario, scenarioSchema } from '../scenario.ts';
@@ -26,6 +27,9 @@ export class AccessWorld implements NodeHost {
   readonly plan: Plan;
   readonly timeline = new Timeline();
   readonly counters = new Counters();
+  readonly removals: LeaderRemovals = new LeaderRemovals(this.timeline, this.counters, (violation) => {
+    this.violation ??= violation;
+  });
   readonly streams: RandomStreams;
   readonly links: Links;
   readonly history: History;
@@ -67,7 +71,7 @@ export class AccessWorld implements NodeHost {
     disk.beforeOp = (op) => mirror.note(op);
     return new SimNode({
       ...{ id, timeline, disk, mirror, network, rpc, counters, seed: plan.seed, turnMs: plan.turnMs },
-      ...{ formerStarts: [], isLucky: null, host: this },
+      ...{ formerStarts: [], isLucky: null, removals: this.removals, host: this },
       clock: new BusyClock(timeline, streams.stream(`clock ${id}`), plan.hiccupChance),
       options: () => driverOptions(scenario, id),
     });

@@ -14,6 +14,7 @@ import { writeForKafka, writeKafkaQuorumState } from '../../../src/migration/kaf
 import { readKafkaMetadata } from '../../../src/migration/kafka-files/kafka-metadata.ts';
 import type { Command } from '../../../src/schema/commands/commands.ts';
 import { type Entry, kafkaVoter, segmentBytes } from '../../migration/kafka-files/kafka-log-files.ts';
+import type { Violation } from '../oracles/oracle.ts';
 import type { Broker } from '../restore/broker.ts';
 import type { Controllers } from '../restore/controllers.ts';
 import { SingleController } from '../restore/single-controller.ts';
@@ -49,6 +50,10 @@ export class KafkaControllers implements Controllers {
 
   get endOffset(): number {
     return this.#term.controller.endOffset;
+  }
+
+  get violation(): Violation | null {
+    return this.#term.controller.violation;
   }
 
   run(command: Command): void {

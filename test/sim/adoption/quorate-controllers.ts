@@ -15,6 +15,7 @@ import { writableState } from '../../engine/driver/writable-state.ts';
 import { FormationWorld } from '../formation/formation-world.ts';
 import { drawPlan } from '../formation/plan.ts';
 import { LogClient } from '../kafka/log-client.ts';
+import type { Violation } from '../oracles/oracle.ts';
 import type { Broker } from '../restore/broker.ts';
 import { type Controllers, TOPIC } from '../restore/controllers.ts';
 import { SimDiskPort } from '../world/disk.ts';
@@ -47,6 +48,10 @@ export class QuorateControllers implements Controllers {
 
   get endOffset(): number {
     return this.#active().status().logEndOffset;
+  }
+
+  get violation(): Violation | null {
+    return this.#world.violation;
   }
 
   run(command: Command): void {

@@ -23,12 +23,14 @@ test('a nightly run continues after the finished seeds and alternates between th
     'moves 5000-5009',
     'restart 5000-5004',
     'sickness 5000-5009',
+    'comparison 5000-5004',
     'rolling-migration 5000-5009',
     'hand-back 5000-5004',
     'formation 5000-5009',
     'access 5000-5002',
     'kept 5000-5019',
     'swarm 5005-5009',
+    'comparison 5005-5009',
   ]);
 });
 

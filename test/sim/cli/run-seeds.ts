@@ -1,5 +1,6 @@
 /** Runs many seeds. Prints failures in full, and totals for the rest. */
 
+import { higherSums } from '../comparison/sums.ts';
 import { Counters } from '../counters.ts';
 import { formatUnreached } from '../coverage/marks.ts';
 import { shortfalls, wantedCount } from '../coverage/minimums.ts';
@@ -68,11 +69,15 @@ export async function runSeeds(args: Arguments): Promise<boolean> {
   return areSound.every(Boolean);
 }
 
-/** Prints the counters, if wanted, and those that are too low. Returns whether none is. */
+/** Prints the counters, if wanted, and checks what all seeds have reached together. Returns whether that passes. */
 export function printTotals(profile: AnyProfile, total: BatchResult, wantsCounters: boolean): boolean {
   const counters = countersOf(total);
   if (wantsCounters) print(formatTotals(counters));
   if (wantsCounters && isProfile(profile)) print(formatUnreached(counters));
+  const higher = higherSums(counters);
+  if (higher?.length === 0) print('with several incidents, the sums are no higher with the watch than without it');
+  for (const line of higher ?? []) print(`FAILED  ${line}`);
+  if (higher !== null && higher.length > 0) return false;
   // A seed that fails ends early, and so reaches less.
   if (!isCoverageChecked(profile, total.seeds) || total.failures > 0) return true;
   const minimums = coverageOf(profile).filter((minimum) => wantedCount(minimum, total.seeds) > 0);

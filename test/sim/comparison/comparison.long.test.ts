@@ -4,11 +4,14 @@ import { drawPlan } from './plan.ts';
 import { runComparison } from './run-comparison.ts';
 
 test.each([
-  { seed: 61, kind: 'frozenBroker', what: 'a long pause behind a load balancer' },
-  { seed: 5311, kind: 'cutZones', what: "a cut between the active controller's zone and another" },
-  { seed: 873, kind: 'cutZones', what: 'such a cut, if no broker can be fenced' },
+  { seed: 207, kind: 'hungDisk', what: 'a long hang behind a load balancer' },
+  { seed: 181, kind: 'cutZones', what: 'a cut between two zones' },
+  { seed: 463, kind: 'cutZones', what: "a cut between the active controller's zone and another" },
 ])('the watch is no worse than doing nothing at $what', ({ seed, kind }) => {
   const plan = drawPlan(seed);
   expect(plan.incidents).toMatchObject([{ kind }]);
-  expect(runComparison(plan).violations).toEqual([]);
+  const { violations, on } = runComparison(plan);
+  expect(violations).toEqual([]);
+  const { counters } = on.world;
+  expect(counters.get('single.waitedMs.on')).toBeLessThan(counters.get('single.waitedMs.off'));
 });

@@ -15,9 +15,11 @@ const AFTER_MEND_MS = { min: 12_000, max: 150_000 };
 export interface Wait {
   readonly fromMs: number;
   readonly forMs: number;
+  /** The part of it in which the leader was back, but its load balancer had not noticed that yet. */
+  readonly balancerMs: number;
 }
 
-export interface ObservedRun extends Pick<Observations, 'waits' | 'removals'> {
+export interface ObservedRun extends Pick<Observations, 'waits' | 'removals' | 'leaderless'> {
   readonly world: SicknessWorld;
   /** The active controller and all partitions, just before the first fault may begin. */
   readonly start: string;
@@ -30,15 +32,25 @@ class Observations {
   readonly waits: Map<string, Wait> = new Map();
   /** By broker: how often it was taken out of service, by a fencing or by a lock-out of its clients. */
   readonly removals: Map<number, number> = new Map();
-  readonly #servedMs = new Map<string, number>();
+  /** The partitions that had no leader at some time. */
+  readonly leaderless: Set<string> = new Set();
+  readonly #present = new Map<string, Wait>();
   readonly #removed = new Set<number>();
 
   look(world: SicknessWorld, nowMs: number): void {
     const { partitions, brokers } = world.committed.view;
     for (const [name, partition] of partitions) {
-      if (serviceOf(world, partition) !== 'none') this.#servedMs.set(name, nowMs);
-      const fromMs = this.#servedMs.get(name) ?? FIRST_FAULT_MS;
-      if (nowMs - fromMs > (this.waits.get(name)?.forMs ?? 0)) this.waits.set(name, { fromMs, forMs: nowMs - fromMs });
+      if (partition.leader < 0) this.leaderless.add(name);
+      if (serviceOf(world, partition) !== 'none') {
+        this.#present.delete(name);
+        continue;
+      }
+      const { fromMs = nowMs - LOOK_MS, balancerMs = 0 } = this.#present.get(name) ?? {};
+      const isBalancerLate =
+        brokers.get(partition.leader)?.fenced === false && world.balancers.hasDropped(partition.leader);
+      const wait = { fromMs, forMs: nowMs - fromMs, balancerMs: balancerMs + (isBalancerLate ? LOOK_MS : 0) };
+      this.#present.set(name, wait);
+      if (wait.forMs > (this.waits.get(name)?.forMs ?? 0)) this.waits.set(name, wait);
     }
     for (const [id, { fenced }] of brokers) {
       const isRemoved = fenced || world.brokers.get(id)?.isLockedOut === true;
@@ -66,6 +78,7 @@ export function observeRun(plan: ComparisonPlan, mode: 'on' | 'off', print: (lin
     playUntil(world, nowMs);
     world.balancers.checkReadiness();
     world.messages.produce();
+    world.transactions.step();
     world.invariants.checkService();
     seen.look(world, nowMs);
     if (nowMs % DESCRIBE_MS === 0)
@@ -75,7 +88,7 @@ export function observeRun(plan: ComparisonPlan, mode: 'on' | 'off', print: (lin
     if (nowMs < mendedMs + AFTER_MEND_MS.min) continue;
     const leftOver = whatIsWrong(world) ?? sick;
     if (leftOver === null || nowMs >= mendedMs + AFTER_MEND_MS.max)
-      return { world, start, waits: seen.waits, removals: seen.removals, leftOver };
+      return { world, start, waits: seen.waits, removals: seen.removals, leaderless: seen.leaderless, leftOver };
   }
 }
 

@@ -11,6 +11,7 @@ import {
   type Site,
   topicOf,
   VOTERS,
+  withTransactions,
 } from '../sickness/plan.ts';
 import { between, chance, pick, shuffled } from '../world/random-streams.ts';
 
@@ -20,6 +21,7 @@ export const NODE_INCIDENTS = [
   'blockedClientPort',
   'pausedMachine',
   'crashedBroker',
+  'resetNetwork',
 ] as const;
 /** `cutZones` cuts the links between two zones, and `isolatedZone` those between one zone and both others. */
 export const ZONE_INCIDENTS = ['lostZone', 'slowZone', 'cutZones', 'isolatedZone'] as const;
@@ -36,6 +38,9 @@ const ZONE_SIZES = [
 ] as const;
 /** A round trip between distant zones takes about 60 ms. */
 const DISTANT_FACTOR = 100;
+/** When incidents begin. The first range is an interval of heartbeats. */
+const FIRST_WITHIN_MS = 2_000;
+const OTHERS_WITHIN_MS = 25_000;
 
 /** One cause, and the faults that it consists of. They begin and end together. */
 export interface Incident {
@@ -61,14 +66,17 @@ export function drawPlan(seed: number): ComparisonPlan {
     hasElr: chance(random, 0.5),
     silentNodes: [],
     firewalledNodes: [],
-    topics: [
+    savingFails: seed % 5 === 2,
+    topics: withTransactions([
       ...SHAPES.filter((_, at) => at === 0 || chance(random, 0.1)).map((shape) => topicOf('idempotent', shape)),
       ...(hasAcks1 ? [topicOf('acks1', SHAPES[0])] : []),
       ...(hasAcks1 && chance(random, 0.3) ? [topicOf('lossless', SHAPES[0])] : []),
-    ],
+    ]),
     busyTopics: [],
     site,
-    incidents: Array.from({ length: pick(random, [1, 1, 2, 3]) }, () => drawIncident(site, random)),
+    incidents: Array.from({ length: pick(random, [1, 1, 2, 3]) }, (_, at) =>
+      drawIncident(site, at === 0 ? FIRST_WITHIN_MS : OTHERS_WITHIN_MS, random),
+    ),
   };
 }
 
@@ -97,9 +105,9 @@ function drawSite(random: Random): Site {
   };
 }
 
-function drawIncident({ zones }: Site, random: Random): Incident {
+function drawIncident({ zones }: Site, withinMs: number, random: Random): Incident {
   const kind = chance(random, 0.3) ? pick(random, ZONE_INCIDENTS) : pick(random, NODE_INCIDENTS);
-  const atMs = FIRST_FAULT_MS + random.nextInt(30_000);
+  const atMs = FIRST_FAULT_MS + random.nextInt(withinMs);
   const durationMs = chance(random, 0.3) ? between(random, 500, 9_000) : between(random, 9_000, 45_000);
   const fault = (of: FaultKind, node: number, peer = 0): Fault => ({ kind: of, node, peer, atMs, durationMs });
   const [zone = [], second = [], third = []] = shuffled(random, zones);

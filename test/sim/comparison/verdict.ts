@@ -1,27 +1,38 @@
-/** Says where a run with the watch for sick brokers is worse than the same run without it. */
+/**
+ * Says where a run with the watch for sick brokers is worse than the same run without it. After the watch has acted on
+ * one incident, the next can hit the brokers that remain. So runs with several incidents are checked by `sums.ts`.
+ */
 import { Violation } from '../oracles/oracle.ts';
-import type { ObservedRun } from './observed-run.ts';
+import type { ObservedRun, Wait } from './observed-run.ts';
 
 const INVARIANTS = {
   D1: 'a cluster that becomes whole without the watch becomes whole with it',
   D2: 'the watch does not take a broker out of service again and again',
-  D3: 'no partition waits more than 2 s longer than without the watch',
-  D4: 'no message is lost that the run without the watch keeps, unless it is in a saved tail',
-  D5: 'the same holds when a leadership returns to its preferred replica',
+  D3: 'after a single incident, no partition waits longer than without the watch, but for a fail-over and a load balancer',
+  D4: 'a single incident tears no transaction in a partition that stays whole without the watch',
+  D5: 'a single incident costs a lossless topic no message that it keeps without the watch',
 } as const;
 
-const EXTRA_WAIT_MS = 2_000;
+/** A hang that ends just after the limit pays for a lock-out and a change of leaders. */
+const FAIL_OVER_MS = 2_000;
 /** One incident can show as two symptoms, and the controller tries three times for each. */
 const REMOVALS_PER_INCIDENT = 6;
 
+interface LongerWait extends Wait {
+  readonly name: string;
+  /** Beyond the longest wait without the watch. */
+  readonly extraMs: number;
+}
+
 /** At most one violation of each invariant, in the order above. */
 export function compareRuns(on: ObservedRun, off: ObservedRun, incidents: number): readonly Violation[] {
+  const isSingle = incidents === 1;
   const found: Record<keyof typeof INVARIANTS, string | null> = {
     D1: off.leftOver === null ? on.leftOver : null,
     D2: extraRemovals(on, off, incidents),
-    D3: longerWait(on, off),
-    D4: extraLoss(on, off, false),
-    D5: extraLoss(on, off, true),
+    D3: isSingle ? unexplainedWait(on, off) : null,
+    D4: isSingle ? extraTear(on, off) : null,
+    D5: isSingle ? extraLoss(on, off) : null,
   };
   return (Object.keys(INVARIANTS) as (keyof typeof INVARIANTS)[]).flatMap((id) => {
     const what = found[id];
@@ -38,25 +49,38 @@ function extraRemovals(on: ObservedRun, off: ObservedRun, incidents: number): st
   return null;
 }
 
-/** Names the partition with the largest difference. */
-function longerWait(on: ObservedRun, off: ObservedRun): string | null {
-  const [worst] = [...on.waits]
-    .map(([name, wait]) => ({ name, ...wait, withoutMs: off.waits.get(name)?.forMs ?? 0 }))
-    .sort((a, b) => b.forMs - b.withoutMs - (a.forMs - a.withoutMs));
-  if (worst === undefined || worst.forMs - worst.withoutMs <= EXTRA_WAIT_MS) return null;
-  return `from ${worst.fromMs} ms, ${worst.name} waits for ${worst.forMs} ms, not ${worst.withoutMs} ms`;
+/** The partitions that wait longer than a fail-over explains, the worst first. */
+export function longerWaits(on: ObservedRun, off: ObservedRun): readonly LongerWait[] {
+  return [...on.waits]
+    .map(([name, wait]) => ({ name, ...wait, extraMs: wait.forMs - (off.waits.get(name)?.forMs ?? 0) }))
+    .filter(({ extraMs }) => extraMs > FAIL_OVER_MS)
+    .sort((a, b) => b.extraMs - a.extraMs);
+}
+
+/** A load balancer drops a fenced broker. The manual names that cost for the partitions that the broker keeps. */
+function unexplainedWait(on: ObservedRun, off: ObservedRun): string | null {
+  const worst = longerWaits(on, off).find(({ extraMs, balancerMs }) => extraMs - balancerMs > FAIL_OVER_MS);
+  if (worst === undefined) return null;
+  return `from ${worst.fromMs} ms, ${worst.name} waits for ${worst.forMs} ms, not ${worst.forMs - worst.extraMs} ms`;
+}
+
+/** Whether a transaction is open at the wrong moment is chance. So a partition is whole if it always had a leader. */
+function extraTear(on: ObservedRun, off: ObservedRun): string | null {
+  const name = [...on.world.transactions.torn.keys()].find((each) => !off.leaderless.has(each));
+  return name === undefined ? null : `a marker for ${name} is dropped`;
 }
 
 /** A message that was not acknowledged counts as kept, because its producer sends it again. */
-function extraLoss(on: ObservedRun, off: ObservedRun, isAtReturn: boolean): string | null {
+function extraLoss(on: ObservedRun, off: ObservedRun): string | null {
   const lostAnyway = new Set(
     off.world.messages.losses.flatMap(({ partition, sentMs }) => sentMs.map((ms) => `${partition.name} ${ms}`)),
   );
-  for (const { partition, unsavedMs, writer, atMs } of on.world.messages.losses) {
-    const { name, leader, replicas, isr } = partition;
-    if (isAtReturn !== (leader === replicas[0] && isr.includes(writer))) continue;
-    const count = unsavedMs.filter((ms) => !lostAnyway.has(`${name} ${ms}`)).length;
-    if (count > 0)
+  for (const { partition, sentMs, writer, atMs } of on.world.messages.losses) {
+    const { name, leader, producers, replicas, isr } = partition;
+    // Both runs return leaderships by the same election, but not at the same moment.
+    if (leader === replicas[0] && isr.includes(writer)) continue;
+    const count = sentMs.filter((ms) => !lostAnyway.has(`${name} ${ms}`)).length;
+    if (producers === 'lossless' && count > 0)
       return `at ${Math.round(atMs)} ms, ${name} moves from ${writer} to ${leader} and loses ${count} messages`;
   }
   return null;

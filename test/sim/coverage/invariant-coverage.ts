@@ -41,6 +41,7 @@ const CASES = {
   'M18: ACLs, quotas or passwords are described': 200,
   'M32: a delegation token is made': 1_000,
   'M32: a delegation token gets another end': 100,
+  'M38: a partition loses its leader': 400,
   'M19: a level rises': 400,
   'M19: a level falls': 50,
   'M19: levels are described': 100,

@@ -9,6 +9,7 @@ import { tryReadBatchHeader } from '../../../src/schema/bytes/batch.ts';
 import { registerCommand } from '../../fixtures/records.ts';
 import { format } from '../../fixtures/stored.ts';
 import { Counters } from '../counters.ts';
+import { LeaderRemovals } from '../oracles/leader-removals.ts';
 import { LogMirror } from '../oracles/log-mirror.ts';
 import { Violation } from '../oracles/oracle.ts';
 import { type Scenario, scenarioSchema } from '../scenario.ts';
@@ -31,6 +32,9 @@ export class FormationWorld implements NodeHost {
   readonly plan: Plan;
   readonly timeline = new Timeline();
   readonly counters = new Counters();
+  readonly removals: LeaderRemovals = new LeaderRemovals(this.timeline, this.counters, (violation) => {
+    this.violation ??= violation;
+  });
   readonly ledger: Ledger;
   readonly nodes: ReadonlyMap<NodeId, SimNode>;
   /** Controllers that have logged the problem, with advice. */
@@ -70,6 +74,7 @@ export class FormationWorld implements NodeHost {
       network,
       rpc,
       counters,
+      removals: this.removals,
       seed: this.plan.seed,
       options: () => ({ ...options, timers: { ...options.timers, firstLeaderWaitMs: WAIT_MS } }),
       turnMs: 0,

@@ -5,6 +5,7 @@ import type { Random } from '../../../src/base/random.ts';
 import { randomUuid } from '../../../src/base/uuid.ts';
 import type { Command, Reply } from '../../../src/schema/commands/commands.ts';
 import { Counters } from '../counters.ts';
+import { LeaderRemovals } from '../oracles/leader-removals.ts';
 import { LogMirror } from '../oracles/log-mirror.ts';
 import type { Violation } from '../oracles/oracle.ts';
 import { scenarioSchema } from '../scenario.ts';
@@ -33,6 +34,9 @@ export class KeptWorld implements NodeHost {
   readonly plan: Plan;
   readonly timeline = new Timeline();
   readonly counters = new Counters();
+  readonly removals: LeaderRemovals = new LeaderRemovals(this.timeline, this.counters, (violation) => {
+    this.violation ??= violation;
+  });
   readonly random: Random;
   readonly clusterId: string;
   readonly links: Links;
@@ -65,7 +69,17 @@ export class KeptWorld implements NodeHost {
       new SimDisk(timeline, config.disk, streams.stream(`disk ${id}`), streams.stream(`platter ${id}`), counters);
     const disks = new Map(VOTERS.map((id) => [id, newDisk(id)]));
     formatDisks({ timeline, disks, clusterId: this.clusterId, config, streams });
-    const shared = { timeline, network, rpc, counters, seed: plan.seed, turnMs: 0, formerStarts: [], isLucky: null };
+    const shared = {
+      removals: this.removals,
+      timeline,
+      network,
+      rpc,
+      counters,
+      seed: plan.seed,
+      turnMs: 0,
+      formerStarts: [],
+      isLucky: null,
+    };
     this.controllers = Array.from(disks, ([id, disk]) => {
       const own = { id, disk, mirror: new LogMirror(), clock: new SimClock(timeline, 1, 1000 * id, 0) };
       return new SimNode({ ...shared, ...own, options: () => driverOptions(scenario, id), host: this });

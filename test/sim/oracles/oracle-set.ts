@@ -36,6 +36,7 @@ import {
   OneVotePerEpoch,
   Succession,
 } from './leader-invariants.ts';
+import { LeaderRemovals } from './leader-removals.ts';
 import {
   AcknowledgedOffsets,
   CommitLedger,
@@ -235,7 +236,7 @@ export class OracleSet implements Witness, NetworkTap, RpcTap {
     ];
     for (const oracle of oracles) oracle.counters = counters;
     this.#oracles = oracles;
-    for (const id of new Set(oracles.map((oracle) => oracle.id))) counters.add(`oracle.${id}`);
+    for (const id of new Set([...oracles.map((oracle) => oracle.id), LeaderRemovals.ID])) counters.add(`oracle.${id}`);
   }
 
   /** The first violation. */

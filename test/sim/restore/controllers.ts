@@ -6,6 +6,7 @@ import type { PartitionRecord } from '../../../src/metadata/records.ts';
 import { snapshotContent } from '../../../src/metadata/snapshot-content.ts';
 import { rowOf } from '../../../src/metadata/topics.ts';
 import type { Command } from '../../../src/schema/commands/commands.ts';
+import type { Violation } from '../oracles/oracle.ts';
 import type { Broker } from './broker.ts';
 
 export const TOPIC = 'messages';
@@ -17,6 +18,8 @@ export interface Controllers {
   /** The state of the active controller, and the end of its log. */
   readonly state: MetadataState;
   readonly endOffset: number;
+  /** The first invariant that the controllers have broken; null: none. */
+  readonly violation: Violation | null;
   run(command: Command): void;
   passTime(ms: number): void;
   /** Finishes the controller's own work, and gives these brokers the metadata. `mayReport`: it tells its log ends. */

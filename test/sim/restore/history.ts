@@ -13,7 +13,7 @@ export const LATE_BROKER = 4;
 const LATE_BROKER_STEPS = 30;
 
 export interface Violation {
-  readonly kind: 'lost-message' | 'no-leader';
+  readonly kind: 'lost-message' | 'no-leader' | 'controller';
   readonly details: string;
 }
 
@@ -97,6 +97,9 @@ export class History {
       STEP_MS,
       ({ id, failsToReport }) => !failsToReport && (isLateBrokerBack || id !== this.lastToReport),
     );
+    const { violation } = cluster.controllers;
+    if (violation !== null)
+      this.violation = { kind: 'controller', details: `${violation.oracle}: ${violation.message}` };
     const lost = cluster.findLostMessage();
     if (lost !== null) this.violation = { kind: 'lost-message', details: `step ${this.#step}: ${lost}` };
     this.#step++;

@@ -2,11 +2,15 @@
 import { deepStrictEqual } from 'node:assert';
 import { offset } from '../../../src/base/ids.ts';
 import { searchLogEnds } from '../../../src/brokers/core/log-end-search.ts';
+import { partitionAt } from '../../../src/controller/lookups.ts';
 import type { LogEndFailure, LogEndRequest, LogEndResult } from '../../../src/controller/partitions/log-end-reports.ts';
 import { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { MetadataRecord } from '../../../src/metadata/records.ts';
 import type { Command } from '../../../src/schema/commands/commands.ts';
 import { World } from '../../controller/world.ts';
+import { Counters } from '../counters.ts';
+import { LeaderRemovals, WatchedController } from '../oracles/leader-removals.ts';
+import { allPartitions, type Violation } from '../oracles/oracle.ts';
 import type { Broker } from './broker.ts';
 import { type Controllers, copyState, partitionsOf, SAVED_EPOCH } from './controllers.ts';
 
@@ -15,13 +19,22 @@ const OPTIONS = { requestsLogEnds: true, brokerSessionTimeoutMs: 2_000, brokerHe
 export const TIMEOUT: LogEndFailure = { reason: 'timeout', isPermanent: false };
 
 export class SingleController implements Controllers {
+  violation: Violation | null = null;
+  readonly #watched = new WatchedController(
+    new LeaderRemovals(this, new Counters(), (violation) => {
+      this.violation ??= violation;
+    }),
+    OPTIONS.brokerSessionTimeoutMs,
+    () => true,
+  );
+  nowMs = 0;
   #world: World;
   #responses: { readonly request: LogEndRequest; readonly results: readonly LogEndResult[] }[] = [];
   #written: (readonly MetadataRecord[])[] = [];
 
   /** `endOffset`: where the log goes on. */
   constructor(state = new MetadataState(), endOffset: number = state.appliedEndOffset) {
-    this.#world = this.#activate(state, endOffset, 0);
+    this.#world = this.#activate(state, endOffset);
   }
 
   get state(): MetadataState {
@@ -32,16 +45,16 @@ export class SingleController implements Controllers {
     return this.#world.endOffset;
   }
 
-  protected get nowMs(): number {
-    return this.#world.nowMs;
-  }
-
   run(command: Command): void {
-    this.#written.push(...this.#world.run(command).batches);
+    const complete = this.#watched.receive(command);
+    const { outcome, batches } = this.#world.run(command);
+    complete(outcome.kind === 'failed' ? outcome.failure.code : null);
+    this.#written.push(...batches);
   }
 
   passTime(ms: number): void {
-    this.#world.nowMs += ms;
+    this.nowMs += ms;
+    this.#world.nowMs = this.nowMs;
   }
 
   /** A broker's response with its log ends arrives at the next call. */
@@ -78,7 +91,7 @@ export class SingleController implements Controllers {
 
   failOver(): void {
     this.#responses = [];
-    this.#world = this.#activate(this.state, this.endOffset, this.#world.nowMs);
+    this.#world = this.#activate(this.state, this.endOffset);
   }
 
   /** The records that were written since the last call. */
@@ -86,15 +99,17 @@ export class SingleController implements Controllers {
     return this.#written.splice(0).flat();
   }
 
-  #activate(state: MetadataState, endOffset: number, nowMs: number): World {
+  #activate(state: MetadataState, endOffset: number): World {
     const world = new World(OPTIONS);
     world.state.disableUndo();
     copyState(state, endOffset, world.state);
     world.state.enableUndo();
     // The checks of epochs start from the loaded partitions.
-    world.watch.afterBatch(partitionsOf(world), world.state);
+    const loaded = allPartitions(world.state).map(({ topic, row }) => partitionAt(world.state, topic, row));
+    world.watch.afterBatch(loaded, world.state);
     world.endOffset = endOffset;
-    world.nowMs = nowMs;
+    world.nowMs = this.nowMs;
+    this.#watched.activate(world.state);
     this.#written.push(...world.activate());
     return world;
   }

@@ -3,6 +3,7 @@ import { decodeRequest, decodeResponse } from '../../../src/net/kafka/wire/frame
 import { topic } from '../../controller/requests.ts';
 import { Counters } from '../counters.ts';
 import { BrokerDeath } from '../kafka/broker-death.ts';
+import { LeaderRemovals } from '../oracles/leader-removals.ts';
 import { Violation } from '../oracles/oracle.ts';
 import { type Scenario, scenarioSchema } from '../scenario.ts';
 import { RAFT_CODEC, UNWATCHED } from '../world/connection.ts';
@@ -26,6 +27,9 @@ export class MigrationWorld {
   readonly plan: Plan;
   readonly timeline = new Timeline();
   readonly counters = new Counters();
+  readonly removals: LeaderRemovals = new LeaderRemovals(this.timeline, this.counters, (violation) => {
+    this.violation ??= violation;
+  });
   readonly ledger = new Ledger();
   readonly streams: RandomStreams;
   /** The settings of Quorate's controllers. */

@@ -246,7 +246,9 @@ export class QuorateServer {
         observer: {
           log: (_level, event, detail) => {
             world.note(id, `${event} ${JSON.stringify(detail)}`);
-            if (event === 'active-controller') turnsOf(this.#running).after(0, () => this.#noteActive(driver));
+            if (event !== 'active-controller') return;
+            beginSessions();
+            turnsOf(this.#running).after(0, () => this.#noteActive(driver));
           },
           roleChanged: () => {
             if (process.alive && driver.status().role === 'leader') world.ledger.quorateElects();
@@ -257,6 +259,7 @@ export class QuorateServer {
       },
       { ...options, endpoints: config.endpoints, incarnationId: randomUuid(random) },
     );
+    const beginSessions = world.removals.watch(driver, options.timers.brokerSessionTimeoutMs);
     this.#driver = driver;
     [this.#follower, this.#standIn] = [null, null];
     world.peers.listen(process, driver.inbox);

@@ -21,6 +21,7 @@ export interface PartitionView {
   /** Its leader takes writes with this many replicas in sync. */
   readonly minIsr: number;
   readonly producers: PlannedTopic['producers'];
+  readonly hasTransactions: boolean;
 }
 
 /** The metadata at one offset. It never changes. */
@@ -35,7 +36,6 @@ export const EMPTY_VIEW: View = { partitions: new Map(), brokers: new Map() };
 export class Committed {
   readonly state: MetadataState = new MetadataState();
   view: View = EMPTY_VIEW;
-  hasPause = false;
   readonly #topics: readonly PlannedTopic[];
   readonly #onChange: (before: View, after: View) => void;
 
@@ -72,16 +72,16 @@ export class Committed {
     if (records.every(({ kind }) => kind === 'NoOp')) return;
     const before = this.view;
     this.view = this.#viewNow();
-    this.hasPause = [...this.view.partitions.values()].some((partition) => isPausedIn(this.view, partition));
     this.#onChange(before, this.view);
   }
 
   #viewNow(): View {
     const rows = this.state.partitions;
     const partitions = allPartitions(this.state).map(({ topic, partition, row }): PartitionView => {
-      const { minIsr = 1, producers = 'idempotent' } = this.#topics.find(({ name }) => name === topic.name) ?? {};
+      const planned = this.#topics.find(({ name }) => name === topic.name);
+      const { minIsr = 1, producers = 'idempotent', hasTransactions = false } = planned ?? {};
       return {
-        ...{ name: `${topic.name}-${partition}`, topicId: topic.id, partition, minIsr, producers },
+        ...{ name: `${topic.name}-${partition}`, topicId: topic.id, partition, minIsr, producers, hasTransactions },
         ...{ replicas: rows.replicasOf(row), isr: rows.isrOf(row), elr: rows.elrOf(row), leader: rows.leaderOf(row) },
         ...{ leaderEpoch: rows.leaderEpochOf(row), partitionEpoch: rows.partitionEpochOf(row) },
       };
@@ -92,11 +92,6 @@ export class Committed {
       brokers: new Map(brokers.map(({ brokerId, brokerEpoch, fenced }) => [brokerId, { brokerEpoch, fenced }])),
     };
   }
-}
-
-/** Whether the partition has no leader although all of its ISR could lead, as while its logs are compared. */
-export function isPausedIn({ brokers }: View, { leader, isr }: PartitionView): boolean {
-  return leader < 0 && isr.length > 1 && isr.every((id) => brokers.get(id)?.fenced === false);
 }
 
 export function describePartition({ name, replicas, leader, isr, elr }: PartitionView): string {

@@ -10,31 +10,30 @@ import type {
 } from '../../../src/schema/commands/commands.ts';
 import { LASTING_MS } from '../../../src/schema/stalls.ts';
 import { Violation } from '../oracles/oracle.ts';
-import { describePartition, isPausedIn, type PartitionView, type View } from './committed.ts';
+import { describePartition, type PartitionView, type View } from './committed.ts';
 import type { KafkaBroker } from './kafka-broker.ts';
 import type { Loss } from './messages.ts';
-import { FIRST_FAULT_MS, SESSION_MS } from './plan.ts';
+import { FIRST_FAULT_MS, SESSION_MS, throttlesWrites } from './plan.ts';
 import { mustWork, serviceOf } from './service.ts';
 import type { SicknessWorld } from './sickness-world.ts';
 
 const INVARIANTS = {
   W1: 'no partition that works goes offline or below its minimum because a broker is sick',
   W2: 'at most a third of the brokers are sidelined',
-  W3: 'hiccups, busy brokers and disks, and slow followers sideline nobody',
+  W3: 'hiccups, and brokers, disks, links and followers that are busy or slow, sideline nobody',
   W4: 'only a broker that has hung for endAfterMs is ended, so a pause of 5 s ends none',
   W5: 'only a fenced broker is ended, and never the last complete replica',
   W6: 'a controller that only reports, or does not look, changes nothing',
   W7: 'with one sick broker, every partition that can work soon works again',
   W8: 'after the mend, every broker returns',
   W9: 'no controller ends',
-  W10: "no message with acks=1 is lost that Kafka's controllers keep, unless a lasting fault forces that",
+  W10: 'a move from a sick leader loses only messages that no follower in sync had, and no lossless topic moves',
   W11: 'the leader epoch increases only with another leader or other replicas, or to drop a follower that is cut off',
-  W12: 'what a forced move cuts off is in a saved tail',
+  W12: 'what a move from a sick leader cuts off is in a saved tail, if its node can read and save that',
   W13: 'clients return only to a broker that knows which leaderships it has lost',
   W14: 'a working broker has its clients back within 3 s of the last reply to its node',
-  W15: 'a partition waits for its fenced leader only until that session ends',
-  W16: 'a partition is paused only for a moment, and the end of a pause loses nothing that is not in a saved tail',
-  W17: "a partition with transactions loses its leader only if it would on Kafka's controllers",
+  W15: 'a fenced broker leads only until its session ends',
+  W16: 'a single fault tears no transaction, unless it takes the only replica away for a session',
 } as const;
 
 /** What the controllers know of the truth may be this old. */
@@ -43,10 +42,13 @@ const STALE_MS = 2_000;
 const PROBE_MS = 1_000;
 /** Clients wait for this long while leaders and followers learn of a change. */
 const CHANGE_MS = 500;
-/** From a fault until its partitions work again: detection, a fail-over or hand-over, and detection again. */
-const CURE_MS = 5_000;
+/** Until partitions work again: 3 s to detect a fault, 1.5 s for logs that cannot be read, and a fail-over. */
+const CURE_MS = 6_000;
+/** If a hung device lets some writes through, its hang counts only after two slow probes, of up to a second each. */
+const THROTTLED_MS = 2_000;
 const LET_IN_MS = 3_000;
-const PAUSE_MS = 1_300;
+/** For this long after its fault, a broker may still count as sick. */
+const AFTERMATH_MS = 10_000;
 
 export class Invariants {
   violation: Violation | null = null;
@@ -55,14 +57,16 @@ export class Invariants {
   readonly #world: SicknessWorld;
   /** When a controller that replied has last got each broker's heartbeat. */
   readonly #heardMs = new Map<number, number>();
+  /** When each broker was last heard again after a whole session. Its fencing may be committed only then. */
+  readonly #returnedMs = new Map<number, number>();
   readonly #arrivedMs = new WeakMap<Command, number>();
   /** The ISRs that leaders have asked for, as "topic id, partition, partition epoch, members". */
   readonly #requestedIsrs = new Set<string>();
   /** For each partition: when it last gave no service, and when it last gave prompt service. */
   readonly #downMs = new Map<string, number>();
   readonly #promptMs = new Map<string, number>();
-  /** When each paused partition lost its leader. */
-  readonly #pausedMs = new Map<string, number>();
+  /** When a lock-out last interrupted each partition that worked. */
+  readonly #interruptedMs = new Map<string, number>();
   /** When the limit of sidelined brokers was last kept. */
   #fewSidelinedMs = 0;
   /** By node: the last reply to it, or the last moment at which its broker did not work. */
@@ -82,7 +86,7 @@ export class Invariants {
   }
 
   noteReply(command: Command, reply: Reply): void {
-    if (command.kind === 'BrokerHeartbeat') this.#heardMs.set(command.brokerId, this.#arrivedMs.get(command) ?? 0);
+    if (command.kind === 'BrokerHeartbeat') this.#noteHeard(command.brokerId, this.#arrivedMs.get(command) ?? 0);
     if (reply.kind === 'DescribeBrokers') this.#checkSidelined(reply);
     if (command.kind !== 'ReportNode' || reply.kind !== 'ReportNode') return;
     const { end } = reply;
@@ -100,13 +104,11 @@ export class Invariants {
       const service = serviceOf(this.#world, partition);
       if (service === 'none') this.#downMs.set(partition.name, nowMs);
       if (service === 'prompt') this.#promptMs.set(partition.name, nowMs);
-      if (partition.leader < 0 && plan.story === 'oneSick') this.#checkWait(partition);
-      // With several faults, there may be no active controller to end the pause.
-      if (plan.story !== 'chaos' && nowMs - (this.#pausedMs.get(partition.name) ?? nowMs) > PAUSE_MS)
-        this.fail('W16', `${describePartition(partition)} is still paused`);
+      if (plan.story === 'oneSick') this.#checkFencedLeader(partition);
       const [fault] = plan.faults;
-      if (plan.story !== 'oneSick' || fault === undefined || !mustWork(this.#world, partition, fault)) continue;
-      if (nowMs < fault.atMs + CURE_MS || nowMs > fault.atMs + fault.durationMs) continue;
+      if (plan.story !== 'oneSick' || fault === undefined || !mustWork(partition, fault)) continue;
+      const cureMs = CURE_MS + (fault.kind === 'hungXfs' && throttlesWrites(plan) ? THROTTLED_MS : 0);
+      if (nowMs < fault.atMs + cureMs || nowMs > fault.atMs + fault.durationMs) continue;
       this.#world.counters.add('check.W7');
       if (nowMs - (this.#promptMs.get(partition.name) ?? 0) > CHANGE_MS)
         this.fail('W7', `${describePartition(partition)} is not prompt`);
@@ -127,30 +129,30 @@ export class Invariants {
       trace(change);
       const isSame = old.leader === next.leader && old.replicas.every((id) => next.replicas.includes(id));
       if (isSame && old.leaderEpoch !== next.leaderEpoch && !this.#dropsCutOff(old, next)) this.fail('W11', change);
-      if (old.leader >= 0 && next.leader < 0) this.#checkTransactions(old, before, change);
       const loss = this.#world.messages.truncate(next);
-      const wasPaused = this.#pausedMs.delete(name);
-      if (isPausedIn(after, next)) {
-        this.#pausedMs.set(name, this.#nowMs);
-        this.#noteAction(change);
-        continue;
-      }
-      if (wasPaused && next.isr.length === old.isr.length) {
-        this.#world.counters.add('check.W16');
-        if (loss?.isSaved === false) this.fail('W16', `${loss.count} messages are lost: ${change}`);
-        continue;
-      }
-      const hasOtherCause = this.#hasOtherCause(old, next, before);
-      if (loss !== null && (!hasOtherCause || old.leader < 0)) this.#checkLoss(old, loss, before, change);
-      if (hasOtherCause) continue;
+      if (this.#hasOtherCause(old, next, before)) continue;
+      if (old.producers === 'lossless' && old.leader !== next.leader) this.fail('W10', change);
+      if (loss !== null) this.#checkLoss(old, loss, change);
       this.#noteAction(change);
-      const worked = this.#nowMs - (this.#downMs.get(name) ?? 0) > STALE_MS && serviceOf(this.#world, old) !== 'none';
+      const worked = this.#hasWorked(old) || this.#nowMs - (this.#interruptedMs.get(name) ?? 0) < STALE_MS;
       if (worked) this.#world.counters.add('check.W1');
       if (worked && (next.leader < 0 || next.isr.length < next.minIsr)) this.fail('W1', change);
     }
   }
 
+  /** `known`: the partition in the coordinator's copy of the metadata. */
+  checkDroppedMarker(coordinatorId: number, known: PartitionView): void {
+    const { plan, trace } = this.#world;
+    const what = `coordinator ${coordinatorId} drops a marker for ${describePartition(known)}`;
+    trace(what);
+    const mayBeTorn = plan.story === 'chaos' || (plan.story === 'oneSick' && known.replicas.length === 1);
+    if (!mayBeTorn) this.fail('W16', what);
+  }
+
+  /** Call this just before the lock-out begins. */
   noteLockOut({ id }: KafkaBroker): void {
+    for (const partition of this.#world.committed.view.partitions.values())
+      if (partition.leader === id && this.#hasWorked(partition)) this.#interruptedMs.set(partition.name, this.#nowMs);
     this.#world.trace(`node ${id} locks clients out`);
     this.#world.counters.add('lockOut');
     this.#noteAction(`node ${id} locks clients out`);
@@ -166,6 +168,11 @@ export class Invariants {
         this.fail('W13', `broker ${id} still leads ${describePartition(partition)}`);
   }
 
+  #hasWorked(partition: PartitionView): boolean {
+    const downMs = this.#downMs.get(partition.name) ?? 0;
+    return this.#nowMs - downMs > STALE_MS && serviceOf(this.#world, partition) !== 'none';
+  }
+
   #checkLockOut({ id, isLockedOut, canAppend }: KafkaBroker): void {
     const { truth, plan } = this.#world;
     // A slow link delays the last reply.
@@ -174,36 +181,30 @@ export class Invariants {
     else if (this.#nowMs - (this.#mayLockOutMs.get(id) ?? 0) > LET_IN_MS) this.fail('W14', `broker ${id}`);
   }
 
-  #checkTransactions({ topicId, leader }: PartitionView, before: View, change: string): void {
-    const { plan, committed } = this.#world;
-    const topic = plan.topics.find(({ name }) => name === committed.state.topics.byId(topicId)?.name);
-    if (topic?.hasTransactions === true && !this.#isGone(leader, before)) this.fail('W17', change);
-  }
-
   /** A fail-over begins the session again. */
-  #checkWait(partition: PartitionView): void {
-    if (partition.isr.length < 2) return;
+  #checkFencedLeader(partition: PartitionView): void {
+    if (this.#world.committed.view.brokers.get(partition.leader)?.fenced !== true) return;
     this.#world.counters.add('check.W15');
-    const heardMs = Math.min(...partition.isr.map((id) => this.#heardMs.get(id) ?? 0));
-    if (this.#nowMs - heardMs > SESSION_MS + CURE_MS + STALE_MS) this.fail('W15', describePartition(partition));
+    const silentMs = this.#nowMs - (this.#heardMs.get(partition.leader) ?? 0);
+    if (silentMs > SESSION_MS + CURE_MS + STALE_MS) this.fail('W15', describePartition(partition));
   }
 
-  #checkLoss({ producers }: PartitionView, { writer, count, isSaved }: Loss, before: View, change: string): void {
-    const { plan, truth, counters, brokers } = this.#world;
+  #checkLoss({ isr }: PartitionView, { writer, count, isSaved, holders }: Loss, change: string): void {
+    const { plan, truth, counters } = this.#world;
     const what = `${count} messages are lost: ${change}`;
-    // The tails on a hung device cannot be read. They may go as on Kafka, or when the operator has set a time.
-    const mayGoUnsaved = truth.isDeviceHung(writer) && (plan.endAfterMs > 0 || this.#isGone(writer, before));
-    if (plan.story === 'oneSick' && brokers.has(writer) && !mayGoUnsaved) {
-      counters.add('check.W12');
-      if (!isSaved) this.fail('W12', what);
-    }
-    if (this.#isGone(writer, before)) return;
-    const hasHungLong = truth.hungForMs(writer, PROBE_MS, STALE_MS) >= (plan.endAfterMs || LASTING_MS) - PROBE_MS;
-    const isBlocked = plan.faults.some(({ kind }) => kind === 'blockedPort' || kind === 'cutLink');
-    // Several faults at once can look like a lasting one.
-    const isForced = hasHungLong || plan.story === 'chaos' || isBlocked;
+    const faults = truth.recent(AFTERMATH_MS);
+    // A second cause may keep any node from reading its logs in time.
+    if (new Set(faults.map(({ atMs }) => atMs)).size !== 1) return;
+    const canReport = (id: number): boolean =>
+      !plan.silentNodes.includes(id) &&
+      !faults.some(({ kind, node, peer }) => node === id || (kind === 'cutLink' && peer === id));
     counters.add('check.W10');
-    if (producers === 'lossless' || !isForced) this.fail('W10', what);
+    const holder = holders.find((id) => isr.includes(id) && canReport(id));
+    if (holder !== undefined) this.fail('W10', `${what}, although broker ${holder} had more`);
+    const isReadable = !truth.isDeviceHung(writer) && !truth.has(writer, 'lostMachine');
+    if (plan.story !== 'oneSick' || plan.savingFails === true || !isReadable) return;
+    counters.add('check.W12');
+    if (!isSaved) this.fail('W12', what);
   }
 
   /** With several faults, a blocked port or a lost machine can look like a cut link. */
@@ -219,6 +220,11 @@ export class Invariants {
     return (
       dropped.length > 0 && dropped.every((id) => isCutOff(id) && committed.view.brokers.get(id)?.fenced === false)
     );
+  }
+
+  #noteHeard(id: number, arrivedMs: number): void {
+    if (this.#hasSessionEnded(id)) this.#returnedMs.set(id, this.#nowMs);
+    this.#heardMs.set(id, arrivedMs);
   }
 
   #noteIsrs({ topics }: AlterPartitionCommand): void {
@@ -243,10 +249,15 @@ export class Invariants {
     return next.leader === next.replicas[0] || faults.some(({ kind }) => kind === 'demotion' || kind === 'moveJob');
   }
 
-  /** Whether the registered process is stopping or has ended, or its session has. */
+  /** Whether the registered process is stopping, has ended or has just looked so, or its session has ended. */
   #isGone(id: number, view: View): boolean {
     const broker = this.#world.brokers.get(id);
     if (broker?.isStopping === true || broker?.epoch !== view.brokers.get(id)?.brokerEpoch) return true;
+    if (this.#nowMs - (broker?.lookedCrashedMs ?? 0) < SESSION_MS) return true;
+    return this.#hasSessionEnded(id) || this.#nowMs - (this.#returnedMs.get(id) ?? -CHANGE_MS) < CHANGE_MS;
+  }
+
+  #hasSessionEnded(id: number): boolean {
     return this.#nowMs - (this.#heardMs.get(id) ?? 0) >= SESSION_MS - 1;
   }
 
@@ -256,7 +267,9 @@ export class Invariants {
     counters.add('action');
     if (plan.mode !== 'on') this.fail('W6', what);
     const isOnlyBusy = plan.story === 'load' && plan.faults[0]?.kind !== 'longCollections';
-    if (plan.story === 'hiccups' || plan.story === 'overload' || isOnlyBusy) this.fail('W3', what);
+    const isOnlySlow =
+      plan.story === 'oneSick' && plan.faults.some(({ kind }) => kind === 'slowDisk' || kind === 'slowLink');
+    if (plan.story === 'hiccups' || plan.story === 'overload' || isOnlyBusy || isOnlySlow) this.fail('W3', what);
   }
 
   #checkSidelined({ brokers }: DescribeBrokersReply): void {

@@ -40,6 +40,8 @@ export class KafkaBroker {
   isLockedOut = false;
   /** Kafka handles requests from the first time that it is unfenced. */
   hasOpened = false;
+  /** When a controller last saw the signs of a crash. */
+  lookedCrashedMs: number = Number.NEGATIVE_INFINITY;
   readonly #world: SicknessWorld;
   readonly #lifecycle: Channel;
   readonly #isrChanges: Channel;
@@ -107,9 +109,9 @@ export class KafkaBroker {
   }
 
   lockOut(): void {
+    this.#world.invariants.noteLockOut(this);
     this.isLockedOut = true;
     this.#world.messages.discardRequests(this.id);
-    this.#world.invariants.noteLockOut(this);
   }
 
   letIn(): void {
@@ -126,10 +128,17 @@ export class KafkaBroker {
   /** Ends the process. Unless its machine is cut off, the controllers that watch its listener see that. */
   kill(): void {
     this.process.die();
+    this.resetConnections((controllerId) => this.#world.truth.reachesPort(controllerId, this.id));
+  }
+
+  /** These controllers see its connections close, and its listener refuse new ones. */
+  resetConnections(isAffected: (controllerId: number) => boolean): void {
     const { id: brokerId, epoch: brokerEpoch } = this;
     const listener = { brokerId, brokerEpoch: brokerEpoch ?? 0, address: `node-${brokerId}:9092` };
     for (const [controller, process] of this.#watchers) {
-      if (!this.#world.truth.reachesPort(controller.id, brokerId)) continue;
+      if (!isAffected(controller.id)) continue;
+      this.#watchers.delete(controller);
+      this.lookedCrashedMs = this.#world.timeline.nowMs;
       process.run(() => {
         controller.driver?.noteEvidence({ kind: 'disconnected', brokerId });
         for (const kind of ['listenerClosed', 'listenerRefused'] as const)
@@ -166,8 +175,7 @@ export class KafkaBroker {
     if (truth.has(this.id, 'hungDisks') || truth.isDeviceHung(this.id)) return;
     this.#controller = active.id;
     if (this.hasOpened && this.epoch !== null) this.#connect(active, this.epoch);
-    // No-op records end a fetch too, which matters only during a pause.
-    if (nowMs < this.#nextFetchMs && this.view === committed.view && !committed.hasPause) return;
+    if (nowMs < this.#nextFetchMs && this.view === committed.view) return;
     this.#nextFetchMs = nowMs + FETCH_MS;
     this.view = committed.view;
     this.metadataEndOffset = committed.state.appliedEndOffset;

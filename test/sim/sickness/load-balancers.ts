@@ -18,6 +18,10 @@ export class LoadBalancers {
     return ports === 'all' || ports === port;
   }
 
+  hasDropped(brokerId: number): boolean {
+    return this.#dropped.has(brokerId);
+  }
+
   /** True also if the port has no load balancer. */
   forwards(brokerId: number, port: Port): boolean {
     return !this.isInFrontOf(port) || !this.#dropped.has(brokerId);

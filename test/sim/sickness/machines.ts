@@ -12,7 +12,7 @@ import { Watch } from './watch.ts';
 /** The range of times from the end of a broker's process to the start of the next, and then to its recovered logs. */
 const RESTART_MS = [1_000, 4_000] as const;
 const RECOVERY_MS = [500, 6_000] as const;
-const COLLECTION_MS = [2_000, 4_000] as const;
+const COLLECTION_MS = [2_000, 5_000] as const;
 /** A message on a slow link takes from 0.1 to 1 s. */
 const SLOW_LINK_FACTOR = 500;
 
@@ -121,6 +121,9 @@ export class Machines {
       case 'cutLink':
         return this.#cut(node, [peer]);
       case 'noNetwork':
+        return this.#cut(node, others);
+      case 'resetNetwork':
+        broker?.resetConnections((id) => id !== node);
         return this.#cut(node, others);
       case 'slowLink':
         this.setSpeeds();

@@ -5,8 +5,8 @@ import type { PartitionView } from './committed.ts';
 import { isOpenToClients } from './service.ts';
 import type { SicknessWorld } from './sickness-world.ts';
 
-/** How often the followers lack the newest message. */
-const LAG_SHARE = 0.4;
+/** How often a follower has caught up when the next message comes. Each follower lags by itself. */
+const CAUGHT_UP_SHARE = 0.35;
 
 interface Logs {
   /** The last leader, also while the partition has none. */
@@ -25,6 +25,8 @@ export interface Loss {
   readonly writer: number;
   readonly count: number;
   readonly isSaved: boolean;
+  /** The followers that had some of them. */
+  readonly holders: readonly number[];
   /** When each of them was sent. */
   readonly sentMs: readonly number[];
   /** The same for those that are in no saved tail. */
@@ -43,11 +45,13 @@ export class Messages {
 
   /** Sends one message to each partition. */
   produce(): void {
-    const { committed, brokers, streams, timeline, plan } = this.#world;
+    const { committed, brokers, streams, timeline } = this.#world;
     for (const partition of committed.view.partitions.values()) {
       if (partition.producers === 'idempotent') continue;
-      // At a site, this is drawn for every message, so that the same ones lag in both runs of a comparison.
-      const lagsAtSite = plan.site && chance(streams.stream(`lags of ${partition.name}`), LAG_SHARE);
+      // These are drawn for every message, so that the same ones lag in both runs of a comparison.
+      const fetches = partition.replicas.map(() =>
+        chance(streams.stream(`lags of ${partition.name}`), CAUGHT_UP_SHARE),
+      );
       const leader = brokers.get(partition.leader);
       if (leader === undefined || leader.isLockedOut) continue;
       const logs: Logs = this.#logs.get(partition.name) ?? {
@@ -62,9 +66,9 @@ export class Messages {
       const isSent = isOpenToClients(this.#world, leader.id);
       if (isSent) logs.queued.push(timeline.nowMs);
       if (!leader.canAppend) continue;
-      const lag = Number(isSent && (lagsAtSite ?? chance(streams.stream('lags'), LAG_SHARE)));
       const end = logs.sentMs.push(...logs.queued);
-      for (const id of partition.replicas) if (leader.isCopiedBy(id, partition)) logs.ends.set(id, end - lag);
+      for (const [at, id] of partition.replicas.entries())
+        if ((!isSent || fetches[at] === true) && leader.isCopiedBy(id, partition)) logs.ends.set(id, end);
       logs.ends.set(leader.id, end);
       logs.queued = [];
     }
@@ -75,22 +79,18 @@ export class Messages {
     for (const logs of this.#logs.values()) if (logs.writer === brokerId) logs.queued = [];
   }
 
+  endOf(brokerId: number, partitionName: string): number {
+    return this.#logs.get(partitionName)?.ends.get(brokerId) ?? 0;
+  }
+
   endAt(brokerId: number, log: ComparedLog): ComparedLogEnd {
-    const endOffset = this.#logs.get(`${log.topic}-${log.partition}`)?.ends.get(brokerId) ?? 0;
+    const endOffset = this.endOf(brokerId, `${log.topic}-${log.partition}`);
     return { ...log, endOffset, endEpoch: 0, plainEndOffset: endOffset, plainEpoch: 0 };
   }
 
   save(brokerId: number, { topic, partition, fromOffset }: LogTail): void {
     const logs = this.#logs.get(`${topic}-${partition}`);
     if (logs?.writer === brokerId) logs.saved = { from: fromOffset, to: endOf(logs, brokerId) };
-  }
-
-  /** Whether the last leader has messages that no other replica has. */
-  hasTail({ name, replicas }: PartitionView): boolean {
-    const logs = this.#logs.get(name);
-    return (
-      logs !== undefined && replicas.every((id) => id === logs.writer || endOf(logs, id) < endOf(logs, logs.writer))
-    );
   }
 
   /** Drops the messages that a new leader lacks; null: there are none. */
@@ -105,7 +105,8 @@ export class Messages {
     const sentMs = [...logs.sentMs.slice(from), ...logs.queued];
     if (sentMs.length === 0) return null;
     const unsavedMs = sentMs.filter((_, at) => saved === null || from + at < saved.from || from + at >= saved.to);
-    const loss = { writer, count: sentMs.length, isSaved: unsavedMs.length === 0, sentMs, unsavedMs };
+    const holders = partition.replicas.filter((id) => id !== writer && endOf(logs, id) > from);
+    const loss = { writer, count: sentMs.length, isSaved: unsavedMs.length === 0, holders, sentMs, unsavedMs };
     this.losses.push({ ...loss, partition, atMs: this.#world.timeline.nowMs });
     return loss;
   }

@@ -6,6 +6,7 @@ export const VOTERS: readonly number[] = [1, 2, 3];
 export const SESSION_MS = 9_000;
 /** By then the cluster is whole, and the nodes have probed each other. */
 export const FIRST_FAULT_MS = 10_000;
+export const TRANSACTION_STATE = '__transaction_state';
 
 /**
  * Failures after which a broker runs, or seems to, but does not work. `hungDisk` spares the disk with the metadata, and
@@ -21,7 +22,7 @@ export const SICKNESSES = [
   'frozenBroker',
   'lostMachine',
 ] as const;
-/** These last half a second in a hiccup, and up to 5 s in a pause. */
+/** In a hiccup, these end just too soon to count, even if TCP retries late. In a pause, they last up to 5 s. */
 const STALLS = ['hungDisk', 'hungDisks', 'frozenBroker', 'pausedMachine', 'noNetwork'] as const;
 /**
  * Nothing fails. `longQueue` and `longCollections` hit whichever broker leads the first partition: its requests wait
@@ -34,7 +35,8 @@ export const LOADS = ['longQueue', 'longCollections', 'slowFollowers', 'busyDisk
  * XFS, the node's appends still succeed, so only its flushes show the hang.
  */
 export const HUNG_DEVICES = ['hungExt4', 'hungXfs'] as const;
-const CRASHES = ['crashedBroker', 'crashedNode'] as const;
+/** With `resetNetwork`, a firewall resets and refuses all connections of a node, so its living broker looks crashed. */
+const CRASHES = ['crashedBroker', 'crashedNode', 'resetNetwork'] as const;
 /** What an operator does. A demotion ends with a promotion. */
 const OPERATIONS = ['handOver', 'demotion', 'promotion', 'moveJob'] as const;
 
@@ -64,6 +66,8 @@ export interface PlannedTopic {
   readonly producers: 'idempotent' | 'acks1' | 'lossless';
   /** True: transactions write to it too. */
   readonly hasTransactions?: boolean;
+  /** True: it allows unclean elections. */
+  readonly isUnclean?: boolean;
 }
 
 /** What happens in a run. Each story has invariants of its own (`invariants.ts`). */
@@ -103,6 +107,8 @@ export interface Plan {
   readonly silentNodes: readonly number[];
   /** Nodes whose probes of other brokers a firewall has always refused. */
   readonly firewalledNodes: readonly number[];
+  /** True: no node can save a tail, as on a full disk. */
+  readonly savingFails?: boolean;
   readonly topics: readonly PlannedTopic[];
   readonly faults: readonly Fault[];
   /** If there are any, ten partitions count as many: these topics go first, and the others in steps. */
@@ -120,6 +126,8 @@ export const SHAPES = [
   [2, 2],
   [1, 1],
 ] as const;
+
+const UNCLEAN_TOPIC: PlannedTopic = { ...topicOf('idempotent', SHAPES[3]), name: 'unclean-r2m1', isUnclean: true };
 
 export function drawPlan(seed: number): Plan {
   const random = new SeededRandom(seed, 'sickness');
@@ -146,19 +154,20 @@ export function drawPlan(seed: number): Plan {
     nodes,
     racks: 0,
     mode: story === 'chaos' && chance(random, 0.25) ? pick(random, ['reportOnly', 'off'] as const) : 'on',
-    endAfterMs: (story === 'oneSick' || story === 'chaos') && chance(random, 0.3) ? 2_000 : 0,
+    endAfterMs: (story === 'oneSick' || story === 'chaos') && chance(random, 0.3) ? 6_000 : 0,
     hasElr: chance(random, 0.5),
     silentNodes: story === 'load' && chance(random, 0.3) ? nodes : some(),
     firewalledNodes: some(),
-    topics: [
+    savingFails: seed % 5 === 2,
+    topics: withTransactions([
       ...shapes.map((shape) => topicOf('idempotent', shape)),
       ...(hasAcks1 ? [topicOf('acks1', isOdd ? pick(random, SHAPES) : SHAPES[0])] : []),
       ...(hasAcks1 && chance(random, 0.4) ? [topicOf('lossless', SHAPES[0])] : []),
-    ],
+      ...(story === 'chaos' && seed % 2 === 1 ? [UNCLEAN_TOPIC] : []),
+    ]),
     faults: drawFaults(story, nodes, random),
     busyTopics: [],
   };
-  if (story === 'pause' && seed % 3 === 0) return withTransactions(plan);
   // The other stories have time limits that leave no room for a head start.
   if (story !== 'chaos' || !chance(random, 0.3)) return plan;
   const more = [1, 2, 3].map((number) => ({ ...topicOf('idempotent', SHAPES[0]), name: `more-${number}` }));
@@ -166,9 +175,10 @@ export function drawPlan(seed: number): Plan {
   return { ...plan, topics, busyTopics: shuffled(random, topics).map(({ name }) => name) };
 }
 
-function withTransactions(plan: Plan): Plan {
-  const topics = plan.topics.map((topic) => ({ ...topic, hasTransactions: true }));
-  return { ...plan, topics: [...topics, { ...topicOf('idempotent', SHAPES[0]), name: '__transaction_state' }] };
+/** Transactions write to all of these topics. */
+export function withTransactions(topics: readonly PlannedTopic[]): readonly PlannedTopic[] {
+  const log = { ...topicOf('idempotent', SHAPES[0]), name: TRANSACTION_STATE };
+  return [...topics.map((topic) => ({ ...topic, hasTransactions: true })), log];
 }
 
 export function topicOf(
@@ -176,6 +186,11 @@ export function topicOf(
   [replicationFactor, minIsr]: (typeof SHAPES)[number],
 ): PlannedTopic {
   return { name: `${producers}-r${replicationFactor}m${minIsr}`, replicationFactor, minIsr, producers };
+}
+
+/** In some runs, Linux lets a few writes through to a hung device with XFS. */
+export function throttlesWrites({ seed }: Plan): boolean {
+  return seed % 8 === 5;
 }
 
 /** The index of the node's zone. */
@@ -193,13 +208,17 @@ function drawFaults(story: Story, nodes: readonly number[], random: Random): rea
     Array.from({ length: count }, (_, index) => draw(index));
   switch (story) {
     case 'hiccups':
-      return series(12, (index) => fault(pick(random, STALLS), 2_000 * index + random.nextInt(500), 500));
+      return series(6, (index) => {
+        const kind = pick(random, STALLS);
+        const isUnreachable = kind === 'pausedMachine' || kind === 'noNetwork';
+        return fault(kind, 4_500 * index + random.nextInt(500), isUnreachable ? 1_300 : 2_500);
+      });
     case 'overload': {
       const kinds = ['hungDisk', 'frozenBroker', 'pausedMachine'] as const;
       const stalls = nodes.flatMap((node) =>
-        series(5, (index) => {
-          const afterMs = 1_000 + 5_000 * index + random.nextInt(1_500);
-          return { ...fault(pick(random, kinds), afterMs, between(random, 300, 2_500)), node };
+        series(3, (index) => {
+          const afterMs = 1_000 + 9_000 * index + random.nextInt(3_000);
+          return { ...fault(pick(random, kinds), afterMs, between(random, 300, 4_500)), node };
         }),
       );
       return [fault('overload', 0, 27_000), ...stalls];
@@ -211,7 +230,7 @@ function drawFaults(story: Story, nodes: readonly number[], random: Random): rea
         fault(
           pick(random, STALLS),
           12_000 * index + random.nextInt(2_000),
-          pick(random, [5_000, between(random, 600, 2_000)]),
+          pick(random, [5_000, between(random, 2_000, 4_000)]),
         ),
       );
     case 'oneSick': {

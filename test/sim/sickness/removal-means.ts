@@ -44,9 +44,10 @@ export function simulatedMeans(
     readEnds: (logs, done) => read(() => done(logs.map((log) => messages.endAt(nodeId, log)))),
     saveTails: (tails, done) =>
       read(() => {
-        counters.add('savedTails');
-        for (const tail of tails) messages.save(nodeId, tail);
-        done(true);
+        const isSaved = plan.savingFails !== true;
+        counters.add(isSaved ? 'tails.saved' : 'tails.notSaved');
+        if (isSaved) for (const tail of tails) messages.save(nodeId, tail);
+        done(isSaved);
       }),
     disconnectFrom: () => counters.add('disconnectFrom'),
   };

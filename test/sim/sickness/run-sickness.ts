@@ -24,11 +24,12 @@ export function runSickness(plan: Plan, print: (line: string) => void = () => {}
   const world = new SicknessWorld(plan, print);
   const { invariants } = world;
   const mendedMs = schedulePlan(world);
-  const deadlineMs = mendedMs + (returnsAtOnce(plan) ? RETURN_MS.once : RETURN_MS.otherwise);
+  const deadlineMs = mendedMs + (plan.story === 'oneSick' ? RETURN_MS.once : RETURN_MS.otherwise);
   let sick: string | null = null;
   for (let nowMs = LOOK_MS; invariants.violation === null; nowMs += LOOK_MS) {
     playUntil(world, nowMs);
     world.messages.produce();
+    world.transactions.step();
     invariants.checkService();
     if (nowMs % DESCRIBE_MS === 0)
       describeSick(world, (found) => {
@@ -55,19 +56,17 @@ export function schedulePlan(world: SicknessWorld): number {
   return Math.max(FIRST_FAULT_MS, ...plan.faults.map(({ atMs, durationMs }) => atMs + durationMs));
 }
 
-/** The well end of a cut link hands over partitions that need all three replicas, until that regular election. */
-function returnsAtOnce({ story, faults, topics }: Plan): boolean {
-  return story === 'oneSick' && !(faults[0]?.kind === 'cutLink' && topics.some(({ minIsr }) => minIsr === 3));
-}
-
 function playUntil({ timeline, invariants }: SicknessWorld, untilMs: number): void {
   const end = timeline.at(untilMs, 'look', 0, () => {});
   while (invariants.violation === null && timeline.step() !== end);
 }
 
 function createTopics(world: SicknessWorld): void {
-  const topics = world.plan.topics.map(({ name, replicationFactor, minIsr }): NewTopic => {
-    const configs = [{ name: 'min.insync.replicas', value: `${minIsr}` }];
+  const topics = world.plan.topics.map(({ name, replicationFactor, minIsr, isUnclean = false }): NewTopic => {
+    const configs = [
+      { name: 'min.insync.replicas', value: `${minIsr}` },
+      { name: 'unclean.leader.election.enable', value: `${isUnclean}` },
+    ];
     const assignments = world.plan.site?.replicas.map((all, partition) => ({
       partition,
       replicas: all.slice(0, replicationFactor),

@@ -1,6 +1,6 @@
 /** What a producer with acks=all gets from a partition, according to the truth. */
 import type { PartitionView } from './committed.ts';
-import type { Fault, PlannedTopic } from './plan.ts';
+import type { Fault } from './plan.ts';
 import type { SicknessWorld } from './sickness-world.ts';
 
 export type Service = 'prompt' | 'slow' | 'none';
@@ -21,27 +21,18 @@ export function serviceOf(world: SicknessWorld, { name, leader: leaderId }: Part
 }
 
 /** Whether the controllers must give the partition prompt service during this fault, if it is the only one. */
-export function mustWork({ plan, messages }: SicknessWorld, partition: PartitionView, fault: Fault): boolean {
-  const { replicas, minIsr, producers } = partition;
-  const { kind, node, peer } = fault;
+export function mustWork({ replicas, minIsr, producers }: PartitionView, { kind, node, peer }: Fault): boolean {
   if (!replicas.includes(node) && !(kind === 'cutLink' && replicas.includes(peer))) return true;
-  const all = (test: (topic: PlannedTopic) => boolean): boolean => plan.topics.every(test);
-  const hasNoLossless = all((topic) => topic.producers !== 'lossless');
-  const isSpare = hasNoLossless && all((topic) => topic.replicationFactor > topic.minIsr);
-  const mayMove = producers === 'idempotent' || replicas[0] !== node;
+  const keepsSickLeader = producers === 'lossless' && replicas[0] === node;
   switch (kind) {
     case 'blockedPort':
-      return mayMove || (producers === 'acks1' && minIsr > 1);
+      return !keepsSickLeader;
     case 'cutLink':
-      return replicas.length > minIsr || (producers === 'idempotent' && replicas.length > 2);
+      return replicas.length > minIsr;
     case 'slowDisk':
     case 'slowLink':
-      return isSpare && all((topic) => topic.producers === 'idempotent');
-    case 'hungExt4':
-    case 'hungXfs':
-    case 'lostMachine':
-      return hasNoLossless && replicas.length > minIsr && mayMove;
+      return false;
     default:
-      return hasNoLossless && replicas.length > minIsr && !(partition.leader < 0 && messages.hasTail(partition));
+      return replicas.length > minIsr && !keepsSickLeader;
   }
 }

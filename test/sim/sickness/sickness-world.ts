@@ -7,9 +7,11 @@ import { failure } from '../../../src/base/error.ts';
 import { randomUuid } from '../../../src/base/uuid.ts';
 import { SETTINGS } from '../../../src/config/settings.ts';
 import type { DriverOptions } from '../../../src/engine/driver/options.ts';
+import type { ReplicaLogs } from '../../../src/engine/driver/ports.ts';
 import type { Command } from '../../../src/schema/commands/commands.ts';
 import type { CommandResult } from '../../../src/schema/descriptions.ts';
 import { Counters } from '../counters.ts';
+import { LeaderRemovals } from '../oracles/leader-removals.ts';
 import { LogMirror } from '../oracles/log-mirror.ts';
 import { type Scenario, scenarioSchema } from '../scenario.ts';
 import { SimClock } from '../world/clock.ts';
@@ -31,6 +33,8 @@ import { LoadBalancers } from './load-balancers.ts';
 import { Machines } from './machines.ts';
 import { Messages } from './messages.ts';
 import { type Plan, SESSION_MS, VOTERS } from './plan.ts';
+import { simulatedReplicaLogs } from './replica-logs.ts';
+import { Transactions } from './transactions.ts';
 import { Truth } from './truth.ts';
 import type { WatchedRun } from './watch.ts';
 
@@ -38,6 +42,9 @@ export class SicknessWorld implements NodeHost {
   readonly plan: Plan;
   readonly timeline = new Timeline();
   readonly counters = new Counters();
+  readonly removals: LeaderRemovals = new LeaderRemovals(this.timeline, this.counters, (violation) => {
+    this.invariants.violation ??= violation;
+  });
   readonly streams: RandomStreams;
   readonly clusterId: string;
   readonly links: Links;
@@ -48,6 +55,7 @@ export class SicknessWorld implements NodeHost {
   readonly machines: Machines = new Machines(this);
   readonly balancers: LoadBalancers = new LoadBalancers(this);
   readonly messages: Messages = new Messages(this);
+  readonly transactions: Transactions = new Transactions(this);
   readonly invariants: Invariants = new Invariants(this);
   readonly committed: Committed;
   /** Gets a line for each fault, log event and change of the metadata. */
@@ -78,11 +86,23 @@ export class SicknessWorld implements NodeHost {
       new SimDisk(timeline, config.disk, streams.stream(`disk ${id}`), streams.stream(`platter ${id}`), counters);
     const disks = new Map(VOTERS.map((id) => [id, newDisk(id)]));
     formatDisks({ timeline, disks, clusterId: this.clusterId, config, streams });
-    const shared = { timeline, network, rpc, counters, seed: plan.seed, turnMs: 0, formerStarts: [], isLucky: null };
+    const shared = {
+      removals: this.removals,
+      timeline,
+      network,
+      rpc,
+      counters,
+      seed: plan.seed,
+      turnMs: 0,
+      formerStarts: [],
+      isLucky: null,
+    };
     this.controllers = new Map(
       [...disks].map(([id, disk]) => {
         const own = { id, disk, mirror: new LogMirror(), clock: new SimClock(timeline, 1, 1000 * id, 0) };
-        return [id, new SimNode({ ...shared, ...own, options: () => optionsOf(plan, scenario, id), host: this })];
+        const options = (): ReturnType<typeof optionsOf> => optionsOf(plan, scenario, id);
+        const replicaLogs = (process: SimProcess): ReplicaLogs => simulatedReplicaLogs(this, process);
+        return [id, new SimNode({ ...shared, ...own, options, replicaLogs, host: this })];
       }),
     );
   }

@@ -6,24 +6,25 @@ import { drawPlan, HUNG_DEVICES } from './plan.ts';
 import { runSickness } from './run-sickness.ts';
 
 /** A link of the active controller is cut, and a topic has producers with acks=1. */
-const CUT_OFF_SEED = 79;
+const CUT_OFF_SEED = 546;
 /** A device with XFS hangs for more than 30 s, and a topic has producers with acks=1. */
 const HUNG_DEVICE_SEED = 1803;
 /** The same, but Linux lets a few writes through, and the broker still responds. */
 const THROTTLED_SEED = 3053;
-/** A leader pauses, and its topic has both transactions and producers with acks=1. */
-const TRANSACTIONS_SEED = 327;
+/** The only replica of a partition is lost for longer than a session, so its marker is first retried, then dropped. */
+const TRANSACTIONS_SEED = 51;
 /** All seeds together must reach these. Otherwise the runs test less than they seem to. */
 const REACHED = Object.keys(SEPARATE_COVERAGE.sickness.counts);
 
-/** The first seed of each story and mode, of each sickness but a hung device, and with a crashed node. */
+/** The first seed of each story and mode, of each sickness but a hung device, and of each kind of crash. */
 function seedsOfEachKind(): readonly number[] {
   const seeds = new Map<string, number>();
   for (let seed = 200; seed > 0; seed--) {
     const { story, mode, faults } = drawPlan(seed);
     if (HUNG_DEVICES.some((kind) => kind === faults[0]?.kind)) continue;
     seeds.set(`${story} ${story === 'oneSick' || story === 'load' ? faults[0]?.kind : mode}`, seed);
-    if (mode === 'on' && faults.some(({ kind }) => kind === 'crashedNode')) seeds.set('crash', seed);
+    for (const { kind } of faults)
+      if (mode === 'on' && (kind === 'crashedNode' || kind === 'resetNetwork')) seeds.set(kind, seed);
   }
   return [...new Set(seeds.values())];
 }

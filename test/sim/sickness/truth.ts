@@ -38,7 +38,7 @@ export class Truth {
   }
 
   isOffNetwork(node: number): boolean {
-    return this.has(node, 'lostMachine', 'noNetwork');
+    return this.has(node, 'lostMachine', 'noNetwork', 'resetNetwork');
   }
 
   areLinked(one: number, other: number): boolean {
@@ -56,6 +56,12 @@ export class Truth {
 
   isLinkSlow(one: number, other: number): boolean {
     return one !== other && (this.has(one, 'slowLink') || this.has(other, 'slowLink'));
+  }
+
+  /** The faults that have begun, and had not ended `withinMs` ago. */
+  recent(withinMs: number): readonly Fault[] {
+    const { nowMs } = this.#timeline;
+    return this.#faults.filter(({ atMs, durationMs }) => atMs <= nowMs && atMs + durationMs > nowMs - withinMs);
   }
 
   /**

@@ -5,7 +5,7 @@
 
 import { hasNews, paceOf } from '../../../src/node/reports/report-pace.ts';
 import { Reporter } from '../../../src/node/reports/reporter.ts';
-import { DelayMeter } from '../../../src/node/watch/delay-meter.ts';
+import { DelayMeter, PROBE_PAUSE_MS, SLOW_PROBE_MS } from '../../../src/node/watch/delay-meter.ts';
 import { isStillStalled } from '../../../src/node/watch/own-stall.ts';
 import { RemovalOrders } from '../../../src/node/watch/removal-orders.ts';
 import { RunningClock } from '../../../src/node/watch/running-clock.ts';
@@ -16,26 +16,25 @@ import type {
   ReportNodeReply,
 } from '../../../src/schema/commands/commands.ts';
 import { TICK_MS } from '../../../src/server/runtime/loop/shared-tick.ts';
-import type { SimEvent } from '../world/event-heap.ts';
 import { addressOf } from '../world/network.ts';
 import type { SimProcess } from '../world/process.ts';
 import { uniform } from '../world/random-streams.ts';
 import { Link } from './link.ts';
 import type { Port } from './load-balancers.ts';
-import { VOTERS } from './plan.ts';
+import { throttlesWrites, VOTERS } from './plan.ts';
 import { simulatedMeans } from './removal-means.ts';
 import type { SicknessWorld } from './sickness-world.ts';
 
-const SLOW_MS = { APPEND: 250, FLUSH: 1_000, BROKER: 250 } as const;
+const SLOW_MS = { APPEND: SLOW_PROBE_MS, FLUSH: 1_000, BROKER: SLOW_PROBE_MS } as const;
 /** A probe notices the end of a fault within this time, because TCP pauses between its attempts. */
 const RETRY_MS = 400;
 /** The range of a probe's time on a slow disk or link. */
-const SLOW_PROBE_MS = [300, 1_000] as const;
+const SLOWED_PROBE_MS = [300, 1_000] as const;
 
 /** The same behind the work of a busy broker or disk. */
 const QUEUED_PROBE_MS = [0, 9_000] as const;
 /** A probe learns that new connections fail when it has waited for this long. */
-const UNREACHABLE_MS = 750;
+const UNREACHABLE_MS = 900;
 const BUSY_MS = 2_000;
 
 /** What a probe meets now. `unreachable`: not even a connection is accepted. */
@@ -48,6 +47,7 @@ interface Probe {
   met: Condition;
   /** Until then, the node has seen the device do other work. */
   busyUntilMs: number;
+  startedMs: number;
   isWaiting: boolean;
   hasResponded: boolean;
 }
@@ -75,8 +75,6 @@ export class Watch {
   #clientPorts: PortProbes = new Map();
   /** The addresses at which some registration has responded. */
   readonly #known = new Set<string>();
-  #earlyReport: SimEvent | null = null;
-  #needsReading = false;
   #sent: ReportNodeCommand | null = null;
 
   constructor(world: SicknessWorld, process: SimProcess) {
@@ -101,7 +99,6 @@ export class Watch {
         const onReply = (reply: ReportNodeReply): void => {
           this.#follow(reply);
           this.#removal.follow(reply, report);
-          if (reply.readEnds?.afterOffset !== undefined) this.#reportEarly(reply.intervalMs);
           this.#run?.follow(reply, sentMs);
         };
         return { report, onReply };
@@ -115,21 +112,15 @@ export class Watch {
     const report = this.#report();
     this.#removal.step(report);
     this.#reporter.step(paceOf(report), this.#sent === null || hasNews(this.#sent, report));
-    for (const { probe } of [...this.#disks, ...this.#brokers.values(), ...this.#clientPorts.values()])
-      this.#start(probe);
+    for (const { probe } of [...this.#disks, ...this.#brokers.values()]) this.#start(probe, PROBE_PAUSE_MS);
+    for (const { probe } of this.#clientPorts.values()) this.#start(probe, PROBE_PAUSE_MS + TICK_MS);
   }
 
-  /** As in `node-watch.ts`, a hurried report does not wait for a tick. That is modelled only where a pause is timed. */
-  #reportEarly(intervalMs: number): void {
-    if (this.#earlyReport !== null) this.#earlyReport.cancelled = true;
-    const report = (): void => this.#process.run(() => this.#reporter.reportNow());
-    this.#earlyReport = this.#world.timeline.after(intervalMs, 'report', this.#process.nodeId, report);
-  }
-
-  #start(probe: Probe): void {
+  #start(probe: Probe, pauseMs: number): void {
     if (probe.met === 'queued') probe.busyUntilMs = this.#clock.nowMs() + BUSY_MS;
-    if (probe.isWaiting) return;
+    if (probe.isWaiting || this.#clock.nowMs() < probe.startedMs + pauseMs) return;
     probe.isWaiting = true;
+    probe.startedMs = this.#clock.nowMs();
     probe.meter.noteStart(this.#clock.nowMs());
     const { timeline, streams } = this.#world;
     const later = (fromMs: number, toMs: number, run: () => void): void => {
@@ -147,7 +138,7 @@ export class Watch {
       const condition = probe.condition();
       probe.met = condition;
       if (condition === 'prompt') succeed();
-      else if (condition === 'slow') later(...SLOW_PROBE_MS, succeed);
+      else if (condition === 'slow') later(...SLOWED_PROBE_MS, succeed);
       else if (condition === 'queued') later(...QUEUED_PROBE_MS, succeed);
       else later(0, RETRY_MS, attempt);
     };
@@ -168,9 +159,6 @@ export class Watch {
 
   #report(): ReportNodeCommand {
     const nowMs = this.#clock.nowMs();
-    const { topics } = this.#world.plan;
-    const idempotentTopics = topics.flatMap(({ name, producers }) => (producers === 'idempotent' ? name : []));
-    const transactionalTopics = topics.flatMap(({ name, hasTransactions }) => (hasTransactions === true ? name : []));
     return this.#removal.complete({
       kind: 'ReportNode',
       nodeId: this.#process.nodeId,
@@ -185,14 +173,10 @@ export class Watch {
       brokers: this.#sightings(this.#brokers, 9092, nowMs),
       ...(this.#clientPorts.size > 0 && { clientPorts: this.#sightings(this.#clientPorts, 443, nowMs) }),
       ...this.#run?.report(),
-      ...(this.#needsReading && { idempotentTopics, transactionalTopics }),
     });
   }
 
-  #follow({ isEnabled, watched, end, needsReading = false }: ReportNodeReply): void {
-    const hasRead = needsReading && !this.#needsReading;
-    this.#needsReading = needsReading;
-    if (hasRead) this.#reporter.reportNow();
+  #follow({ isEnabled, watched, end }: ReportNodeReply): void {
     const { nodeId } = this.#process;
     if (isEnabled && this.#disks.length === 0)
       this.#disks = (['APPEND', 'FLUSH'] as const).map((operation) => {
@@ -221,9 +205,9 @@ export class Watch {
     return truth.has(nodeId, 'slowDisk') ? 'slow' : 'prompt';
   }
 
-  /** In some runs, Linux lets a few writes through to a hung device. Some of the broker's threads then stay free. */
+  /** Some of the broker's threads then stay free. */
   #isThrottled(nodeId: number): boolean {
-    return this.#world.plan.seed % 8 === 5 && this.#world.truth.has(nodeId, 'hungXfs');
+    return throttlesWrites(this.#world.plan) && this.#world.truth.has(nodeId, 'hungXfs');
   }
 
   /** A node cannot reach the load balancer of its own broker's port for clients. It needs none for the other port. */
@@ -257,6 +241,7 @@ function newProbe(kind: keyof typeof SLOW_MS, condition: () => Condition): Probe
     condition,
     met: 'prompt',
     busyUntilMs: 0,
+    startedMs: Number.NEGATIVE_INFINITY,
     isWaiting: false,
     hasResponded: false,
   };

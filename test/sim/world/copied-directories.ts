@@ -44,6 +44,7 @@ export class CopiedDirectories extends Actor implements NodeHost {
       network,
       rpc,
       counters,
+      removals: this.world.removals,
       seed: scenario.seed,
       options: () => driverOptions(scenario, original.id),
       turnMs: scenario.config.turnMs,

@@ -8,12 +8,13 @@ import { type Random, SeededRandom } from '../../../src/base/random.ts';
 import { randomUuid, type Uuid } from '../../../src/base/uuid.ts';
 import { Driver } from '../../../src/engine/driver/driver.ts';
 import type { DriverOptions } from '../../../src/engine/driver/options.ts';
-import type { Transport } from '../../../src/engine/driver/ports.ts';
+import type { ReplicaLogs, Transport } from '../../../src/engine/driver/ports.ts';
 import type { DiskOp } from '../../../src/engine/storage/disk.ts';
 import { LOG_DIRECTORY, QUORUM_STATE, snapshotIdOf } from '../../../src/engine/storage/layout.ts';
 import { readBatchHeader } from '../../../src/schema/bytes/batch.ts';
 import { writableState } from '../../engine/driver/writable-state.ts';
 import type { Counters } from '../counters.ts';
+import type { LeaderRemovals } from '../oracles/leader-removals.ts';
 import type { LogMirror } from '../oracles/log-mirror.ts';
 import type { NodeView } from '../oracles/oracle.ts';
 import type { CrashTrigger } from '../scenario.ts';
@@ -37,6 +38,7 @@ export interface NodeParts {
   readonly network: SimNetwork;
   readonly rpc: RpcLinks;
   readonly counters: Counters;
+  readonly removals: LeaderRemovals;
   readonly seed: number;
   /** Options for the next start. */
   readonly options: () => Omit<DriverOptions, 'incarnationId'>;
@@ -46,6 +48,8 @@ export interface NodeParts {
   /** null: its random numbers are fair. */
   readonly isLucky: boolean | null;
   readonly host: NodeHost;
+  /** Left out: the controller cannot ask brokers about their logs. */
+  readonly replicaLogs?: (process: SimProcess) => ReplicaLogs;
 }
 
 /** Gets notified of a node's starts and stops. */
@@ -149,6 +153,8 @@ export class SimNode {
     if (disk.cacheIsAhead) counters.add('process.afterFailedFlush');
     const fair = new SeededRandom(seed, `node ${this.id}/${this.#incarnation}`);
     const random: Random = isLucky === null ? fair : luckyRandom(fair, isLucky);
+    const options = this.#parts.options();
+    let noteActive = (): void => {};
     try {
       const driver = Driver.start(
         {
@@ -157,17 +163,22 @@ export class SimNode {
           scheduler: new SimScheduler(timeline, process, clock, random, () => this.#turnMs),
           clock,
           random,
+          replicaLogs: this.#parts.replicaLogs?.(process),
           observer: {
-            log: (level, event, detail) => host.log(this, level, event, detail),
+            log: (level, event, detail) => {
+              if (event === 'active-controller') noteActive();
+              host.log(this, level, event, detail);
+            },
             roleChanged: () => {},
             fatal: (error) => process.alive && host.fatal(this, error),
             shutdownComplete: () => process.alive && host.stopped(this),
           },
         },
-        { ...this.#parts.options(), incarnationId: this.#incarnationId() },
+        { ...options, incarnationId: this.#incarnationId() },
       );
       if (!process.alive) return;
       this.#driver = driver;
+      noteActive = this.#parts.removals.watch(driver, options.timers.brokerSessionTimeoutMs);
       network.listen(process, driver.inbox);
       host.started(this);
     } catch (error) {

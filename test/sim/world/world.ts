@@ -8,6 +8,7 @@ import { randomUuid, type Uuid } from '../../../src/base/uuid.ts';
 import { AdminClient } from '../admin-client.ts';
 import { Counters } from '../counters.ts';
 import { FaultTolerance } from '../fault-tolerance.ts';
+import { LeaderRemovals } from '../oracles/leader-removals.ts';
 import { Violation } from '../oracles/oracle.ts';
 import { OracleSet } from '../oracles/oracle-set.ts';
 import {
@@ -62,6 +63,9 @@ export class World {
   readonly brokers: BrokerFleet;
   readonly admin: AdminClient;
   readonly oracles: OracleSet;
+  readonly removals: LeaderRemovals = new LeaderRemovals(this.timeline, this.counters, (violation) =>
+    this.oracles.report(violation),
+  );
   readonly tolerance: FaultTolerance = new FaultTolerance();
   readonly copies: CopiedDirectories = new CopiedDirectories(this);
   readonly addresses: Addresses;
@@ -288,6 +292,7 @@ export class World {
       network: this.network,
       rpc: this.rpc,
       counters: this.counters,
+      removals: this.removals,
       seed,
       options: () => ({ ...driverOptions(this.scenario, id), ...this.addresses.optionsOf(id) }),
       turnMs: config.turnMs,

@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest';
+import { Counters } from '../counters.ts';
+import { higherSums } from './sums.ts';
+
+function countersOf(counts: Readonly<Record<string, number>>): Counters {
+  const counters = new Counters();
+  for (const [name, count] of Object.entries(counts)) counters.add(`several.${name}`, count);
+  return counters;
+}
+
+test('the sums fail if the watch makes partitions wait longer or tears more transactions', () => {
+  const waits = { 'waitedMs.on': 2, 'waitedMs.off': 1 };
+  const tears = { 'tornTransactions.on': 4, 'tornTransactions.off': 3 };
+  expect(higherSums(countersOf({ seeds: 100, ...waits, ...tears }))).toEqual([
+    expect.stringContaining('waitedMs is 2 with the watch, and 1 without'),
+    expect.stringContaining('tornTransactions is 4 with the watch, and 3 without'),
+  ]);
+});
+
+test('the sums pass if they are equal, or if only more messages with acks=1 are lost', () => {
+  const counts = { seeds: 100, 'waitedMs.on': 1, 'waitedMs.off': 1, 'lostMessages.on': 9, 'lostMessages.off': 1 };
+  expect(higherSums(countersOf(counts))).toEqual([]);
+});
+
+test('the sums of a few seeds say nothing', () => {
+  expect(higherSums(countersOf({ seeds: 3, 'waitedMs.on': 2, 'waitedMs.off': 1 }))).toBeNull();
+});

@@ -1,0 +1,39 @@
+/** Adds up what the runs cost with the watch and without it, and checks the seeds with several incidents together. */
+import type { Counters } from '../counters.ts';
+import type { ObservedRun } from './observed-run.ts';
+
+/** With fewer seeds that have several incidents, chance decides the sums. */
+const MIN_SEEDS = 40;
+
+const COSTS = {
+  /** The longest wait of each partition. */
+  waitedMs: ({ waits }: ObservedRun) => sum([...waits.values()].map(({ forMs }) => forMs)),
+  tornTransactions: ({ world }: ObservedRun) => sum([...world.transactions.torn.values()]),
+  /** With acks=1, and in no saved tail. */
+  lostMessages: ({ world }: ObservedRun) => sum(world.messages.losses.map(({ unsavedMs }) => unsavedMs.length)),
+} as const;
+
+/** Producers with acks=1 have accepted that a change of leaders loses their last messages. */
+const CHECKED: readonly (keyof typeof COSTS)[] = ['waitedMs', 'tornTransactions'];
+
+export function addCosts(counters: Counters, on: ObservedRun, off: ObservedRun, incidents: number): void {
+  const group = incidents === 1 ? 'single' : 'several';
+  counters.add(`${group}.seeds`);
+  for (const [name, costOf] of Object.entries(COSTS)) {
+    counters.add(`${group}.${name}.on`, costOf(on));
+    counters.add(`${group}.${name}.off`, costOf(off));
+  }
+}
+
+/** One line for each cost that is higher with the watch. null: there are too few seeds to say. */
+export function higherSums(counters: Counters): readonly string[] | null {
+  if (counters.get('several.seeds') < MIN_SEEDS) return null;
+  return CHECKED.flatMap((name) => {
+    const [on, off] = [counters.get(`several.${name}.on`), counters.get(`several.${name}.off`)];
+    return on > off ? `D6: with several incidents, ${name} is ${on} with the watch, and ${off} without it` : [];
+  });
+}
+
+function sum(values: readonly number[]): number {
+  return values.reduce((total, value) => total + value, 0);
+}
