@@ -58,7 +58,7 @@ export const TWIN_RUN = [
   'Kafka: twin run',
   [
     `${program('machines/twin-runs/main')} --cases pause-5,pause-2,broken-file --once pause-2,broken-file`,
-    '--runs 3 --kafka-runs 2 --warm-up 3 --producers java-acks1,java-default,java-transactions',
+    '--runs 3 --kafka-runs 2 --warm-up 2 --producers java-acks1,java-default,java-transactions',
   ].join(' '),
 ];
 

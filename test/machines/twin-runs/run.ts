@@ -29,7 +29,10 @@ export async function runSeries(
   const size = series.episodes[0]?.size;
   const layout: Layout = size === 'racks' || size === 'zones' ? size : options.layout;
   const hasMuchData = size === 'much-data';
-  const single = series.episodes.filter(({ name }) => options.once.includes(name));
+  // A procedure restarts JVMs, so a case after it would need a warm-up.
+  const single = series.episodes
+    .filter(({ name }) => options.once.includes(name))
+    .toSorted((a, b) => Number(a.procedure !== undefined) - Number(b.procedure !== undefined));
   const repeated = series.episodes.filter((episode) => !single.includes(episode));
   const problems: string[] = [];
   const measured: { readonly controllers: Controllers; readonly episode: Episode; readonly outcome: Outcome }[] = [];
