@@ -60,10 +60,13 @@ export class RestartInvariants {
     const skipped = this.#unprovenIds().find((id) => !idsOf(job.nodes).includes(id));
     if (skipped !== undefined) this.fail('U10', `node ${skipped} is left out`);
     const currentIds = job.state === 'RUNNING' ? idsOf(nodesAt(job, 'CURRENT')) : [];
+    const { brokers } = cluster.committed.view;
     const partitions = [...cluster.committed.view.partitions.values()];
     for (const { nodeId: id, runId, stage } of job.nodes) {
+      // No replica can catch up without a leader, or with one that is fenced.
       const isInSync = partitions.every(
-        ({ replicas, isr, leader }) => isr.includes(id) || !replicas.includes(id) || leader < 0,
+        ({ replicas, isr, leader }) =>
+          isr.includes(id) || !replicas.includes(id) || brokers.get(leader)?.fenced !== false,
       );
       this.#note('hasTurn', id, currentIds.includes(id));
       this.#note('mayStop', id, this.#harmOfStop(id) === null);

@@ -13,6 +13,8 @@ const HUNG_DEVICE_SEED = 1803;
 const THROTTLED_SEED = 3053;
 /** The only replica of a partition is lost for longer than a session, so its marker is first retried, then dropped. */
 const TRANSACTIONS_SEED = 51;
+/** The port of a leader is blocked, and its node cannot save the tails. */
+const UNSAVED_SEED = 197;
 /** All seeds together must reach these. Otherwise the runs test less than they seem to. */
 const REACHED = Object.keys(SEPARATE_COVERAGE.sickness.counts);
 
@@ -31,7 +33,8 @@ function seedsOfEachKind(): readonly number[] {
 
 test('the controllers keep all invariants about sick brokers', () => {
   const counters = new Counters();
-  for (const seed of [...seedsOfEachKind(), CUT_OFF_SEED, HUNG_DEVICE_SEED, THROTTLED_SEED, TRANSACTIONS_SEED]) {
+  const chosen = [CUT_OFF_SEED, HUNG_DEVICE_SEED, THROTTLED_SEED, TRANSACTIONS_SEED, UNSAVED_SEED];
+  for (const seed of [...seedsOfEachKind(), ...chosen]) {
     const world = runSickness(drawPlan(seed));
     expect(world.invariants.violation, `seed ${seed}`).toBeNull();
     counters.merge(world.counters);
