@@ -59,7 +59,11 @@ jobs:
           distribution: temurin
           java-version: '17'
       - if: matrix.name == 'Kafka brokers'
-        run: sudo DEBIAN_FRONTEND=noninteractive apt-get install -yq --no-install-recommends krb5-kdc krb5-admin-server
+        run: sudo DEBIAN_FRONTEND=noninteractive apt-get install -yq --no-install-recommends krb5-kdc krb5-admin-server python3-venv
+      - if: matrix.name == 'Kafka brokers'
+        run: |
+          python3 -m venv "$RUNNER_TEMP/python" && "$RUNNER_TEMP/python/bin/pip" install confluent-kafka
+          echo "QUORATE_BENCH_PYTHON=$RUNNER_TEMP/python/bin/python" >> "$GITHUB_ENV"
       - run: ${{ matrix.command }}
       - name: Keep the scenarios of failed seeds
         if: failure()

@@ -1,4 +1,4 @@
-/** The only test with kafkajs, which is no longer maintained but still has users. The others use `kafka-client.ts`. */
+/** This test uses kafkajs, which is no longer maintained but still has users. Most others use `kafka-client.ts`. */
 import { Kafka, logLevel } from 'kafkajs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
