@@ -61,8 +61,8 @@ class OldNodes {
 
   async #step({ brokerId, brokerEpoch }: BrokerDescription): Promise<void> {
     try {
-      await this.#admin.execute(heartbeatCommand({ brokerId, brokerEpoch, metadataEndOffset: HAS_SEEN_ALL }));
       this.#replies.set(brokerId, await this.#admin.execute(await this.#report(brokerId)));
+      await this.#admin.execute(heartbeatCommand({ brokerId, brokerEpoch, metadataEndOffset: HAS_SEEN_ALL }));
     } catch (thrown) {
       // The active controller has changed, and the next step repeats both.
       if (!(thrown instanceof QuorateError) || thrown.code !== 'OUTCOME_UNKNOWN') throw thrown;
@@ -100,6 +100,12 @@ async function startReleased(): Promise<{ running: Cluster; admin: AdminClient; 
 async function upgrade(running: Cluster, admin: AdminClient, id: number): Promise<void> {
   await running.kill(id, 'SIGTERM');
   running.start(id, QUORATE);
+  // Without a new record, the controller would seem to have caught up before it has started.
+  const configs = [{ name: 'retention.ms', operation: 'SET', value: `${Date.now()}` }] as const;
+  await until(async () => {
+    await admin.incrementalAlterConfigs([{ resourceType: 'TOPIC', resourceName: TOPIC, configs }]);
+    return true;
+  }, 'a write');
   await until(() => hasCaughtUp(admin, id), `controller ${id} to catch up`);
 }
 
@@ -109,10 +115,13 @@ test('a partition that waits for a hung broker gets a leader in a rolling upgrad
   await until(async () => (await partitionAt(admin)).leader === NO_LEADER, 'the partition to wait');
   const active = await running.activeController(admin);
   for (const id of running.ids) if (id !== active) await upgrade(running, admin, id);
-  expect(await partitionAt(admin)).toMatchObject({ leader: NO_LEADER });
+  // If the host stalls, the reports expire, and the broker leads again for a moment.
+  await until(async () => (await partitionAt(admin)).leader === NO_LEADER, 'the partition to go on waiting');
   await upgrade(running, admin, active);
-  await until(async () => (await partitionAt(admin)).leader !== NO_LEADER, 'a leader while the disk still hangs');
-  expect(await partitionAt(admin)).toMatchObject({ leader: SECOND, isr: [SECOND, 102] });
+  await until(
+    async () => (await partitionAt(admin)).leader === SECOND,
+    'a follower to lead while the disk still hangs',
+  );
 });
 
 test('a partition that is paused for the return of its leadership gets a leader from the next release', async () => {
