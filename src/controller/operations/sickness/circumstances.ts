@@ -8,6 +8,7 @@
  * 4. While most nodes are overloaded, every limit is several times as long. But an overload does not keep a kernel
  *    from accepting connections, and each second at a blocked port costs messages.
  * 5. Silence is no sign of a frozen broker until the broker has had time to find a new active controller.
+ * 6. An overload does not end the hang of a broker that is fenced for it. The fail-over itself may be that overload.
  */
 
 import { FETCH_OVERDUE_MS } from '../../../base/broker-silence.ts';
@@ -87,6 +88,8 @@ export function circumstancesOf(
     const broker = state.brokers.get(brokerId);
     return broker !== undefined && wouldServe(context, broker, nowMs) && (!broker.fenced || memory.isSick(brokerId));
   };
+  const isTakenOut = (brokerId: number): boolean =>
+    memory.isSidelined(brokerId) && state.brokers.get(brokerId)?.fenced === true;
   const weigh = (sighting: BrokerSighting, isOwn: boolean): BrokerSighting | null => {
     const { brokerId, hasResponded } = sighting;
     const broker = state.brokers.get(brokerId);
@@ -109,6 +112,7 @@ export function circumstancesOf(
   return {
     stallMs: limitFactor * options.sickBrokers.stallMs,
     blockedPortMs: options.sickBrokers.stallMs,
+    ownStallMs: (brokerId) => (isTakenOut(brokerId) ? 1 : limitFactor) * options.sickBrokers.stallMs, // invariant 6
     weigh,
     checksDisks: ({ nodeId, brokers }) =>
       memory.isSick(nodeId) ||

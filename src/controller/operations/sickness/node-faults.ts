@@ -21,18 +21,19 @@ export function findOnOwnNode(
   around: Circumstances,
 ): Finding | null {
   const { nodeId: brokerId } = report;
+  const stallMs = around.ownStallMs(brokerId);
   const disks = around.checksDisks(report) ? report.disks.map((disk) => withThrottling(disk, report.disks)) : [];
   const appends = disks.filter(({ operation }) => operation === 'APPEND');
   // A broker that cannot flush cannot follow a new active controller. It goes on serving, but misses its session.
   const brokerStuckMs = around.hasMissedSession(brokerId) ? Number.POSITIVE_INFINITY : (views?.own?.waitingMs ?? 0);
   const stalls = disks.flatMap((disk) => stallOf(disk, brokerStuckMs) ?? []);
   const [worst] = stalls
-    .map((disk) => ({ disk, severity: severityOfHang(disk, around.stallMs) }))
+    .map((disk) => ({ disk, severity: severityOfHang(disk, stallMs) }))
     .sort((a, b) => Number(isHung(b.severity)) - Number(isHung(a.severity)) || b.severity.value - a.severity.value);
   // A JVM also stands still while one of its threads waits for a busy disk.
   const mayBeFrozen = views?.defenders.length === 0 && !appends.some(({ isBusy }) => isBusy === true);
   const frozenMs = mayBeFrozen ? Math.min(views.own?.waitingMs ?? 0, around.lifelessMs(brokerId)) : 0; // invariant 1
-  const frozen = severityOfHang({ waitingMs: frozenMs, slowForMs: 0 }, around.stallMs);
+  const frozen = severityOfHang({ waitingMs: frozenMs, slowForMs: 0 }, stallMs);
   // One hung disk of several stops the broker when all its request handlers wait for that disk.
   const stuckMs = Math.max(allDisksHungMs(disks), brokerStuckMs);
   const findingOf = (symptom: Symptom, { value, forMs }: Severity, seen: string): Finding => ({
@@ -40,7 +41,7 @@ export function findOnOwnNode(
     isCertain: value >= 1,
     mandate: isSlow({ symptom }) ? 'NOTHING' : 'AFTER_LOCK_OUT',
     hungMs: Math.max(frozenMs, ...stalls.map(({ waitingMs }) => waitingMs)),
-    isDown: symptom === 'FROZEN' || (symptom === 'DISK_HUNG' && stuckMs >= around.stallMs),
+    isDown: symptom === 'FROZEN' || (symptom === 'DISK_HUNG' && stuckMs >= stallMs),
   });
   // A hung disk soon blocks the broker's threads too. It is the cause, so it comes first.
   const isCause = (disk: Severity): boolean =>

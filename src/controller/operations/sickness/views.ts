@@ -12,6 +12,8 @@ export interface Circumstances {
   readonly stallMs: number;
   /** The same for a port that no other node can connect to. */
   readonly blockedPortMs: number;
+  /** The same for what a node sees of its own broker and disks. */
+  ownStallMs(brokerId: number): number;
   /** The part of a sighting that counts; null: none, because the broker is not expected to respond. */
   weigh(sighting: BrokerSighting, isOwn: boolean): BrokerSighting | null;
   /** Whether the broker's disks count. They do not while it recovers its logs. */

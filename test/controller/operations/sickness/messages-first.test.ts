@@ -199,6 +199,17 @@ test('does not call a busy broker frozen while it looks for a new active control
   expect(nodes.sick).toEqual(['1 FROZEN SIDELINED']);
 });
 
+test.each(['hung-disk', 'frozen'] as const)(
+  '%s: keeps the broker fenced if the fail-over overloads the nodes',
+  (kind) => {
+    const nodes = mixed();
+    nodes.inject({ kind, node: 1 });
+    nodes.pass(2_400);
+    nodes.isOverloaded = true;
+    nodes.pass(10_000, () => expect([nodes.fenced, nodes.isLockedOut(1)]).toEqual([[1], true]));
+  },
+);
+
 test('does not wait longer at a blocked port while the nodes are overloaded', () => {
   const nodes = mixed();
   nodes.isOverloaded = true;
