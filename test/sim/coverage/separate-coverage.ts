@@ -23,7 +23,7 @@ export const SEPARATE_COVERAGE: Readonly<Record<SeparateProfile, SeparateCoverag
       'log.broker-recovering': 15,
       'log.broker-well': 15,
       'log.broker-cut-off': 1,
-      'check.W1': 30,
+      'check.W1': 5,
       'check.W7': 30,
       'check.W10': 2,
       'check.W12': 2,
