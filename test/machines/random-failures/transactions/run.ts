@@ -13,7 +13,7 @@ import { Injector } from '../injector.ts';
 import type { Fault } from '../schedule.ts';
 import type { TestBed } from '../test-bed.ts';
 import { Clients } from './clients.ts';
-import { findingsOf, type Incident, outageText } from './findings.ts';
+import { findingsOf, hasLostAllReplicas, type Incident, outageText } from './findings.ts';
 import { findOutages } from './outages.ts';
 import { progressProblems, summaryLines } from './summary.ts';
 
@@ -99,6 +99,8 @@ export class TransactionRun {
     for (const { counts, lines } of findings) if (!counts) print(`NO IN-SYNC REPLICA: ${lines.join('\n  ')}`);
     return [
       ...findings.flatMap(({ counts, lines }) => (counts ? lines.join('\n  ') : [])),
+      // A short run may have no marker on its way in that time, so the cause counts without the harm.
+      ...outages.flatMap((outage) => (hasLostAllReplicas(outage, incidents) ? [] : outageText(outage, incidents))),
       ...progressProblems(history, plainMessages, minutes),
     ];
   }
