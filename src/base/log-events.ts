@@ -141,7 +141,7 @@ export const LOG_EVENTS = {
   'log-truncated': 'The end of the log was removed because the leader has other records there.',
   'logs-not-read':
     "The node cannot read some of its broker's logs, so it cannot compare them with those of a sick broker.",
-  'logs-read': 'Only release 0.6 and earlier ones log this: the node has looked for idempotent topics in its logs.',
+  'logs-read': 'The node has read the ends of logs, to choose the successors of a sick broker: how many, and the time.',
   'loop-stalled': 'The event loop was blocked for too long: the longest time.',
   'min-isr-unknown':
     "Repeated requests for the min.insync.replicas in a broker's file have failed. The controller keeps asking.",

@@ -127,7 +127,7 @@ export class NodeWatch {
     const parts = { ends: this.#logEnds, tails: this.#tails, choice, secureContext, watched: () => this.#watched };
     const reportNow = (): void => this.#afterReading(() => this.#reporter.reportNow());
     this.#removal =
-      broker && new RemovalOrders(removalMeansOf({ ...parts, broker, reportNow, nowMs: () => clock.nowMs() }));
+      broker && new RemovalOrders(removalMeansOf({ ...parts, broker, log, reportNow, nowMs: () => clock.nowMs() }));
     this.#keeper = broker && new TopicKeeper({ dirs: broker.dirs, log, reportNow });
     this.#stopTicks = onTick(() => this.#afterReading(() => this.#tick()));
   }

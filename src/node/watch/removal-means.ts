@@ -1,5 +1,6 @@
 /** Connects the orders about a sick broker to the sockets and files of this node's broker. */
 import type { SecureContext } from 'node:tls';
+import type { Log } from '../../base/log.ts';
 import type { Address } from '../../config/address.ts';
 import type { BrokerListener } from '../../metadata/records.ts';
 import type { WatchedBroker } from '../../schema/commands/node-reports.ts';
@@ -26,6 +27,7 @@ export interface RemovalParts extends Pick<RemovalMeans, 'reportNow' | 'nowMs'> 
   readonly ends: LogEndReader;
   readonly tails: TailStore;
   readonly choice: ListenerChoice;
+  readonly log: Log;
   /** The brokers that the node probes. Its own is among them. */
   watched(): readonly WatchedBroker[];
   secureContext(): SecureContext | null;
@@ -46,7 +48,13 @@ export function removalMeansOf(parts: RemovalParts): RemovalMeans {
       if (listener === undefined) queueMicrotask(() => done(null));
       else void broker.metadataOffset(listener, parts.secureContext()).then(done);
     },
-    readEnds: (logs, done) => void ends.read(logs).then(done),
+    readEnds(logs, done) {
+      const startMs = nowMs();
+      void ends.read(logs).then((found) => {
+        parts.log('info', 'logs-read', { logs: found.length, tookMs: Math.round(nowMs() - startMs) });
+        done(found);
+      });
+    },
     saveTails: (wanted, done) => void tails.save(wanted).then(done),
     disconnectFrom(lost) {
       const addressesOf = (brokers: readonly WatchedBroker[]): Address[] => [
