@@ -6,6 +6,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { assert, must } from '../../src/base/assert.ts';
 import type { Uuid } from '../../src/base/uuid.ts';
+import { readBrokerStatus } from '../../src/node/supervisor/broker/broker-status.ts';
 import { LogPosition } from './log-position.ts';
 import { MockIncarnation } from './mock-incarnation.ts';
 import type { ServerProcess } from './server-process.ts';
@@ -64,7 +65,7 @@ export class SupervisedMock {
   /** After so many crashes the node is never ready, but it says why. */
   async #isUp(): Promise<boolean> {
     const response = await fetch(`${this.node.url}/readyz?verbose`);
-    const text = await response.text();
+    const text = `${await response.text()}${readBrokerStatus({ dirs: [this.node.dataDir] })?.problem}`;
     if (!response.ok && !text.includes('has not stayed up')) throw new Error(text);
     return true;
   }

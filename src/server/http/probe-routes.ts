@@ -2,9 +2,13 @@
  * Probes for process managers. `/livez`: the process runs. It does not depend on a quorum, or every controller of a
  * cluster without one would be killed. `/readyz`: it can serve clients; `?verbose` lists each check, and
  * `?exclude=broker` leaves out the Kafka broker of the node. `/health`: the same, as in etcd.
+ *
+ * They need no login, so they do not say why a node is not ready. The reason can quote the broker's output.
  */
 import type { HttpRequest, HttpResponse, Route } from './http-route.ts';
 import { json } from './json-response.ts';
+
+const ASK_ON_NODE = '`quorate ready` on the node says why';
 
 /** Whether a node can serve. */
 export interface Ready {
@@ -19,12 +23,12 @@ export function probeRoutes(ready: Ready, controller: Ready = ready): readonly R
   const readyz = ({ query }: HttpRequest): HttpResponse => {
     const { problem, checks } = query.get('exclude') === 'broker' ? controller : ready;
     const lines = query.has('verbose') ? checks.map(({ name, isOk }) => `[${isOk ? '+' : '-'}] ${name}`) : [];
-    const verdict = problem === null ? 'ok' : `not ready: ${problem}`;
+    const verdict = problem === null ? 'ok' : `not ready: ${ASK_ON_NODE}`;
     return text([...lines, verdict].join('\n'), problem === null ? 200 : 503);
   };
   const health = (): HttpResponse => {
-    const why = ready.problem;
-    return json({ health: String(why === null), reason: why ?? '' }, why === null ? 200 : 503);
+    const isReady = ready.problem === null;
+    return json({ health: String(isReady), reason: isReady ? '' : ASK_ON_NODE }, isReady ? 200 : 503);
   };
   return [
     { method: 'GET', path: '/livez', role: null, handle: () => text('ok', 200) },

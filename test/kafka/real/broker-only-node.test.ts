@@ -33,7 +33,11 @@ describe.skipIf(kafkaProblem() !== null)('a node with only a broker', { timeout:
       until(async () => (await (await fetch(`http://127.0.0.1:${http}/readyz`)).text()).includes(text), text, STEP_MS);
     await untilProbe('ok\n');
     await cluster.kill('controller-1', 'SIGTERM');
-    await untilProbe('no active controller responds');
+    await untilProbe('not ready');
+    await until(
+      async () => (await run(['ready', file])).stdout.includes('no active controller responds'),
+      'the reason',
+    );
     cluster.startController(1);
     await untilProbe('ok\n');
 

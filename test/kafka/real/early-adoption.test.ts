@@ -36,8 +36,7 @@ describe.skipIf(kafkaProblem() !== null)('a forgotten --rolling', MIGRATION_TIME
     expect(await quorate('adopt --status')).toMatchObject({ code: 10, stdout: expect.stringMatching(WAY_OUT) });
     cluster.launchQuorate(id);
     await until(() => WAY_OUT.test(cluster.log(id)), 'the advice in the log', STEP_MS);
-    const probe = async (): Promise<string> => (await fetch(`http://${cluster.address(id, 'http')}/readyz`)).text();
-    await until(async () => WAY_OUT.test(await probe()), 'the advice in the probe');
+    await until(async () => WAY_OUT.test((await quorate('ready')).stdout), 'the advice of `quorate ready`');
     for (const line of ['ready', 'doctor', 'cluster health -c', 'adopt --status'])
       expect.soft(await quorate(line), line).toMatchObject({ code: 10, stdout: expect.stringMatching(WAY_OUT) });
     for (const line of ['adopt', 'adopt --rolling'])

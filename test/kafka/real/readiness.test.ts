@@ -129,7 +129,7 @@ describe.skipIf(kafkaProblem() !== null)('the readiness of nodes with real broke
     await server.prints(/kafka-broker-started/, START_MS);
     process.kill(brokerPid(combined), 'SIGSTOP');
     await until(async () => (await probe(combined, '?exclude=broker')) === 'ok\n', 'the controller to be ready');
-    expect(await probe(combined)).toBe('not ready: the broker is starting\n');
+    expect(await probe(combined)).toBe('not ready: `quorate ready` on the node says why\n');
     expect(await ready(combined)).toMatchObject({
       code: 10,
       stdout: expect.stringContaining('the broker is starting'),

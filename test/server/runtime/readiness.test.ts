@@ -62,7 +62,7 @@ test('lists the readiness checks up to the first that fails', () => {
   expect(shown()).toEqual(['+ knows a leader', '+ hears from the leader', '+ has applied what is committed']);
 });
 
-test('/readyz lists the individual checks only with ?verbose', async () => {
+test('/readyz gives no reason, and lists the individual checks only with ?verbose', async () => {
   const readiness = new Readiness(800);
   readiness.update(status({}), 900);
   const route = probeRoutes(readiness).find(({ path }) => path === '/readyz');
@@ -75,7 +75,7 @@ test('/readyz lists the individual checks only with ?verbose', async () => {
     rights: new RequestRights(null),
   };
   const get = async (query: string) => route?.handle({ ...request, query: new URLSearchParams(query) });
-  const verdict = 'not ready: leader 2 has not responded for 0.9 s\n';
+  const verdict = 'not ready: `quorate ready` on the node says why\n';
   expect(await get('')).toMatchObject({ status: 503, body: verdict });
   expect(await get('verbose')).toMatchObject({ body: `[+] knows a leader\n[-] hears from the leader\n${verdict}` });
 });
@@ -99,7 +99,7 @@ test("/readyz fails while the node's broker is not serving, unless that check is
     routes.find(({ path }) => path === '/readyz')?.handle({ ...request, query: new URLSearchParams(query) });
   expect(await ask('verbose')).toMatchObject({
     status: 503,
-    body: expect.stringContaining('[-] its broker serves\nnot ready: the broker is fenced'),
+    body: expect.stringContaining('[-] its broker serves\nnot ready: `quorate ready`'),
   });
   expect(await ask('exclude=broker')).toMatchObject({ status: 200 });
 });

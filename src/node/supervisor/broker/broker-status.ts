@@ -26,7 +26,7 @@ export interface BrokerStatus {
 }
 
 /** null: no `quorate server` runs this broker. */
-export function readBrokerStatus({ dirs: [dir] }: KafkaBroker): BrokerStatus | null {
+export function readBrokerStatus({ dirs: [dir] }: Pick<KafkaBroker, 'dirs'>): BrokerStatus | null {
   const file = join(dir, STATUS_FILE);
   let text: string;
   let ageMs: number;

@@ -15,6 +15,7 @@ import type { SecureContext } from 'node:tls';
 import { messageOf, QuorateError } from '../../../base/error.ts';
 import type { Uuid } from '../../../base/uuid.ts';
 import type { Address } from '../../../config/address.ts';
+import { thisMachine } from '../../../config/host-environment.ts';
 import type { KafkaBroker } from '../../../config/kafka/kafka-broker.ts';
 import { brokerDirectoryIds, brokerHolder } from '../../../directories/broker-directories.ts';
 import type { BrokerListener } from '../../../metadata/records.ts';
@@ -22,6 +23,8 @@ import type { NodeLogger } from '../../../server/runtime/logger.ts';
 import { onTick } from '../../../server/runtime/loop/shared-tick.ts';
 import { type Orphan, untilOrphanEnds } from '../../children/child-guard.ts';
 import { type MetricsSender, settlesWithin } from '../../children/child-process.ts';
+import { hideSecrets } from '../description/hide-secrets.ts';
+import { brokerSettings } from '../description/node-settings.ts';
 import type { CommandWithAdditions } from './broker-additions.ts';
 import { untilDiskResponds, writeBrokerFile } from './broker-files.ts';
 import { isListening, localAddressOf } from './broker-listeners.ts';
@@ -317,7 +320,9 @@ export class BrokerSupervisor {
       logger.log('warn', 'kafka-broker-addition-missing', { problem });
       this.#state.noteRestart("could not load an addition of Quorate's");
     }
-    const reason = isStarting && failure !== '' ? `${how} (${failure})` : how;
+    // Clients get this reason, and an exception can quote a password.
+    const { secrets } = brokerSettings(this.#options.broker.properties, thisMachine.environment);
+    const reason = isStarting && failure !== '' ? `${how} (${hideSecrets(failure, secrets)})` : how;
     const start = (): Promise<void> => (isStarting ? this.#startAfterFailure(failure) : this.#start());
     const pauseMs = this.#state.noteEnd(reason, this.#options.registration(), performance.now());
     logger.log('error', 'kafka-broker-ended', { how, ...(pauseMs !== null && { startsAgainInMs: pauseMs }) });
