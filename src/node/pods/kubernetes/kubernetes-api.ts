@@ -21,6 +21,8 @@ export interface ObjectMetadata {
 /** Both methods throw {@link ApiError} for other responses, and UNREACHABLE if there is none. */
 export interface KubernetesApi {
   readonly namespace: string;
+  /** The API server's clock at its last response. All pods share this clock, whatever their machines say. */
+  readonly serverTimeMs: number;
   /** null: there is no such object. */
   get<T>(path: string): Promise<T | null>;
   /** Returns the stored object; null: another client has written it since the version that `object` names. */
@@ -43,6 +45,7 @@ export function openKubernetes(environment: Environment, directory: string): Kub
   const { KUBERNETES_SERVICE_HOST: host = '', KUBERNETES_SERVICE_PORT: port = '443' } = environment;
   if (host === '' || !['token', 'ca.crt', 'namespace'].every((name) => existsSync(join(directory, name)))) return null;
   const read = (name: string): string => readFileSync(join(directory, name), 'utf8').trim();
+  let serverTimeMs = 0;
 
   async function send<T>(method: string, path: string, body: T | null, nothing: readonly number[]): Promise<T | null> {
     // The kubelet replaces the token from time to time.
@@ -57,6 +60,7 @@ export function openKubernetes(environment: Environment, directory: string): Kub
         sent.end(body === null ? undefined : JSON.stringify(body));
       });
       status = response.statusCode ?? 0;
+      serverTimeMs = Date.parse(response.headers.date ?? '') || Date.now();
       result = await json(response);
     } catch (thrown) {
       throw new QuorateError('UNREACHABLE', `Kubernetes at ${host}:${port} does not respond: ${messageOf(thrown)}`);
@@ -64,11 +68,14 @@ export function openKubernetes(environment: Environment, directory: string): Kub
     if (status === 200 || status === 201) return result as T;
     if (nothing.includes(status)) return null;
     const { message = 'no reason' } = (result ?? {}) as { readonly message?: string };
-    throw new ApiError(status, message, status === 401 && expiryMsOf(token) > Date.now());
+    throw new ApiError(status, message, status === 401 && expiryMsOf(token) > serverTimeMs);
   }
 
   return {
     namespace: read('namespace'),
+    get serverTimeMs() {
+      return serverTimeMs;
+    },
     get: (path) => send<never>('GET', path, null, [404]),
     // An object without a version is new. If it exists by now, Kubernetes calls the request invalid.
     put: (path, object) => send('PUT', path, object, [409, 422]),

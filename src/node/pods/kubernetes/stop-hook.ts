@@ -25,7 +25,7 @@ interface StatefulSet {
 
 /** Returns a check like `checkNode`, to be repeated until it says yes. */
 export function stopHook(
-  io: Pick<Host, 'err' | 'wallMs' | 'monotonicMs'>,
+  io: Pick<Host, 'err' | 'monotonicMs'>,
   { api, statefulSet, lease, pod }: StopHookOptions,
   checkNode: StopCheck,
 ): StopCheck {
@@ -36,7 +36,7 @@ export function stopHook(
     const set = await api.get<StatefulSet>(path);
     // All pods are stopping on purpose, and would only wait for each other.
     if (set === null || set.metadata.deletionTimestamp !== undefined || set.spec.replicas === 0) return null;
-    return (await check()) ?? checkInTurn(io, { api, lease, pod, owner: set.metadata }, check);
+    return (await check()) ?? checkInTurn({ api, lease, pod, owner: set.metadata }, check);
   };
   let failingSinceMs: number | null = null;
   let rejectedSinceMs: number | null = null;

@@ -7,10 +7,9 @@
  * 2. It then holds the lease for long enough that the next pod's check sees it stop.
  * 3. A pod that must wait takes no lease, so it never blocks the pod that it waits for.
  */
-import type { Host } from '../../../base/host.ts';
 import type { KubernetesApi, ObjectMetadata } from './kubernetes-api.ts';
 
-/** Invariant 2. It also covers the difference between the clocks of two machines. */
+/** Invariant 2. The API server's clock measures it. */
 export const LEASE_SECONDS = 30;
 
 interface Lease {
@@ -36,7 +35,7 @@ export interface Turn {
 export type StopCheck = () => Promise<string | null>;
 
 /** Like `check`, but a yes is this pod's alone. Call it when `check` has just said yes (invariant 3). */
-export async function checkInTurn(io: Pick<Host, 'wallMs'>, turn: Turn, check: StopCheck): Promise<string | null> {
+export async function checkInTurn(turn: Turn, check: StopCheck): Promise<string | null> {
   const { api, lease: name, pod, owner } = turn;
   const path = `/apis/coordination.k8s.io/v1/namespaces/${api.namespace}/leases/${encodeURIComponent(name)}`;
   const write = (metadata: ObjectMetadata): Promise<Lease | null> =>
@@ -50,13 +49,13 @@ export async function checkInTurn(io: Pick<Host, 'wallMs'>, turn: Turn, check: S
       // Kubernetes needs six digits for the fraction of a second.
       spec: {
         holderIdentity: pod,
-        renewTime: new Date(io.wallMs()).toISOString().replace('Z', '000Z'),
+        renewTime: new Date(api.serverTimeMs).toISOString().replace('Z', '000Z'),
         leaseDurationSeconds: LEASE_SECONDS,
       },
     });
   const found = await api.get<Lease>(path);
   const { holderIdentity: holder = pod, renewTime = '', leaseDurationSeconds = 0 } = found?.spec ?? {};
-  if (holder !== pod && io.wallMs() < Date.parse(renewTime) + 1_000 * leaseDurationSeconds)
+  if (holder !== pod && api.serverTimeMs < Date.parse(renewTime) + 1_000 * leaseDurationSeconds)
     return `it is the turn of ${holder}`;
   const taken = await write(found?.metadata ?? { name });
   const lost = 'it is the turn of another pod';

@@ -11,6 +11,7 @@ export class FakeKubernetes implements KubernetesApi {
   readonly objects = new Map<string, object>();
   /** Every request fails with this error. */
   failure: Error | null = null;
+  serverTimeMs = 1_700_000_000_000;
   #version = 0;
 
   async get<T>(path: string): Promise<T | null> {

@@ -11,7 +11,7 @@ const no: StopCheck = async () => 'it is needed';
 
 class World {
   readonly api = new FakeKubernetes();
-  nowMs = 1_700_000_000_000;
+  nowMs = 0;
   readonly printed: string[] = [];
 
   constructor() {
@@ -20,7 +20,7 @@ class World {
 
   hook(pod: string, check: StopCheck): StopCheck {
     const err = (text: string): void => void this.printed.push(text);
-    const io = { err, wallMs: () => this.nowMs, monotonicMs: () => this.nowMs };
+    const io = { err, monotonicMs: () => this.nowMs };
     return stopHook(io, { api: this.api, statefulSet: 's', lease: 'l', pod }, check);
   }
 }
@@ -34,9 +34,9 @@ test('lets only one of two pods stop that ask at the same time', async () => {
 test('holds the next pod back until the stop of the first one can be seen', async () => {
   const world = new World();
   expect(await world.hook('a', yes)()).toBeNull();
-  world.nowMs += LEASE_SECONDS * 1000 - 1;
+  world.api.serverTimeMs += LEASE_SECONDS * 1000 - 1;
   expect(await world.hook('b', yes)()).toBe('it is the turn of a');
-  world.nowMs += 1;
+  world.api.serverTimeMs += 1;
   expect(await world.hook('b', yes)()).toBeNull();
 });
 
@@ -49,7 +49,7 @@ test('does not count a yes if another pod has had the lease during the check', a
   const world = new World();
   const slow: StopCheck = async () => {
     if (!world.api.objects.has('leases/l')) return null;
-    world.nowMs += LEASE_SECONDS * 1000;
+    world.api.serverTimeMs += LEASE_SECONDS * 1000;
     expect(await world.hook('b', yes)()).toBeNull();
     return null;
   };
