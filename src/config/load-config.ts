@@ -7,6 +7,7 @@ import type { NodeId } from '../base/ids.ts';
 import { parseAddress } from './address.ts';
 import { configProblems } from './check-config.ts';
 import { controllerWarnings } from './check-controllers.ts';
+import { policyWarnings } from './check-policies.ts';
 import { type Config, type ControllerConfig, DEFAULT_CONFIG_FILE } from './config.ts';
 import { type ConfigSource, configError, pathText, problemLines, type WrittenConfig } from './config-problem.ts';
 import { overlayEnvironment } from './environment/environment-settings.ts';
@@ -211,7 +212,12 @@ function finish(written: WrittenConfig | KafkaConfig, text: string, host: HostEn
         client: withPaths(shape.security.client, base),
       },
     }),
-    warnings: problemLines(source, [...controllerWarnings(shape), ...(kafka?.warnings ?? []), ...overlaid.warnings]),
+    warnings: problemLines(source, [
+      ...controllerWarnings(shape),
+      ...policyWarnings(shape),
+      ...(kafka?.warnings ?? []),
+      ...overlaid.warnings,
+    ]),
     settings: (nodeId) => shownSettings(shape, source, nodeId),
   };
 }

@@ -8,6 +8,7 @@ import { LOG_LEVELS } from '../base/log.ts';
 import { isTopicPattern } from '../base/lossless-topics.ts';
 import type { Role } from '../base/roles.ts';
 import { SASL_MECHANISMS } from '../base/sasl.ts';
+import { namePatternOf } from '../base/settings/name-pattern.ts';
 import { didYouMean } from '../base/text/closest-name.ts';
 import { ADDRESS_ALLOWED, parseAddress } from './address.ts';
 import {
@@ -184,12 +185,7 @@ const TOPICS_ALLOWED = 'a list of topic names, each of which may end with *';
 const SETTING_NAMES_ALLOWED = 'a list of names of settings, such as min.insync.replicas';
 
 function isRegExp(source: string): boolean {
-  try {
-    return new RegExp(source).source !== '';
-  } catch (thrown) {
-    if (thrown instanceof SyntaxError) return false;
-    throw thrown;
-  }
+  return namePatternOf(source) !== null;
 }
 
 function controllerEntry(kind: FileKind) {
@@ -229,7 +225,9 @@ function clusterFile(kind: FileKind) {
     policies: optionalSection({
       ...declared('policies'),
       topicNamePattern: text(PATTERN_ALLOWED).refine(isRegExp, PATTERN_ALLOWED).nullable().default(null),
-      fixedSettings: z.array(text(SETTING_NAMES_ALLOWED), SETTING_NAMES_ALLOWED).default([]),
+      fixedSettings: z
+        .array(text(SETTING_NAMES_ALLOWED).regex(/^[\w.-]+$/, SETTING_NAMES_ALLOWED), SETTING_NAMES_ALLOWED)
+        .default([]),
       protectedTopics: z.array(text(TOPICS_ALLOWED).refine(isTopicPattern, TOPICS_ALLOWED), TOPICS_ALLOWED).default([]),
     }),
     healing: optionalSection(declared('healing')),

@@ -2,7 +2,9 @@
  * An operator's rules for topics and configs. The controller enforces them for every client. They replace Kafka's
  * `create.topic.policy.class.name` and `alter.config.policy.class.name`.
  */
+import { must } from '../../base/assert.ts';
 import { type Failure, failure } from '../../base/error.ts';
+import { namePatternOf } from '../../base/settings/name-pattern.ts';
 import { TOPICS_OF_BROKERS } from '../../base/settings/protected-topics.ts';
 
 export interface Policies {
@@ -34,7 +36,7 @@ export function isTopicOfBrokers(name: string): boolean {
 /** Returns why a topic must not be created with this name, or null. Compiles the pattern once for many names. */
 export function topicNamePolicy({ topicNamePattern: pattern }: Policies): (name: string) => Failure | null {
   if (pattern === null) return () => null;
-  const whole = new RegExp(`^(?:${pattern})$`);
+  const whole = must(namePatternOf(pattern), 'the configuration has a valid pattern');
   return (name) =>
     whole.test(name)
       ? null

@@ -96,6 +96,14 @@ describe('settings as quorate.PATH', () => {
     });
   });
 
+  test('refuses a policy that can match nothing, and warns of one that probably does not', () => {
+    expect(() => read(['quorate.policies.fixedSettings=retention.ms # ours'])).toThrow('a list of names of settings');
+    expect(() => read(['quorate.policies.topicNamePattern=\\\\p{IsLatin}+'])).toThrow('topicNamePattern');
+    expect(read(['quorate.policies.protectedTopics=payments-.*']).warnings).toEqual([
+      expect.stringContaining("did you mean 'payments-*'?"),
+    ]);
+  });
+
   test('names the key and the line of an invalid value', () => {
     expect(() => read(['quorate.healing.enabled=yes'])).toThrow(/:7:25 quorate\.healing\.enabled: .*true or false/);
     expect(() => read(['quorate.healing.delayMs=30m'])).toThrow(/:7:25 quorate\.healing\.delayMs: .*from 100 to/);
