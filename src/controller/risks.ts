@@ -18,6 +18,6 @@ export function refusal(risk: Risk, harm: string): Failure {
 /** Tells the client to set a config of the cluster for the time of its request. */
 export function wayOut(name: string, value: string): string {
   const own = `quorate configs alter --broker-defaults --add-config ${name}=${value}`;
-  const kafkas = 'with kafka-configs: --entity-type brokers --entity-default';
+  const kafkas = 'with kafka-configs 4.0 or later: --entity-type brokers --entity-default';
   return `To do it all the same, first run \`${own}\` (${kafkas}), and delete that config afterwards`;
 }

@@ -12,7 +12,8 @@ import type { DestructiveCommand, Loss } from './commands/previews.ts';
 import type { TopicSelector } from './commands/topics.ts';
 
 export const TIERED = 'remote.storage.enable';
-const RETENTION_CONFIG = /^(log\.)?(retention\.(ms|bytes)|cleanup\.policy)$/;
+const RETENTION_CONFIG =
+  /^(log\.)?(retention\.(ms|bytes)|cleanup\.policy)$|^(log\.cleaner\.)?(min\.compaction\.lag|delete\.retention)\.ms$/;
 /** Further names are only counted. */
 const MAX_TOPICS = 20;
 const MAX_ACLS = 100;

@@ -22,6 +22,7 @@ export const FILE_DEFAULT_NAMES: readonly string[] = [
   'log.remote.copy.lag.ms',
   'log.remote.copy.lag.bytes',
   'log.cleanup.policy',
+  'log.cleaner.delete.retention.ms',
   'log.cleaner.min.compaction.lag.ms',
   'log.cleaner.max.compaction.lag.ms',
 ];

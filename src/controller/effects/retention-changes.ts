@@ -18,9 +18,16 @@ import type { DefaultsInFile, FileDefaults } from '../configs/file-defaults.ts';
 import { TOPIC_CONFIGS } from '../configs/topic-configs.ts';
 import { wholeNumber } from '../configs/topic-conflicts.ts';
 
-/** The configs of topics that decide which messages are deleted. */
-const RETENTION_CONFIGS = ['retention.ms', 'retention.bytes', 'cleanup.policy'] as const;
-export type RetentionConfig = (typeof RETENTION_CONFIGS)[number];
+/** The configs of topics that decide which messages are deleted, each with the cleanup policy under which it does. */
+const POLICY_OF = {
+  'retention.ms': 'delete',
+  'retention.bytes': 'delete',
+  'min.compaction.lag.ms': 'compact',
+  'delete.retention.ms': 'compact',
+  'cleanup.policy': null,
+} as const;
+export type RetentionConfig = keyof typeof POLICY_OF;
+const RETENTION_CONFIGS = Object.keys(POLICY_OF) as readonly RetentionConfig[];
 
 /** The value of a retention without a limit. */
 export const UNLIMITED = '-1';
@@ -128,11 +135,16 @@ export class RetentionChanges {
     return (this.#stored('before', 'TOPIC', topic, config) ?? this.#stored('after', 'TOPIC', topic, config)) !== null;
   }
 
-  /** Whether a broker may apply the topic's retention afterwards. It ignores that of a topic that is only compacted. */
-  appliesRetention(topic: string): boolean {
-    const own = this.#stored('after', 'TOPIC', topic, 'cleanup.policy');
-    const policies = own === null ? this.#defaultsOf('cleanup.policy').map(({ after }) => after) : [own];
-    return policies.some((policy) => policy === null || itemsOf(policy).includes('delete'));
+  /** Whether a broker may apply this config of the topic afterwards. It ignores those of another cleanup policy. */
+  applies(topic: string, config: RetentionConfig): boolean {
+    const [needed, own] = [POLICY_OF[config], this.#stored('after', 'TOPIC', topic, 'cleanup.policy')];
+    const policies = own === null ? this.defaults('cleanup.policy') : [own];
+    return needed === null || policies.some((policy) => itemsOf(policy).includes(needed));
+  }
+
+  /** The brokers' values afterwards, for a topic without its own. One that is not known is Kafka's default. */
+  defaults(config: RetentionConfig): readonly string[] {
+    return this.#defaultsOf(config).map(({ after }) => after ?? kafkaDefaultOf(config));
   }
 
   #changeOf(topic: string, config: RetentionConfig): RetentionChange | null {

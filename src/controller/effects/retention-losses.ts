@@ -12,6 +12,8 @@ const TOPICS_PER_STEP = 1_000;
 const TITLES: Readonly<Record<RetentionConfig, string>> = {
   'retention.ms': 'retention',
   'retention.bytes': 'retention per partition',
+  'min.compaction.lag.ms': 'time before compaction',
+  'delete.retention.ms': 'retention of tombstones',
   'cleanup.policy': 'cleanup policy',
 };
 
@@ -30,7 +32,7 @@ export function* retentionLosses(
     const reached: string[] = [];
     for (const { name } of topics.all()) {
       if (++seen % TOPICS_PER_STEP === 0) yield;
-      if (!changes.hasOwn(name, change.config) && isApplied(changes, name, change)) reached.push(name);
+      if (!changes.hasOwn(name, change.config) && changes.applies(name, change.config)) reached.push(name);
       if (reached.length > MAX_TOPICS) break;
     }
     if (reached.length === 0) continue;
@@ -44,7 +46,9 @@ export function* retentionLosses(
 export function ownLosses(changes: RetentionChanges, topic: string): readonly string[] {
   return changes
     .ofTopic(topic)
-    .filter((change) => changes.hasOwn(topic, change.config) && mayDelete(change) && isApplied(changes, topic, change))
+    .filter(
+      (change) => changes.hasOwn(topic, change.config) && mayDelete(change) && changes.applies(topic, change.config),
+    )
     .map((change) => changeText(`${TITLES[change.config]} of ${topic}`, change));
 }
 
@@ -60,10 +64,6 @@ function mayDelete({ config, after, isShorter, assumed }: RetentionChange): bool
   );
 }
 
-function isApplied(changes: RetentionChanges, topic: string, { config }: RetentionChange): boolean {
-  return config === 'cleanup.policy' || changes.appliesRetention(topic);
-}
-
 function defaultText(change: RetentionChange): string {
   return changeText(`default ${TITLES[change.config]}`, change);
 }
@@ -72,7 +72,7 @@ function changeText(what: string, { config, before, after, brokerId, assumed }: 
   const isTooClose = valueText(config, before) === valueText(config, after) && before !== after;
   const shown = (side: 'before' | 'after', value: string): string => {
     if (assumed === side) return "the unknown value in the brokers' files";
-    return isTooClose ? `${value} ${config === 'retention.ms' ? 'ms' : 'bytes'}` : valueText(config, value);
+    return isTooClose ? `${value} ${config === 'retention.bytes' ? 'bytes' : 'ms'}` : valueText(config, value);
   };
   const where = brokerId === null ? '' : ` on broker ${brokerId}`;
   return `${what}${where}: ${shown('before', before)} to ${shown('after', after)}`;

@@ -1,5 +1,6 @@
 /**
- * Refuses what would delete a protected topic, shorten its retention or change its cleanup policy.
+ * Refuses what would delete a protected topic or its messages: a shorter retention, earlier compaction, another cleanup
+ * policy, or unclean elections.
  *
  * Invariants:
  * 1. The patterns from before a request count, so no request both lifts a protection and uses that.
@@ -7,7 +8,7 @@
  * 3. A change that may be harmful is refused, if a default in the brokers' files is not known.
  * 4. A refusal names only a topic that the client has named.
  * 5. After any request, a topic that was protected exists, and has the same cleanup policy on every broker. If that
- *    policy deletes messages, its retention is at least as long as before.
+ *    policy deletes or compacts messages, it keeps them for at least as long as before.
  */
 import { type Failure, failure } from '../../base/error.ts';
 import { LOSSLESS_TOPICS } from '../../base/lossless-topics.ts';
@@ -23,6 +24,7 @@ import type { ConfigRecord } from '../../metadata/records.ts';
 import type { ConfigResource, TopicSelector } from '../../schema/commands/commands.ts';
 import { TIERED } from '../../schema/loss-text.ts';
 import { itemsOf } from '../configs/config-types.ts';
+import { UNCLEAN_LEADER_ELECTION } from '../configs/replication-rules.ts';
 import type { ControllerContext } from '../context.ts';
 import {
   type ConfigWrite,
@@ -78,11 +80,33 @@ export class TopicProtection {
         `topic '${resourceName}' is protected, and ${TIERED}=false would delete its remote data`,
         resourceName,
       );
+    const unclean = all.find(({ name }) => name === UNCLEAN_LEADER_ELECTION);
+    const refusal = unclean === undefined ? null : this.#uncleanProblem(unclean);
+    if (refusal !== null) return refusal;
     const writes = all.filter(concernsRetention);
     if (writes.length === 0) return null;
     const problem = isOfTopic ? this.#topicProblem(resourceName, writes) : this.#defaultsProblem(writes);
     if (problem === null) (isOfTopic ? this.#ofTopics : this.#ofBrokers).push(...writes);
     return problem;
+  }
+
+  /** An unclean election cuts off the messages that the new leader lacks. */
+  #uncleanProblem({ resourceType, resourceName, name, value }: ConfigWrite): Failure | null {
+    const { state, options } = this.#context;
+    const ownOf = (topic: string): string | null => state.configs.valueOf('TOPIC', topic, name);
+    const inFile = String(options.uncleanLeaderElection);
+    const ofAll = state.configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, name) ?? inFile;
+    const isOn = (text: string): boolean => text.trim().toLowerCase() === 'true';
+    const harm = `${name}=true lets a leader cut off its messages`;
+    if (resourceType === 'TOPIC') {
+      const turnsOn = isOn(value ?? ofAll) && !isOn(ownOf(resourceName) ?? ofAll);
+      return turnsOn ? violation(`topic '${resourceName}' is protected, and ${harm}`, resourceName) : null;
+    }
+    const isForAll = resourceType === 'BROKER' && resourceName === DEFAULT_BROKER_RESOURCE;
+    if (!isForAll || !isOn(value ?? inFile) || isOn(ofAll)) return null;
+    const usesDefault = (topic: string): boolean => isProtected(this.#protection, topic) && ownOf(topic) === null;
+    if (![...state.topics.all()].some((topic) => usesDefault(topic.name))) return null;
+    return violation(`a protected topic uses this default, and ${harm}. First give each its own ${name}`, "'*'");
   }
 
   #topicProblem(topic: string, writes: readonly ConfigWrite[]): Failure | null {
@@ -115,9 +139,7 @@ export function droppedProtection({ resourceType }: ConfigResource, leftOut: rea
 }
 
 function harmTo(topic: string, changes: RetentionChanges): RetentionChange | null {
-  const counts = ({ config }: RetentionChange): boolean =>
-    config === 'cleanup.policy' || changes.appliesRetention(topic);
-  return changes.ofTopic(topic).find((change) => mayHarm(change) && counts(change)) ?? null;
+  return changes.ofTopic(topic).find((change) => mayHarm(change) && changes.applies(topic, change.config)) ?? null;
 }
 
 function mayHarm({ config, isShorter, assumed, after }: RetentionChange): boolean {

@@ -116,5 +116,6 @@ describe("a brokers' default", () => {
 
 test('a retention does not apply to a topic that is only compacted', () => {
   const changes = new RetentionChanges(cluster(), [ofTopic('orders', 'cleanup.policy', 'compact')]);
-  expect([changes.appliesRetention('orders'), changes.appliesRetention('logs')]).toEqual([false, true]);
+  expect(['orders', 'logs'].map((topic) => changes.applies(topic, 'retention.ms'))).toEqual([false, true]);
+  expect(['orders', 'logs'].map((topic) => changes.applies(topic, 'delete.retention.ms'))).toEqual([true, false]);
 });

@@ -156,3 +156,18 @@ test("allows only an unlimited retention while the default in the brokers' files
   ]);
   expect(alter(world, [PAY, { 'retention.ms': '-1' }])).toEqual(['done']);
 });
+
+test.each(['min.compaction.lag.ms', 'delete.retention.ms'])('keeps the history of a compacted topic: %s', (name) => {
+  const world = cluster({ 'cleanup.policy': 'compact', [name]: days(30) }, 'kafka');
+  const results = [days(1), null, days(60)].flatMap((value) => alter(world, [PAY, { [name]: value }]));
+  expect(results).toEqual([expect.stringContaining('is protected'), expect.stringContaining('is protected'), 'done']);
+});
+
+test('turns on no unclean elections for a protected topic, by its own config or by the default', () => {
+  const [world, name] = [cluster(), 'unclean.leader.election.enable'];
+  expect(alter(world, [PAY, { [name]: 'true' }])).toEqual([expect.stringContaining('cut off its messages')]);
+  expect(alter(world, [ALL_BROKERS, { [name]: 'true' }])).toEqual([expect.stringContaining('give each its own')]);
+  expect(alter(world, [PAY, { [name]: 'false' }])).toEqual(['done']);
+  expect(alter(world, [ALL_BROKERS, { [name]: 'true' }])).toEqual(['done']);
+  expect(alter(world, [PAY, { [name]: null }])).toEqual([expect.stringContaining('cut off its messages')]);
+});
