@@ -1,6 +1,8 @@
 /** Reads the batches in the files of a Kafka controller. */
+import { stateError } from '../../base/common-errors.ts';
 import { caught, QuorateError } from '../../base/error.ts';
 import type { Offset, OffsetAndEpoch } from '../../base/ids.ts';
+import { withAsciiDigits } from '../../base/text/digits.ts';
 import { ChunkedFile } from '../../engine/storage/chunked-file.ts';
 import type { DiskReader } from '../../engine/storage/disk.ts';
 import { LOG_DIRECTORY, segmentBaseOffset, segmentPath, snapshotIdOf } from '../../engine/storage/layout.ts';
@@ -31,7 +33,18 @@ export function readBesideKafka<T>(read: () => T): T {
 
 /** The base offsets of the segments, ascending. */
 export function segmentBases(disk: DiskReader): Offset[] {
-  return disk.list(LOG_DIRECTORY).flatMap((name) => segmentBaseOffset(name) ?? []);
+  return kafkaLogFiles(disk).flatMap((name) => segmentBaseOffset(name) ?? []);
+}
+
+/** The names in the folder of Kafka's metadata log. Throws STORAGE_STATE if one has foreign digits. */
+export function kafkaLogFiles(disk: DiskReader): readonly string[] {
+  const names = disk.list(LOG_DIRECTORY);
+  const foreign = names.find((name) => /\.(log|checkpoint)$/.test(name) && withAsciiDigits(name) !== name);
+  if (foreign === undefined) return names;
+  const what = `Kafka has named ${LOG_DIRECTORY}/${foreign} with the digits of its locale, and Quorate reads only 0 to 9 there`;
+  const wayOut =
+    'Stop Kafka, rename its numbered files in all folders with the digits 0 to 9, and add -Duser.language.format=en to KAFKA_OPTS';
+  throw stateError(`${what}. ${wayOut}`);
 }
 
 /** The index of the segment in which the log from offset `from` on begins. */
@@ -44,7 +57,7 @@ export function firstSegmentFor(bases: readonly number[], from: number): number 
 
 /** null: there is no snapshot. */
 export function newestSnapshotId(disk: DiskReader): OffsetAndEpoch | null {
-  const ids = disk.list(LOG_DIRECTORY).flatMap((name) => snapshotIdOf(name) ?? []);
+  const ids = kafkaLogFiles(disk).flatMap((name) => snapshotIdOf(name) ?? []);
   return ids.sort((a, b) => a.offset - b.offset).at(-1) ?? null;
 }
 

@@ -28,7 +28,7 @@ import { convertWholeBatch } from '../../net/kafka/log/stored-batch.ts';
 import type { Voter } from '../../raft/membership/voters.ts';
 import { decodeBatch, readBatchHeader } from '../../schema/bytes/batch.ts';
 import { SnapshotEncoder } from '../../schema/bytes/snapshot.ts';
-import { batchesOf } from '../follower/kafka-log.ts';
+import { batchesOf, kafkaLogFiles } from '../follower/kafka-log.ts';
 import { MISSED_ELECTIONS } from './kafka-adoption.ts';
 
 /** Id of the snapshot that `kafka-storage format` writes if the voters are in the log. */
@@ -49,7 +49,7 @@ export interface MetadataForKafka {
 export function newKafkaDirectory(disk: Disk): MetaProperties {
   const properties = loadMetaProperties(disk);
   if (properties === null) throw stateError('it has no meta.properties: format it with kafka-storage first');
-  const used = disk.list(LOG_DIRECTORY).filter((name) => {
+  const used = kafkaLogFiles(disk).filter((name) => {
     const id = snapshotIdOf(name);
     return segmentBaseOffset(name) !== null || (id !== null && id.offset > 0);
   });

@@ -14,7 +14,14 @@ import { LOG_DIRECTORY, segmentBaseOffset, snapshotIdOf, snapshotPath } from '..
 import { isMadeHere } from '../../engine/storage/meta-properties.ts';
 import { subReader } from '../../engine/storage/sub-disk.ts';
 import { votersOf } from '../../net/kafka/log/checked-batch.ts';
-import { BROKER_COPY_FOLDER, batchesOf, checkNoGap, logBatches, newestSnapshotId } from '../follower/kafka-log.ts';
+import {
+  BROKER_COPY_FOLDER,
+  batchesOf,
+  checkNoGap,
+  kafkaLogFiles,
+  logBatches,
+  newestSnapshotId,
+} from '../follower/kafka-log.ts';
 import { KafkaReplayer, type ReplayedLog } from '../follower/kafka-replayer.ts';
 import { levelObstacles } from '../verdict.ts';
 
@@ -48,7 +55,7 @@ export function readKafkaLog(directory: DiskReader, mayBeNew = false): KafkaMeta
     throw stateError(`${what}: to save its metadata, use quorate snapshot save`);
   }
   const disk = logDiskOf(directory);
-  if (!mayBeNew && !disk.list(LOG_DIRECTORY).some((name) => (snapshotIdOf(name) ?? segmentBaseOffset(name)) !== null))
+  if (!mayBeNew && !kafkaLogFiles(disk).some((name) => (snapshotIdOf(name) ?? segmentBaseOffset(name)) !== null))
     throw stateError(`it has no metadata in ${LOG_DIRECTORY}: is it the directory of a controller?`);
   const replayer = replaySnapshot(disk, logBatches(disk).next().done === true);
   for (const batch of logBatches(disk)) replayer.batch(batch);

@@ -62,6 +62,12 @@ function replayOf(records: readonly MetadataRecord[]): MetadataState {
 }
 
 describe("metadata in a Kafka controller's directory", () => {
+  test('is refused with a way out if Kafka has named its segments with Arabic digits', () => {
+    const disk = directory();
+    write(disk, `${LOG}/${'\u0660'.repeat(20)}.log`, batches([LEVEL], 0));
+    expect(() => readKafkaMetadata(disk)).toThrow(/digits of its locale.*-Duser.language.format=en/);
+  });
+
   test('reads the same state from two segments, with a snapshot at any offset or without one', () => {
     const places = fc.nat(1000);
     fc.assert(
