@@ -21,7 +21,7 @@ import type { SweepRule, SweepStep } from './sweep.ts';
 export function handOverRule(context: ControllerContext): SweepRule {
   const { state, sessions } = context;
   const { partitions } = state;
-  const isWanted: RowTest = (row, acceptable) =>
+  const isWanted: SweepTest = (row, acceptable) =>
     isDemoted(state, partitions.leaderOf(row)) &&
     sessions.get(acceptable.successorOf(row, acceptable.isDemoted))?.heard === true; // invariant 1
   const isNeeded = (): boolean => {
@@ -39,7 +39,7 @@ export function preferredRule(
   mayLead: (brokerId: number, nowMs: number) => boolean,
 ): SweepRule {
   const { partitions } = context.state;
-  const isWanted: RowTest = (row, acceptable, nowMs) => {
+  const isWanted: SweepTest = (row, acceptable, nowMs) => {
     const leader = partitions.leaderOf(row);
     const preferred = partitions.replicaAt(row, 0);
     if (leader === preferred || context.sickness.isSidelined(leader)) return false; // invariant 3
@@ -68,7 +68,7 @@ export function leftoverPauseRule(context: ControllerContext): SweepRule {
   return { ...rule, isNeeded: () => context.state.partitions.leaderless > 0 };
 }
 
-function leaderlessRule({ state, options }: ControllerContext, select: RowTest): SweepRule {
+function leaderlessRule({ state, options }: ControllerContext, select: SweepTest): SweepRule {
   const { partitions } = state;
   const scan = ({ fromRow, nowMs, out }: SweepStep): ScanStep => {
     if (partitions.leaderless === 0) return { found: 0, nextRow: partitions.rowEnd };
@@ -81,12 +81,12 @@ function leaderlessRule({ state, options }: ControllerContext, select: RowTest):
   return { election: 'ONLINE', awaitsBrokers: false, scan };
 }
 
-type RowTest = (row: number, acceptable: AcceptableReplicas, nowMs: number) => boolean;
+type SweepTest = (row: number, acceptable: AcceptableReplicas, nowMs: number) => boolean;
 
 /** Searches the busy topics, and then all rows. `chargedAt`: the broker whose budget an election uses. */
 function busyFirst(
   { state, options, sickness, busyTopics }: ControllerContext,
-  select: RowTest,
+  select: SweepTest,
   chargedAt: (row: number) => number,
 ): Pick<SweepRule, 'firstRows' | 'scan'> {
   const { partitions } = state;
