@@ -300,6 +300,7 @@ export type {
 } from './schema/commands/commands.ts';
 export type { ConfigCheck, ConfigCheckState } from './schema/commands/configs.ts';
 export type { DirectorySpace, DiskSpace } from './schema/commands/disk-space.ts';
+export type { RestoredPartition, UncheckedTopic } from './schema/commands/kept-topics.ts';
 export type { CheckTerms, NodeRun, OutdatedNode, StartCheck } from './schema/commands/node-run.ts';
 export type { RackRemedy, RackRisk } from './schema/commands/rack-risk.ts';
 export type {
@@ -315,11 +316,14 @@ export type {
   KeptTaskResult,
   LastTransaction,
   OpenTransaction,
+  ProducerHistory,
   SettleOrder,
   StagedLog,
   StagedTopic,
   StageOrder,
+  TopicReaders,
   TransactionEnd,
+  TransactionRun,
 } from './schema/commands/reports/kept-reports.ts';
 export type {
   ComparedLog,

@@ -10,6 +10,7 @@ import { configTrial } from './config-trial.ts';
 import { commitOffsets, groupObstacles } from './group-offsets.ts';
 import { hostedReplicas, logEnds } from './replica-reader.ts';
 import { RunningQueries } from './running-queries.ts';
+import { servedLogs } from './served-logs.ts';
 import { diskReports, disks, diskTotals, replicaSizes } from './size-reader.ts';
 
 const READERS = {
@@ -23,6 +24,7 @@ const READERS = {
   diskTotals,
   groupObstacles,
   commitOffsets,
+  servedLogs,
 };
 
 export type BrokerQuery = keyof typeof READERS;

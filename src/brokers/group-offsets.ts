@@ -22,6 +22,8 @@ export interface GroupOffsets {
   readonly topic: string;
   /** By group id. */
   readonly groups: ReadonlyMap<string, readonly GroupOffset[]>;
+  /** An earlier command has restored the topic, so a group may have gone on since. */
+  readonly isRepeated?: boolean;
 }
 
 /** `running`: the group has members, and Kafka lets only those commit. `later`: another try may work. */
@@ -55,10 +57,10 @@ export async function groupObstacles(
   });
 }
 
-/** An offset that a group has already stays as it is, so a second call never sets a group back. */
+/** Reads the offsets back afterwards. One that a group has already stays as it is, so no call sets a group back. */
 export async function commitOffsets(
   brokers: BrokerConnections,
-  { topic, groups }: GroupOffsets,
+  { topic, groups, isRepeated = false }: GroupOffsets,
 ): Promise<GroupObstacles> {
   const [found] = await brokers.all((broker) =>
     broker.request('FindCoordinator', { coordinatorKeys: [...groups.keys()] }),
@@ -68,14 +70,34 @@ export async function commitOffsets(
     const { nodeId = -1, errorCode = ERROR_NUMBERS.NONE } = coordinators.get(groupId) ?? {};
     const broker = brokers.byId(nodeId);
     if (broker === undefined) return obstacleOf([errorCode, ERRORS.noCoordinator]);
-    const partitionIndexes = offsets.map(({ partition }) => partition);
-    const fetched = await broker.request('OffsetFetch', { groupId, topics: [{ name: topic, partitionIndexes }] });
-    const partitions = fetched.topics.flatMap((each) => each.partitions);
-    const obstacle = obstacleOf([fetched, ...partitions].map((each) => each.errorCode));
-    const committed = new Set(partitions.flatMap((each) => (each.committedOffset < 0 ? [] : each.partitionIndex)));
-    const missing = offsets.filter(({ partition }) => !committed.has(partition));
-    return obstacle ?? (missing.length === 0 ? null : obstacleOf(await commit(broker, groupId, topic, missing)));
+    const before = await fetchOffsets(broker, groupId, topic, offsets);
+    if ('kind' in before) return before;
+    const missing = offsets.filter(({ partition }) => !before.has(partition));
+    const obstacle = missing.length === 0 ? null : obstacleOf(await commit(broker, groupId, topic, missing));
+    const after = obstacle ?? (await fetchOffsets(broker, groupId, topic, offsets));
+    if ('kind' in after) return after;
+    const wrong = (isRepeated ? missing : offsets).find(({ partition, offset }) => after.get(partition) !== offset);
+    if (wrong === undefined) return null;
+    const found = after.get(wrong.partition) ?? 'none';
+    return { kind: 'failed', error: `its offset in partition ${wrong.partition} is ${found}, not ${wrong.offset}` };
   });
+}
+
+/** By partition. Those without an offset are left out. */
+async function fetchOffsets(
+  broker: BrokerConnection,
+  groupId: string,
+  name: string,
+  wanted: readonly GroupOffset[],
+): Promise<ReadonlyMap<number, number> | GroupObstacle> {
+  const partitionIndexes = wanted.map(({ partition }) => partition);
+  const fetched = await broker.request('OffsetFetch', { groupId, topics: [{ name, partitionIndexes }] });
+  const partitions = fetched.topics.flatMap((each) => each.partitions);
+  const committed = partitions.filter(({ committedOffset }) => committedOffset >= 0);
+  return (
+    obstacleOf([fetched, ...partitions].map((each) => each.errorCode)) ??
+    new Map(committed.map(({ partitionIndex, committedOffset }) => [partitionIndex, committedOffset]))
+  );
 }
 
 async function obstaclesOf(

@@ -11,8 +11,8 @@ import type { HostedReplica } from './core/restore-guard.ts';
 import { describeLogDirs } from './size-reader.ts';
 
 /** With this replica id and this timestamp, ListOffsets returns the end of the log from any replica. */
-const DEBUGGING_REPLICA = -2;
-const LATEST = -1;
+export const DEBUGGING_REPLICA = -2;
+export const LATEST = -1;
 const BEYOND_THE_END = Number.MAX_SAFE_INTEGER;
 
 /** One result for each partition. */

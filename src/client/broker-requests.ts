@@ -6,6 +6,7 @@ import type { BrokerQueries, BrokerQuery, QueryArguments, QueryResult } from '..
 import type { Credentials } from '../brokers/choose-login.ts';
 import type { ConfigQuery, ConfigReport } from '../brokers/config-reader.ts';
 import type { GroupObstacles, GroupOffsets } from '../brokers/group-offsets.ts';
+import type { ServedLog, ServedLogsQuery } from '../brokers/served-logs.ts';
 import { BOOTSTRAP_SERVER } from '../config/config.ts';
 import { ENVIRONMENT } from '../config/environment/environment-source.ts';
 import { thisMachine } from '../config/host-environment.ts';
@@ -91,6 +92,15 @@ export type GroupRequests = (
 export function groupRequests(io: BrokerClientAccess, admin: Admin, options: BrokerQueryOptions): GroupRequests {
   return async (query, offsets) =>
     request(io, options, await kafkaBrokers(admin, options), 'Read on the groups', query, offsets);
+}
+
+/** A text in place of the list: why the brokers cannot be asked. */
+export type LogRequests = (query: ServedLogsQuery) => Promise<readonly (ServedLog | string)[] | string>;
+
+/** Asks the brokers that are active at each call. */
+export function logRequests(io: BrokerClientAccess, admin: Admin, options: BrokerQueryOptions): LogRequests {
+  return async (query) =>
+    request(io, options, await kafkaBrokers(admin, options), 'Describe on the topic', 'servedLogs', query);
 }
 
 /** `right`: what the login needs for this query. */

@@ -192,9 +192,17 @@ export class ControllerCore {
     return this.#lasting.brokerClients;
   }
 
-  /** Call it just before each record of the log is applied, whether or not this controller is active. */
-  beforeApplying(record: MetadataRecord, appendTimeMs: number): void {
-    if (record.kind === 'RemoveTopic') this.#lasting.deletions.note(record.topicId, appendTimeMs);
+  /**
+   * Call it just before each record of the log is applied, whether or not this controller is active. The wall clock in
+   * `now` is that of the record's batch.
+   */
+  beforeApplying(record: MetadataRecord, offset: number, now: Now): void {
+    if (record.kind === 'RemoveTopic') this.#lasting.deletions.note(record.topicId, offset, now);
+  }
+
+  /** By broker id. Empty while this controller is not active. */
+  keptBytes(): ReadonlyMap<number, number> {
+    return this.#context.kept.bytesByBroker();
   }
 
   keptNames(): readonly string[] {

@@ -6,6 +6,7 @@
 import type { BrokerRegistration } from '../metadata/brokers.ts';
 import type { ReadonlyState } from '../metadata/readonly-state.ts';
 import type { PartitionRecord } from '../metadata/records.ts';
+import type { Topic } from '../metadata/topics.ts';
 import type { DiskTotals } from '../planner/broker-space.ts';
 import type { ReportNodeCommand, Sickness } from '../schema/commands/commands.ts';
 import type { OutdatedNode } from '../schema/commands/node-run.ts';
@@ -71,8 +72,8 @@ export interface RunsView {
 
 /** The deleted topics whose files the nodes keep. */
 export interface KeptView {
-  /** How long topics of these sizes are kept if one request deletes them now; 0: some of them are not kept at all. */
-  keptForMs(partitionCounts: readonly number[]): number;
+  /** How long these topics are kept if one request deletes them now; 0: some partitions may not be kept at all. */
+  keptForMs(topics: readonly Topic[], nowMs: number): number;
 }
 
 /** Healing waits while a client moves replicas. */

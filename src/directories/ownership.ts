@@ -15,7 +15,7 @@ const { R_OK, W_OK, X_OK, S_IWGRP, S_IWOTH } = constants;
 /** A directory may also have the files of other programs. Only these are the node's. */
 const METADATA_FOLDER = /^(__cluster_metadata-\d|kafka|quorate|incomplete|audit)$/;
 const PARTITION_FOLDER = /-\d+$/;
-const WRITTEN_FILE = /^(\.lock|\d{20}\.(log|index|timeindex))$/;
+const WRITTEN_FILE = /^(\.lock|\p{Nd}{20}\.(log|index|timeindex))$/u;
 const READ_FILE = /^(meta\.properties|quorum-state|.+[.-]checkpoint)$/;
 
 interface Owned {

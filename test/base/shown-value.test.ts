@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { isSecretConfig } from '../../src/base/secret-configs.ts';
-import { isHarmless, shownName, shownValue } from '../../src/base/settings/shown-value.ts';
+import { isHarmless, isSecretValue, shownName, shownValue } from '../../src/base/settings/shown-value.ts';
 import { KAFKA_KEYS, OWN_SETTINGS } from '../../src/config/kafka/kafka-keys.ts';
 import { BROKER_CONFIGS } from '../../src/controller/configs/broker-configs.ts';
 import { TOPIC_CONFIGS } from '../../src/controller/configs/topic-configs.ts';
@@ -31,4 +31,16 @@ test("shows Java's options one by one", () => {
 test('hides a name that may be a part of a password', () => {
   const names = ['listeners', 'my.key', 'MY_KEY', 'hunter2', 'ssl.key.passwordhunter2'];
   expect(names.map(shownName)).toEqual(['listeners', 'my.key', 'MY_KEY', '(hidden)', 'ssl.key.passw…']);
+});
+
+test.each([
+  ['TOPIC', 'retention.ms', '1000', false],
+  ['TOPIC', 'app.owner', 'team=billing', false],
+  ['TOPIC', 'app.db.password', 'a', true],
+  ['TOPIC', 'app.source', 'https://user:a@db/', true],
+  ['BROKER', 'com.example.sink', 'a', true],
+  ['BROKER', 'quorate.protected.topics', 'orders', false],
+  ['GROUP', 'consumer.session.timeout.ms', '50000', false],
+])('a stored config of a %s, %s=%s, is secret: %s', (resourceType, name, value, isSecret) => {
+  expect(isSecretValue(resourceType, name, value)).toBe(isSecret);
 });

@@ -1,12 +1,15 @@
 /** `topics restore` says what will be missing before it starts, and accepts nothing else. */
 
 import { expect, test } from 'vitest';
+import { must } from '../../src/base/assert.ts';
+import { QuorateError } from '../../src/base/error.ts';
 import { ONE_UUID } from '../../src/base/uuid.ts';
-import type { GroupObstacle, GroupOffsets } from '../../src/brokers/group-offsets.ts';
+import type { GroupObstacle } from '../../src/brokers/group-offsets.ts';
+import type { ServedLog } from '../../src/brokers/served-logs.ts';
 import type { CliIo } from '../../src/cli/cli-io.ts';
 import type { Command, Replies } from '../../src/schema/commands/commands.ts';
 import type { RestoreTopicCommand, RestoreTopicReply } from '../../src/schema/commands/kept-topics.ts';
-import { startKafkaBroker } from '../controller/requests.ts';
+import { createTopics, startKafkaBroker, topic } from '../controller/requests.ts';
 import { activeWorld } from '../controller/world.ts';
 import { FakeAdmin, runOn, TOPIC_ID } from './fake-admin.ts';
 import { type RunEnvironment, run } from './run-in-process.ts';
@@ -24,11 +27,17 @@ const OFFSETS = ['billing', 'shipping'].map((groupId) => ({
   committedMs: 1,
 }));
 const GAP = 'partition 1 may lack acknowledged messages';
+const KEPT_PARTITION = { partition: 0, startOffset: 3, endOffset: 10, lastEpoch: 5, isExpiring: false };
+
+function codeOf(gap: string): string {
+  return `code:${gap.length}`;
+}
 
 class KafkaCluster extends WorldAdmin {
   constructor(reply: (command: RestoreTopicCommand) => RestoreTopicReply) {
     super(activeWorld());
     startKafkaBroker(this.world, 1);
+    createTopics(this.world, [topic('orders', { replicationFactor: 1 })]);
     this.replies.RestoreTopic = reply;
   }
 
@@ -43,28 +52,37 @@ interface Cluster {
   readonly gaps?: readonly [readonly string[], readonly string[]];
   /** Of the group `billing`: in the plan, and at each commit. */
   readonly obstacles?: readonly (GroupObstacle | null)[];
+  /** What broker 1 has of partition 0. An error: the brokers cannot be asked. */
+  readonly served?: Partial<ServedLog> | QuorateError;
 }
 
-async function restore(flags: string, { gaps = [[], []], obstacles = [] }: Cluster, environment: RunEnvironment = {}) {
-  let [isCreated, requests] = [false, 0];
-  const reply = ({ validateOnly, acceptedGaps }: RestoreTopicCommand): RestoreTopicReply => {
+async function restore(flags: string, cluster: Cluster, environment: RunEnvironment = {}) {
+  const { gaps = [[], []], obstacles = [], served = {} } = cluster;
+  let [isCreated, isReleased, requests] = [false, false, 0];
+  const reply = ({ validateOnly, acceptedGaps, checkedTopicId }: RestoreTopicCommand): RestoreTopicReply => {
     const current = gaps[validateOnly ? 0 : 1];
-    isCreated = !validateOnly && current.every((gap) => acceptedGaps.includes(gap));
-    const stage = isCreated ? 'CREATED' : 'PLANNED';
+    isCreated = !validateOnly && current.every((gap) => acceptedGaps.includes(codeOf(gap)));
+    isReleased = checkedTopicId !== undefined;
+    const open = isCreated ? [] : current;
+    const topicId = must(admin.world.state.topics.byName('orders'), 'it was created').id;
     return {
       kind: 'RestoreTopic',
-      stage,
+      stage: isCreated ? 'CREATED' : 'PLANNED',
       waitsFor: null,
       topic: TOPIC,
-      gaps: isCreated ? [] : current,
+      gaps: open,
+      gapCodes: open.map(codeOf),
       offsets: OFFSETS,
+      unchecked: isCreated ? { topicId, partitions: [KEPT_PARTITION] } : null,
     };
   };
-  const ask = async (_login: unknown, _query: string, _offsets: GroupOffsets): Promise<unknown> => {
+  const ask = async (_login: unknown, query: string): Promise<unknown> => {
+    if (query === 'servedLogs' && served instanceof QuorateError) throw served;
+    if (query === 'servedLogs') return [{ startOffset: 3, startEpoch: 4, endOffset: 12, ...served }];
     const obstacle = obstacles[requests++] ?? null;
     return new Map(obstacle === null ? [] : [['billing', obstacle]]);
   };
-  const admin = new KafkaCluster(reply);
+  const admin: KafkaCluster = new KafkaCluster(reply);
   const args = [
     'topics',
     'restore',
@@ -75,14 +93,16 @@ async function restore(flags: string, { gaps = [[], []], obstacles = [] }: Clust
     '127.0.0.1:19091',
   ];
   const openBrokers = (async () => ({ ask })) as CliIo['openBrokers'];
-  const outcome = await run(args, { ...environment, openAdmin: async () => admin, openBrokers });
-  return { ...outcome, isCreated };
+  let seconds = 0;
+  const clock = { monotonicMs: () => 1_000 * seconds, onPause: () => void seconds++ };
+  const outcome = await run(args, { ...clock, ...environment, openAdmin: async () => admin, openBrokers });
+  return { ...outcome, isCreated, isReleased };
 }
 
 test('a restore that lacks nothing asks nothing, and waits for a coordinator', async () => {
   const outcome = await restore('', { obstacles: [null, { kind: 'later', error: 'it has no working coordinator' }] });
   expect(outcome).toEqual({
-    ...{ exitCode: 0, err: '', isCreated: true },
+    ...{ exitCode: 0, err: '', isCreated: true, isReleased: true },
     out: 'Topic orders (deleted at 2023-11-14T22:13:20Z, 3 partitions) is restored as orders.\nGroups billing, shipping got their offsets back.\n',
   });
 });
@@ -113,7 +133,26 @@ test('the command fails if a group misses its offsets although the plan has prom
     exitCode: 5,
     out: expect.stringContaining('run the same command again'),
     isCreated: true,
+    isReleased: false,
   });
+});
+
+test.for([
+  [{ endOffset: 0 }, 'ends at offset 0, not at 10'],
+  [{ startOffset: 4 }, 'starts at offset 4, not at 3'],
+  [{ startEpoch: 6 }, 'has new messages in place of the old ones'],
+] as const)('a restore fails, and keeps the files, if a broker serves %j', async ([served, difference]) => {
+  const { err, ...outcome } = await restore('', { served });
+  expect(outcome).toEqual({ exitCode: 5, out: '', isCreated: true, isReleased: false });
+  expect(err.replace(/\s+/g, ' ')).toContain(`partition 0 on broker 1 ${difference}. The kept files are still there`);
+});
+
+test('a restore that cannot be checked needs a yes, keeps the files, and does not call the topic restored', async () => {
+  const served = new QuorateError('TOPIC_AUTHORIZATION_FAILED', 'no');
+  const err = expect.stringContaining('The result cannot be checked');
+  expect(await restore('', { served })).toMatchObject({ exitCode: 5, err, isCreated: false });
+  const out = expect.stringContaining('was created again as orders, but not checked');
+  expect(await restore('--yes', { served })).toMatchObject({ exitCode: 0, err, out, isReleased: false });
 });
 
 test('the list marks what a node still keeps of a topic that was restored', async () => {

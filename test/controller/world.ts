@@ -38,6 +38,7 @@ export class World {
   /** null: nobody asks the brokers for the defaults in their files. */
   fileDefaults: FileDefaults | null = null;
   nowMs = 0;
+  wallErrorMs = 0;
   endOffset = 0;
   /** For how long a broker that is not active may keep partitions. */
   maxDepartureMs = 0;
@@ -68,7 +69,7 @@ export class World {
   }
 
   get now(): Now {
-    return { monotonicMs: this.nowMs, wallMs: 1_700_000_000_000 + this.nowMs };
+    return { monotonicMs: this.nowMs, wallMs: 1_700_000_000_000 + this.nowMs + this.wallErrorMs };
   }
 
   activate(): readonly (readonly MetadataRecord[])[] {
@@ -123,7 +124,7 @@ export class World {
   write(batch: readonly MetadataRecord[]): void {
     if (totalOffsetSpan(batch) > this.options.maxBatchOffsets) throw new Error('a batch is too large');
     for (const record of batch) {
-      this.controller.beforeApplying(record, this.now.wallMs);
+      this.controller.beforeApplying(record, this.endOffset, this.now);
       this.state.apply(record, this.endOffset);
       this.endOffset += totalOffsetSpan([record]);
     }

@@ -72,7 +72,7 @@ function ChangeDialog({
     const shown = {
       ...draft,
       ...(result.plan && { planId: result.plan.id }),
-      ...(result.lacks && { acceptedLacks: result.lacks }),
+      ...(result.lackCodes && { acceptedLacks: result.lackCodes }),
     };
     setStep(dryRun && result.isNeedless !== true ? { kind: 'tried', draft: shown, result } : { kind: 'done', result });
   };

@@ -3,6 +3,7 @@
  * say that it holds a secret. So a value is hidden unless it is known to be harmless.
  */
 import { HIDDEN, isSecretConfig } from '../secret-configs.ts';
+import { isApplicationConfig } from './application-prefix.ts';
 import { HARMLESS_KEYS } from './harmless-keys.ts';
 import { HARMLESS_VARIABLES, isKnownJavaOption, OPTION_VARIABLES } from './harmless-variables.ts';
 import { isLikeKey, shownKey } from './key-names.ts';
@@ -15,6 +16,7 @@ const FOREIGN_PART = /[=@?#\n]/;
 /** Those signs are usual in the values of these keys. */
 const KEY_WITH_SIGNS = /^(super\.users|controller\.quorum\.voters)$|(\.rules|Pattern)$/;
 const URL_OR_NEXT_LINE = /:\/\/|\.[a-z][\w-]*\s*=|\n/i;
+const LOGIN_OR_QUERY = /:\/\/[^\s/]*@|:\/\/\S*\?/;
 /** Java keeps blanks between quotes. */
 const OPTION = /(?:"[^"]*"?|'[^']*'?|[^\s"'])+/g;
 const OPTION_NAME = /^-(D[\w.-]+|XX:\w+|javaagent:[^=]+\.jar)=/;
@@ -45,6 +47,20 @@ export function isHarmless(name: string, value: string): boolean {
   if (isKnownKey(key) || HARMLESS_VARIABLES.has(name))
     return !(KEY_WITH_SIGNS.test(key) ? URL_OR_NEXT_LINE : FOREIGN_PART).test(value);
   return key.startsWith('quorate.') && !isSecretConfig(key) && NUMBER_OR_SWITCH.test(value);
+}
+
+/**
+ * The rule for a config that is stored in the metadata, wherever it is shown. Quorate and applications choose
+ * their own names, so those are taken at their word. Only known names can be stored for groups and client metrics.
+ */
+export function isSecretValue(resourceType: string, name: string, value: string): boolean {
+  if (resourceType !== 'BROKER' && resourceType !== 'TOPIC') return isSecretConfig(name);
+  const isOwn = isApplicationConfig(name) || name.startsWith('quorate.');
+  return isOwn ? isSecretConfig(name) || LOGIN_OR_QUERY.test(value) : !isHarmless(name, value);
+}
+
+export function shownStoredValue(resourceType: string, name: string, value: string): string {
+  return isSecretValue(resourceType, name, value) ? HIDDEN : value;
 }
 
 /** Whether the key is known to hold no secret, also behind the prefix of a listener. */

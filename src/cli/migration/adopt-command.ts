@@ -8,7 +8,7 @@ import { runningPid, type Target, targetOf } from '../../migration/adoption/adop
 import { prepareAdoption } from '../../migration/adoption/prepare-adoption.ts';
 import { prepareHandBack } from '../../migration/adoption/prepare-hand-back.ts';
 import { differencesAround } from '../../migration/differences.ts';
-import { countKeptTopics, removeKeptFiles } from '../../node/broker-data/kept/kept-files.ts';
+import { countKeptTopics, keptFilesIn, removeKeptFiles } from '../../node/broker-data/kept/kept-files.ts';
 import { requireStartable } from '../../node/checks/check-node.ts';
 import { hasPlugins } from '../../node/checks/check-plugins.ts';
 import { type ConfiguredNode, type NodeBroker, readConfiguredNode } from '../../node/configured-node.ts';
@@ -49,7 +49,7 @@ async function run(context: CliContext, options: AdoptCommandOptions, named?: st
   const config = named ?? options.config;
   const configured = readConfiguredNode(context.io, config === undefined ? options : { ...options, config });
   if (options.status === true) return showMigrationStatus(context, options, configured);
-  if (options.back === true && configured.controller === null && countKeptTopics(configured.broker.dirs) > 0)
+  if (options.back === true && configured.controller === null && hasKeptFiles(configured.broker))
     return clearBroker(context, options, configured.broker);
   refuseChangedDirectories(configured);
   const step = options.back === true ? handBack : adopt;
@@ -95,7 +95,8 @@ async function handBack(io: CliIo, options: AdoptCommandOptions, configured: Con
   await confirmStep(io, options, report);
   const leftOut = await prepared.carryOut();
   // Kafka would never remove them.
-  removeKeptFiles(target.broker?.dirs ?? []);
+  for (const error of removeKeptFiles(target.broker?.dirs ?? []))
+    io.err(`warning: a kept file stays, and can be removed by hand: ${error}\n`);
   return handBackReport(prepared, target, { dryRun, leftOut });
 }
 
@@ -107,6 +108,10 @@ function withKeptTopics(report: StepReport, dirs: readonly string[]): StepReport
   return { ...report, consequences, lines: [...report.lines, removal] };
 }
 
+function hasKeptFiles({ dirs }: NodeBroker): boolean {
+  return dirs.some((dir) => keptFilesIn(dir).length > 0);
+}
+
 /** A node without a controller has nothing to hand back, but it may keep deleted topics. */
 async function clearBroker({ io, print }: CliContext, options: AdoptCommandOptions, broker: NodeBroker): Promise<void> {
   const [keptTopics, dryRun] = [countKeptTopics(broker.dirs), options.dryRun === true];
@@ -115,7 +120,8 @@ async function clearBroker({ io, print }: CliContext, options: AdoptCommandOptio
     if (brokerHolder(broker) !== null)
       throw stateError(`the broker is running: stop this node first, to remove ${files}`);
     await confirm(io, options, `${files} will be removed`, keptTopics === 0);
-    removeKeptFiles(broker.dirs);
+    const [error] = removeKeptFiles(broker.dirs);
+    if (error !== undefined) throw stateError(`not all kept files could be removed: ${error}. Remove the rest by hand`);
   }
   print({ keptTopics, dryRun }, () => [
     `${dryRun ? 'Would remove' : 'Removed'} ${files}. A broker needs nothing else.`,

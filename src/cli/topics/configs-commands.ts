@@ -4,7 +4,7 @@
 
 import { usageError } from '../../base/common-errors.ts';
 import { succeeded, throwFailure } from '../../base/error.ts';
-import { isSecretConfig } from '../../base/secret-configs.ts';
+import { isSecretValue } from '../../base/settings/shown-value.ts';
 import type { Admin } from '../../client/admin.ts';
 import type { ConfigDescription, ConfigResource, DescribeConfigsReply } from '../../schema/commands/commands.ts';
 import type { Query } from '../../schema/commands/query.ts';
@@ -119,7 +119,9 @@ async function alter({ io, print }: CliContext, options: OptionsOf<typeof ALTER>
   const whose =
     name === '' ? 'default config for brokers in the cluster' : `config for ${ENTITY_TYPES[type].singular} ${name}`;
   const done = dryRun ? `The ${whose} can be updated.` : `Completed updating ${whose}.`;
-  const shown = added.map((config) => (isSecretConfig(config.name) ? { ...config, value: null } : config));
+  const shown = added.map((config) =>
+    isSecretValue(resource.resourceType, config.name, config.value ?? '') ? { ...config, value: null } : config,
+  );
   print({ ...resource, added: shown, deleted, dryRun }, () => [done]);
 }
 

@@ -7,10 +7,11 @@ import { shellWord } from '../../base/text/shell-word.ts';
 import { textTable } from '../../base/text/text-table.ts';
 import { timeText } from '../../base/text/time-text.ts';
 import { parseUuid, uuidProblem } from '../../base/uuid.ts';
-import { groupRequests } from '../../client/broker-requests.ts';
+import { groupRequests, logRequests } from '../../client/broker-requests.ts';
 import { groupLines, restoredLines } from '../../client/kept/group-lines.ts';
 import { type KeptSelector, listKept, purgeKept } from '../../client/kept/kept-topics.ts';
 import { carryOutRestore, planRestore, type RestorePlan } from '../../client/kept/restore-topic.ts';
+import { failureText, outcomeText, uncheckedLines } from '../../client/kept/result-texts.ts';
 import type { WaitingHost } from '../../client/kept/waiting.ts';
 import type { KeptTopic } from '../../schema/commands/kept-topics.ts';
 import type { CliContext } from '../cli-context.ts';
@@ -30,6 +31,7 @@ const RESTORE = [
   DELETED,
   TOPIC_ID,
   option('--as <name>', 'the name of the restored topic (default: its old name)'),
+  option('--retention-ms <ms>', 'its retention.ms, or -1 for no limit (default: its old value)'),
   DRY_RUN,
   BROKER_COMMAND_CONFIG,
 ] as const;
@@ -79,11 +81,13 @@ function keptTable(topics: readonly KeptTopic[]): string[] {
 async function restore({ io, print }: CliContext, options: OptionsOf<typeof RESTORE>): Promise<void> {
   const selector = selectorOf(options);
   await withAdmin(io, options, async (admin) => {
-    const access = { host: hostOf(io), admin, groups: groupRequests(io, admin, options) };
-    const plan = await planRestore(access, selector, options.as ?? selector.name);
-    const { topic, newName, gaps } = plan;
-    const data = { topic: topic.name, topicId: topic.topicId, restoredAs: newName, gaps };
-    const lacks = [...gaps.map(sentence), ...groupLines(plan.groups, 'will not get')];
+    const brokers = { groups: groupRequests(io, admin, options), logs: logRequests(io, admin, options) };
+    const access = { host: hostOf(io), admin, ...brokers };
+    const { as: newName = selector.name, retentionMs } = options;
+    const plan = await planRestore(access, { ...selector, newName, ...(retentionMs !== undefined && { retentionMs }) });
+    const { topic, gaps, gapCodes } = plan;
+    const data = { topic: topic.name, topicId: topic.topicId, restoredAs: newName, gaps, gapCodes };
+    const lacks = [...gaps.map(sentence), ...groupLines(plan.groups, 'will not get'), ...uncheckedLines(plan)];
     if (options.dryRun === true) {
       const lines = [
         `${headOf(plan)} can be restored as ${newName}.`,
@@ -93,22 +97,20 @@ async function restore({ io, print }: CliContext, options: OptionsOf<typeof REST
       return print({ ...data, groups: plan.groups, dryRun: true }, () => lines);
     }
     if (lacks.length > 0 && !plan.exists) await acceptLacks(io, options, lacks);
-    const groups = await carryOutRestore(access, plan);
-    const first = plan.exists
-      ? `${headOf(plan)} was restored as ${newName} before.`
-      : `${headOf(plan)} is restored as ${newName}.`;
+    const result = await carryOutRestore(access, plan);
+    const { groups, missedGroups } = result;
+    const failure = failureText(plan, result);
+    if (failure !== null) throw stateError(failure);
     const missed = groupLines(groups, 'did not get');
     const again =
       missed.length === 0
         ? []
         : ['Correct that, and run the same command again. It then only sets the missing offsets.'];
-    print({ ...data, groups, dryRun: false }, () => [first, ...restoredLines(groups, 'got'), ...missed, ...again]);
-    const known = new Set(
-      plan.exists ? [] : plan.groups.flatMap(({ groupId, problem }) => (problem === null ? [] : groupId)),
-    );
-    const surprises = groups.filter(({ groupId, problem }) => problem !== null && !known.has(groupId));
-    if (surprises.length > 0)
-      throw stateError(`the topic is restored, but not the offsets of ${counted(surprises.length, 'group')}`);
+    const first = `${headOf(plan)} ${outcomeText(plan, result)}.`;
+    const outcome = { ...data, groups, isChecked: result.whyUnchecked === null, dryRun: false };
+    print(outcome, () => [first, ...restoredLines(groups, 'got'), ...missed, ...again]);
+    if (missedGroups > 0)
+      throw stateError(`the topic is restored, but not the offsets of ${counted(missedGroups, 'group')}`);
   });
 }
 

@@ -1,5 +1,6 @@
 /** Topics as text in the format of Kafka's topics tool, and as data. */
 
+import { HIDDEN } from '../../base/secret-configs.ts';
 import type { MinIsr } from '../../client/minimums/partition-minimums.ts';
 import { isMoving } from '../../client/partitions/described-partitions.ts';
 import type { PartitionDescription, TopicDescription } from '../../schema/commands/commands.ts';
@@ -37,7 +38,9 @@ export function topicLines(
 
 function headerLine(topic: TopicDescription): string {
   const first = topic.partitions[0];
-  const configs = topic.configs.map(({ name, value }) => `${name}=${value}`).join(',');
+  const configs = topic.areConfigsHidden
+    ? HIDDEN
+    : topic.configs.map(({ name, value }) => `${name}=${value}`).join(',');
   return [
     `Topic: ${topic.name}`,
     `TopicId: ${topic.topicId}`,
@@ -78,6 +81,7 @@ export function topicData(topic: TopicDescription, partitions: readonly Partitio
     topic: topic.name,
     topicId: topic.topicId,
     configs: Object.fromEntries(topic.configs.map(({ name, value }) => [name, value])),
+    ...(topic.areConfigsHidden && { areConfigsHidden: true }),
     partitions,
   };
 }

@@ -171,7 +171,7 @@ async function describe({ io, print }: CliContext, options: DescribeOptions): Pr
   await withAdmin(io, options, async (admin) => {
     const topics = (await describedTopics(io, admin, options))
       .filter(({ name }) => !isHidden(name, options))
-      .filter(({ configs }) => filter !== 'topicsWithOverrides' || configs.length > 0);
+      .filter((topic) => filter !== 'topicsWithOverrides' || topic.configs.length > 0 || topic.areConfigsHidden);
     const needsMinIsr = filter === 'underMinIsrPartitions' || filter === 'atMinIsrPartitions';
     const { minIsr, warnings } = await findMinIsr(defaultsRequests(io, admin, options), needsMinIsr ? topics : []);
     for (const warning of warnings) io.err(`warning: ${warning}\n`);

@@ -1,13 +1,15 @@
 /** Finds the min.insync.replicas of the partitions of described topics. */
+import { firstNames } from '../../base/text/sentences.ts';
 import { defaultMinimums, MIN_INSYNC_REPLICAS, minIsrOf } from '../../metadata/min-isr.ts';
 import type { TopicDescription } from '../../schema/commands/commands.ts';
 import type { FindDefaults, FoundDefaults } from './find-minimums.ts';
 
-type Topic = Pick<TopicDescription, 'name' | 'configs'>;
+type Topic = Pick<TopicDescription, 'name' | 'configs' | 'areConfigsHidden'>;
 
 /** The minimum for a partition of the topic that this broker leads. */
 export type MinIsr = (topic: Topic, leader: number) => number;
 
+const MAX_NAMED = 10;
 const NOT_NEEDED: FoundDefaults = { defaults: defaultMinimums([], 1), warnings: [] };
 
 /** Asks nobody if each topic has a value of its own. */
@@ -17,7 +19,12 @@ export async function findMinIsr(
 ): Promise<{ readonly minIsr: MinIsr; readonly warnings: readonly string[] }> {
   const plain = topics.find((topic) => ownValue(topic) === null);
   const { defaults, warnings } = plain === undefined ? NOT_NEEDED : await findDefaults(plain.name);
-  return { minIsr: (topic, leader) => minIsrOf(ownValue(topic), defaults, leader), warnings };
+  const hidden = topics.filter(({ areConfigsHidden }) => areConfigsHidden).map(({ name }) => name);
+  const assumed = `you lack the right DescribeConfigs on ${firstNames(hidden, MAX_NAMED)}, so the default ${MIN_INSYNC_REPLICAS} is assumed`;
+  return {
+    minIsr: (topic, leader) => minIsrOf(ownValue(topic), defaults, leader),
+    warnings: hidden.length === 0 ? warnings : [...warnings, assumed],
+  };
 }
 
 function ownValue({ configs }: Topic): number | null {

@@ -115,11 +115,15 @@ export class AclRights implements Rights {
 
   visibleTopics(kind: Command['kind']): ((topic: string) => boolean) | null {
     if (!listsTopics(kind) || this.isController()) return null;
-    if (!this.allows(DESCRIBE_CLUSTER)) return (topic) => this.allows(onTopic('DESCRIBE', topic));
+    if (!this.allows(DESCRIBE_CLUSTER)) return this.topicsWith('DESCRIBE');
     const { principal, host } = this.#client;
     const attempt = { principal: principal.name ?? '', host, operation: 'DESCRIBE', resourceType: 'TOPIC' } as const;
     if (!hasAclForAnyResource(this.#state.acls.index, attempt, 'DENY')) return null;
     return (topic) => this.aclVerdict(onTopic('DESCRIBE', topic)) !== 'DENY';
+  }
+
+  topicsWith(operation: Need['operation']): (topic: string) => boolean {
+    return (topic) => this.allows(onTopic(operation, topic));
   }
 
   ruleAgainst(denial: Omit<Denial, 'rule'>): string {

@@ -5,16 +5,16 @@
  * 1. An item of a command is run only if the client has every need that the command declares for it on this state.
  * 2. A refusal names nothing that the client has not named. Without the right to describe a topic, the refusal is the
  *    same whether or not that topic exists.
- * 3. A reply names only topics that the client may describe.
+ * 3. A reply names only topics that the client may describe, and has their configs only if it may describe those.
  */
 
 import { type Failure, failure } from '../../base/error.ts';
-import { type Command, declarationOf } from '../../schema/commands/commands.ts';
+import { type Command, type DescribeTopicsCommand, declarationOf, type Reply } from '../../schema/commands/commands.ts';
 import { type Need, onCluster, onTopics } from '../../schema/commands/needs.ts';
 import { type AllowedPart, allowedPart, codeOf, divided, wholeOf } from './allowed-part.ts';
 import { refusalOfForwarder } from './authorize-request.ts';
 import type { AccessState, Client } from './client.ts';
-import { type Sight, withoutHidden } from './hidden-topics.ts';
+import { withoutHidden, withoutHiddenConfigs } from './hidden-topics.ts';
 import { denialsOf, denialText, LOGIN_ENDED, type Rights, refuse } from './rights.ts';
 import { rightsOf } from './rights-of.ts';
 import { missingRoleFor, wrongBroker } from './role-rights.ts';
@@ -34,13 +34,20 @@ export function authorizeCommand(client: Client, state: AccessState, command: Co
     rights.retry ??
     refuse(client, command.kind, denialText(client, rights, first), denialsOf(client, rights, command.kind, denied));
 
+  const { topics } = state;
   const parts = divided(command);
   const deniedAsWhole = deniedOf(parts?.rest ?? command);
   if (deniedAsWhole[0] !== undefined) return refuseFor(deniedAsWhole, deniedAsWhole[0]);
   // A command that names its topics has a verdict on each. An explanation of a broker can also name others.
   const maySee = parts === null || command.kind === 'Explain' ? rights.visibleTopics(command.kind) : null;
-  const hiding = (part: AllowedPart): AllowedPart =>
-    maySee === null ? part : withHiding(part, { maySee, topics: state.topics });
+  const maySeeConfigs =
+    command.kind === 'DescribeTopics' && command.ignoresConfigs !== true
+      ? rights.topicsWith('DESCRIBE_CONFIGS', () => describedNames(command, state))
+      : null;
+  const hiding = (whole: AllowedPart): AllowedPart => {
+    const part = maySee === null ? whole : withFilter(whole, (reply) => withoutHidden(reply, { maySee, topics }));
+    return maySeeConfigs === null ? part : withFilter(part, (reply) => withoutHiddenConfigs(reply, maySeeConfigs));
+  };
   if (parts === null) return rights.retry ?? hiding(wholeOf(command));
 
   const denied = deniedOf(command);
@@ -54,12 +61,17 @@ export function authorizeCommand(client: Client, state: AccessState, command: Co
   return rights.retry ?? hiding(allowedPart(command, items, verdicts));
 }
 
-function withHiding({ command, completion }: AllowedPart, sight: Sight): AllowedPart {
+function describedNames(command: DescribeTopicsCommand, { topics }: AccessState): readonly string[] {
+  if (command.topics === null) return Array.from(topics.all(), ({ name }) => name);
+  return onTopics('DESCRIBE', command.topics, topics).flatMap(({ resourceName }) => resourceName ?? []);
+}
+
+function withFilter({ command, completion }: AllowedPart, filter: <R extends Reply>(reply: R) => R): AllowedPart {
   return {
     command,
     completion: () => {
       const complete = completion();
-      return (reply, isLast) => complete(withoutHidden(reply, sight), isLast);
+      return (reply, isLast) => complete(filter(reply), isLast);
     },
   };
 }

@@ -84,6 +84,14 @@ export function withoutHidden<R extends Reply>(reply: R, sight: Sight): R {
   return (filter?.(reply, sight) ?? reply) as R;
 }
 
+export function withoutHiddenConfigs<R extends Reply>(reply: R, maySeeConfigs: Sight['maySee']): R {
+  if (reply.kind !== 'DescribeTopics') return reply;
+  const topics = reply.topics.map((topic) =>
+    isFailure(topic) || maySeeConfigs(topic.name) ? topic : { ...topic, configs: [], areConfigsHidden: true },
+  );
+  return { ...reply, topics };
+}
+
 /** Replaces the names of hidden topics in all sentences of a value, such as the reasons why a broker is sick. */
 export function withoutHiddenNames<T>(value: T, { maySee, topics }: Sight): T {
   return withTexts(value, (text) =>

@@ -58,14 +58,14 @@ export class PluginRights implements Rights {
   }
 
   visibleTopics(kind: Command['kind']): ((topic: string) => boolean) | null {
-    if (kind === 'ListKeptTopics') return this.#visibleAmong(this.#state.keptNames?.() ?? []);
+    if (kind === 'ListKeptTopics') return this.topicsWith('DESCRIBE', () => this.#state.keptNames?.() ?? []);
     if (kind !== 'ListTopics' && kind !== 'DescribeTopics' && kind !== 'PreviewChange') return null;
-    return this.#visibleAmong(Array.from(this.#state.topics.all(), ({ name }) => name));
+    return this.topicsWith('DESCRIBE', () => Array.from(this.#state.topics.all(), ({ name }) => name));
   }
 
-  #visibleAmong(names: readonly string[]): (topic: string) => boolean {
-    const visible = new Set(names.filter((name) => this.allowsQuietly(onTopic('DESCRIBE', name))));
-    return (name) => visible.has(name);
+  topicsWith(operation: Need['operation'], names: () => Iterable<string>): (topic: string) => boolean {
+    const allowed = new Set([...names()].filter((name) => this.allowsQuietly(onTopic(operation, name))));
+    return (name) => allowed.has(name);
   }
 
   ruleAgainst(): string {

@@ -19,6 +19,8 @@ export interface Rights {
   relevant(needs: readonly Need[]): readonly Need[];
   /** Which topics the reply to a command may list; null: all. */
   visibleTopics(kind: Command['kind']): ((topic: string) => boolean) | null;
+  /** On which topics the client has this right. `names` are those that the result will be asked about. */
+  topicsWith(operation: Need['operation'], names: () => Iterable<string>): (topic: string) => boolean;
   /** The rule that denies a need, for the log. */
   ruleAgainst(denial: Omit<Denial, 'rule'>): string;
 }

@@ -5,8 +5,7 @@
 
 import { assertNever } from '../../base/assert.ts';
 import { isSecretConfig } from '../../base/secret-configs.ts';
-import { isApplicationConfig } from '../../base/settings/application-prefix.ts';
-import { isHarmless } from '../../base/settings/shown-value.ts';
+import { isHarmless, isSecretValue } from '../../base/settings/shown-value.ts';
 import { sortedByKey } from '../../base/text/text-order.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
 import { MIN_INSYNC_REPLICAS } from '../../metadata/min-isr.ts';
@@ -113,16 +112,21 @@ function topicConfigs(context: Context, topic: string, names: Names): ConfigDesc
   const sorted = others.length === 0 ? wanted : sortedByKey(wanted);
   return sorted.map(([name, { values, defaultValue, brokerConfig } = UNKNOWN]) => {
     const source = brokerConfig ?? name;
-    const isOwn = isApplicationConfig(name) && brokers.clusterKind() !== 'kafka' && !isSecretConfig(name);
-    const isUnknown = others.includes(name) && !FORMER_TOPIC_CONFIGS.has(name) && !isOwn;
+    const own = configs.valueOf('TOPIC', topic, name);
+    const isSensitive = own !== null && isSecretOfTopic(brokers, name, own);
     const dynamic = brokerConfig === null ? null : configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, brokerConfig);
-    return described(name, values.type, isUnknown, [
-      { name, value: configs.valueOf('TOPIC', topic, name), source: 'DYNAMIC_TOPIC_CONFIG' },
+    return described(name, values.type, isSensitive, [
+      { name, value: own, source: 'DYNAMIC_TOPIC_CONFIG' },
       { name: source, value: dynamic, source: 'DYNAMIC_DEFAULT_BROKER_CONFIG' },
       { name: source, value: ownFile(context, name), source: 'STATIC_BROKER_CONFIG' },
       { name: source, value: defaultValue, source: 'DEFAULT_CONFIG' },
     ]);
   });
+}
+
+/** Kafka's brokers hide every config that they do not know, also one of the application. */
+export function isSecretOfTopic(brokers: Context['state']['brokers'], name: string, value: string): boolean {
+  return brokers.clusterKind() === 'kafka' ? !isHarmless(name, value) : isSecretValue('TOPIC', name, value);
 }
 
 /** The value in this controller's configuration, for configs that the controller itself uses; null: Kafka's default. */

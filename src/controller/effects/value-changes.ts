@@ -6,14 +6,12 @@
  * 1. No secret leaves this file.
  * 2. The work is proportional to the command and its records. No other topic is looked at.
  */
-import { HIDDEN, isSecretConfig } from '../../base/secret-configs.ts';
-import { isHarmless } from '../../base/settings/shown-value.ts';
+import { shownStoredValue } from '../../base/settings/shown-value.ts';
 import { entityKey } from '../../metadata/entity-tables.ts';
 import type { MetadataRecord } from '../../metadata/records.ts';
 import type { Acl, QuotaEntity } from '../../metadata/security/security-records.ts';
 import type { ValueChange } from '../../schema/audit.ts';
 import type { Command, ConfigResource } from '../../schema/commands/commands.ts';
-import { CONFIG_DEFINITIONS } from '../configs/config-resources.ts';
 import type { Decision } from '../context.ts';
 import type { Outcome, Steps } from '../outcome.ts';
 import { featureLosses } from './feature-losses.ts';
@@ -152,12 +150,9 @@ export class ValueChanges {
   }
 }
 
-/** Invariant 1. A broker's plug-in may have a secret under any name, so only values known to be harmless are shown. */
+/** Invariant 1. */
 function shown({ resourceType, name }: ConfigWrite, value: string | null): string | null {
-  if (value === null) return null;
-  if (isSecretConfig(name)) return HIDDEN;
-  const isKnown = resourceType === 'BROKER' ? isHarmless(name, value) : CONFIG_DEFINITIONS[resourceType].has(name);
-  return isKnown ? value : HIDDEN;
+  return value === null ? null : shownStoredValue(resourceType, name, value);
 }
 
 /** A request may name the parts of an entity in any order. */

@@ -510,9 +510,9 @@ export class ActiveController {
     let payload: Uint8Array;
     try {
       let at = baseOffset as number;
-      const wallMs = clock.wallMs();
+      const now = { monotonicMs: clock.monotonicMs(), wallMs: clock.wallMs() };
       for (const record of applies ? records : []) {
-        this.#controller.beforeApplying(record, wallMs);
+        this.#controller.beforeApplying(record, at, now);
         state.apply(record, at);
         at += offsetSpan(record);
       }

@@ -308,15 +308,15 @@ export class Driver implements ControllerService {
     };
   }
 
-  /** Empty unless this is the active controller. */
-  sickBrokers(): readonly Sickness[] {
-    return this.#machine.controller.sickBrokers();
-  }
-
-  /** The free space of Kafka's brokers, by id. Only the active controller has it. */
-  diskSpaces(): ReadonlyMap<number, DiskSpace> {
-    const { clock } = this.#ports;
-    return this.#machine.controller.diskSpaces({ monotonicMs: clock.monotonicMs(), wallMs: clock.wallMs() });
+  /** What the nodes have reported about their brokers. Only the active controller has it. */
+  brokerReports(): {
+    readonly sickBrokers: readonly Sickness[];
+    readonly diskSpaces: ReadonlyMap<number, DiskSpace>;
+    readonly keptBytes: ReadonlyMap<number, number>;
+  } {
+    const [{ controller }, { clock }] = [this.#machine, this.#ports];
+    const diskSpaces = controller.diskSpaces({ monotonicMs: clock.monotonicMs(), wallMs: clock.wallMs() });
+    return { sickBrokers: controller.sickBrokers(), diskSpaces, keptBytes: controller.keptBytes() };
   }
 
   listeners(): readonly ListenerVerdict[] {

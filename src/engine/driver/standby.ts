@@ -129,8 +129,9 @@ export class Standby {
     const state = this.#state;
     const startOffset = state.openTransactionOffset ?? batch.baseOffset;
     let at = batch.baseOffset as number;
+    const now = { monotonicMs: this.#context.clock.monotonicMs(), wallMs: batch.appendTimeMs };
     for (const record of batch.records) {
-      this.#controller.beforeApplying(record, batch.appendTimeMs);
+      this.#controller.beforeApplying(record, at, now);
       state.apply(record, at);
       at += offsetSpan(record);
     }

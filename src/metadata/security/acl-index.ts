@@ -13,12 +13,12 @@ class OwnAcls {
   readonly prefixLengths: Map<number, number> = new Map();
 }
 
-export type ReadonlyAclIndex = Pick<AclIndex, 'about' | 'find' | 'hasAny' | 'of' | 'size'>;
+export type ReadonlyAclIndex = Pick<AclIndex, 'about' | 'find' | 'hasAny' | 'of' | 'on' | 'size'>;
 
 export class AclIndex {
   readonly #byPrincipal = new Map<string, OwnAcls>();
-  /** The number of ACLs of all principals, by resource and by prefix length. */
-  readonly #counts = new Map<string, number>();
+  /** The ACLs of all principals by resource, and their number by prefix length. */
+  readonly #byResource = new Map<string, Set<StoredAcl>>();
   readonly #prefixLengths = new Map<number, number>();
 
   /** The number of ACLs in the index. */
@@ -37,7 +37,8 @@ export class AclIndex {
     const key = keyOf(acl.resourceType, acl.patternType, acl.resourceName);
     own.lists.set(key, [...(own.lists.get(key) ?? []), acl]);
     if (acl.patternType === 'PREFIXED') count(own.prefixLengths, acl.resourceName.length, 1);
-    this.#count(acl, 1);
+    this.#byResource.set(key, (this.#byResource.get(key) ?? new Set<StoredAcl>()).add(acl));
+    if (acl.patternType === 'PREFIXED') count(this.#prefixLengths, acl.resourceName.length, 1);
   }
 
   remove(acl: StoredAcl): void {
@@ -50,22 +51,25 @@ export class AclIndex {
     else own.lists.delete(key);
     if (acl.patternType === 'PREFIXED') count(own.prefixLengths, acl.resourceName.length, -1);
     if (own.lists.size === 0) this.#byPrincipal.delete(acl.principal);
-    this.#count(acl, -1);
-  }
-
-  #count({ resourceType, patternType, resourceName }: StoredAcl, change: 1 | -1): void {
-    count(this.#counts, keyOf(resourceType, patternType, resourceName), change);
-    if (patternType === 'PREFIXED') count(this.#prefixLengths, resourceName.length, change);
+    const ofResource = this.#byResource.get(key);
+    for (const stored of list) if (stored.id === acl.id) ofResource?.delete(stored);
+    if (ofResource?.size === 0) this.#byResource.delete(key);
+    if (acl.patternType === 'PREFIXED') count(this.#prefixLengths, acl.resourceName.length, -1);
   }
 
   /** Whether any ACL, for any principal, applies to this resource. */
   hasAny(resourceType: AclResourceType, name: string): boolean {
-    const has = (pattern: AclPatternType, text: string): boolean =>
-      this.#counts.has(keyOf(resourceType, pattern, text));
-    if (has('LITERAL', name) || has('LITERAL', ACL_WILDCARD)) return true;
-    return [...this.#prefixLengths.keys()].some(
-      (length) => length <= name.length && has('PREFIXED', name.slice(0, length)),
-    );
+    return this.on(resourceType, name).length > 0;
+  }
+
+  /** The ACLs of all principals that apply to this resource, in sets. */
+  on(resourceType: AclResourceType, name: string): readonly ReadonlySet<StoredAcl>[] {
+    const prefixes = [...this.#prefixLengths.keys()].filter((length) => length <= name.length);
+    const keys = [
+      ...[...new Set([name, ACL_WILDCARD])].map((text) => keyOf(resourceType, 'LITERAL', text)),
+      ...prefixes.map((length) => keyOf(resourceType, 'PREFIXED', name.slice(0, length))),
+    ];
+    return keys.flatMap((key) => this.#byResource.get(key) ?? []);
   }
 
   /** An ACL with the same content, or null. */

@@ -1,9 +1,10 @@
 /**
- * Finds the secrets in the metadata: values of configs that are passwords or keys, and the data to check users'
+ * Finds the secrets in the metadata: values of configs that may be passwords or keys, and the data to check users'
  * passwords. Clients with read access get everything else, and a mark for each secret: the text {@link HIDDEN} for a
  * config, and empty keys for a user, which no password matches.
  */
-import { HIDDEN, isSecretConfig } from '../../base/secret-configs.ts';
+import { HIDDEN } from '../../base/secret-configs.ts';
+import { isSecretValue } from '../../base/settings/shown-value.ts';
 import type { MetadataRecord } from '../records.ts';
 import type { StateView } from '../state-view.ts';
 
@@ -21,7 +22,8 @@ export function mayHoldSecrets(record: { readonly kind: string }): record is Rec
 export function withoutSecrets<R extends RecordWithSecrets>(record: R): R {
   if (record.kind === 'UserScramCredential')
     return { ...record, salt: NOTHING, storedKey: NOTHING, serverKey: NOTHING };
-  return record.value === null || !isSecretConfig(record.name) ? record : { ...record, value: HIDDEN };
+  const { resourceType, name, value } = record;
+  return value === null || !isSecretValue(resourceType, name, value) ? record : { ...record, value: HIDDEN };
 }
 
 /**
@@ -31,7 +33,7 @@ export function withoutSecrets<R extends RecordWithSecrets>(record: R): R {
 export function missingSecrets({ configs, scramCredentials }: StateView): readonly RecordWithSecrets[] {
   const settings = [...configs.all()].flatMap(({ resourceType, resourceName, values }) =>
     [...values]
-      .filter(([name, value]) => value === HIDDEN && isSecretConfig(name))
+      .filter(([, value]) => value === HIDDEN)
       .map(([name, value]) => ({ kind: 'Config' as const, resourceType, resourceName, name, value })),
   );
   const users = [...scramCredentials.values()].filter(({ storedKey }) => storedKey.length === 0);

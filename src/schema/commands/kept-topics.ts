@@ -1,11 +1,23 @@
 /** Commands for the deleted topics whose files the nodes keep. Only the active controller knows them. */
 
 import type { Uuid } from '../../base/uuid.ts';
-import { bool, enumOf, localOnly, nodeId, optional, repeated, string, uint32, uint64, uuid } from '../fields.ts';
+import {
+  absentAs,
+  bool,
+  enumOf,
+  localOnly,
+  nodeId,
+  optional,
+  repeated,
+  string,
+  uint32,
+  uint64,
+  uuid,
+} from '../fields.ts';
 import { message } from '../message.ts';
 import type { PolicyVerdicts } from '../policy-request.ts';
 import { change, done } from './declared.ts';
-import { onCluster, onTopic } from './needs.ts';
+import { type Need, onCluster, onTopic } from './needs.ts';
 
 /** A deleted topic that can be restored. */
 export interface KeptTopic {
@@ -79,6 +91,8 @@ export interface GroupOffset {
   readonly offset: number;
   readonly metadata: string;
   readonly committedMs: number;
+  /** Where its coordinator has deleted it, in `__consumer_offsets`. Left out: release 0.6.0 has read it. */
+  readonly logOffset?: number;
 }
 
 export const groupOffset = message<GroupOffset>({
@@ -87,11 +101,13 @@ export const groupOffset = message<GroupOffset>({
   offset: [3, uint64],
   metadata: [4, string],
   committedMs: [5, uint64],
+  logOffset: [6, absentAs(undefined, uint64)],
 });
 
 /**
  * Takes the next step of a restore. Repeat it a few times a second, until the stage is no longer WAITING. The
- * controller gives up a restore that nobody asks for any more. The client itself then commits the groups' offsets.
+ * controller gives up a restore that nobody asks for any more. The client itself then compares the brokers' logs with
+ * `unchecked`, commits the groups' offsets, and sends `checkedTopicId`.
  */
 export interface RestoreTopicCommand {
   readonly kind: 'RestoreTopic';
@@ -101,8 +117,15 @@ export interface RestoreTopicCommand {
   readonly topicId: Uuid | null;
   /** It may be the old name. No topic may have it. */
   readonly newName: string;
-  /** The `gaps` of an earlier reply that the user accepts. With any other gap, the restore does not begin. */
+  /**
+   * The `gapCodes` of an earlier reply that the user accepts. With any other gap, the restore does not begin. The texts
+   * in `gaps` count too.
+   */
   readonly acceptedGaps: readonly string[];
+  /** A new value for the topic's `retention.ms`. Left out: it gets its old one. */
+  readonly retentionMs?: string;
+  /** The id of the restored topic, once the client has found it complete. Then the nodes give up their files. */
+  readonly checkedTopicId?: Uuid;
   /** Stops at the stage PLANNED. */
   readonly validateOnly: boolean;
   /** The verdicts of the user's policies. The server adds them. */
@@ -115,6 +138,40 @@ export interface RestoreTopicCommand {
  */
 export type RestoreStage = 'WAITING' | 'PLANNED' | 'CREATED' | 'EXISTS';
 
+/** What each replica in the ISR of a restored partition must have. */
+export interface RestoredPartition {
+  readonly partition: number;
+  readonly startOffset: number;
+  /** Later messages may follow. */
+  readonly endOffset: number;
+  /** Those have a higher leader epoch than this. */
+  readonly lastEpoch: number;
+  /** Its first messages are older than the retention, so the log may start later by now. */
+  readonly isExpiring: boolean;
+}
+
+/** A restored topic whose files the nodes still keep. */
+export interface UncheckedTopic {
+  readonly topicId: Uuid;
+  readonly partitions: readonly RestoredPartition[];
+}
+
+const uncheckedTopic = message<UncheckedTopic>({
+  topicId: [1, uuid],
+  partitions: [
+    2,
+    repeated(
+      message<RestoredPartition>({
+        partition: [1, uint32],
+        startOffset: [2, uint64],
+        endOffset: [3, uint64],
+        lastEpoch: [4, uint32],
+        isExpiring: [5, bool],
+      }),
+    ),
+  ],
+});
+
 /** The reply to {@link RestoreTopicCommand}. */
 export interface RestoreTopicReply {
   readonly kind: 'RestoreTopic';
@@ -125,8 +182,20 @@ export interface RestoreTopicReply {
   readonly topic: KeptTopic | null;
   /** What the restored topic will lack, each as a clause. Only at the stage PLANNED. */
   readonly gaps: readonly string[];
+  /** The same for programs, such as `no-log:3` for partition 3. One gap may have several codes. */
+  readonly gapCodes: readonly string[];
   /** Empty at the stage WAITING. */
   readonly offsets: readonly GroupOffset[];
+  /** Only at the stages CREATED and EXISTS. null: the topic has been checked. */
+  readonly unchecked: UncheckedTopic | null;
+}
+
+/** Today's rights on a name say nothing about a deleted topic that had it. So its files are for administrators. */
+const FOR_KEPT_FILES = onCluster('ALTER');
+
+/** No right on the cluster lets a client read or write messages. */
+function onMessages(operation: 'READ' | 'WRITE', resourceName: string): Need {
+  return { operation, resourceType: 'TOPIC', resourceName };
 }
 
 export const restoreTopic = change<RestoreTopicCommand, RestoreTopicReply>('RestoreTopic', {
@@ -137,6 +206,8 @@ export const restoreTopic = change<RestoreTopicCommand, RestoreTopicReply>('Rest
     newName: [3, string],
     acceptedGaps: [4, repeated(string)],
     validateOnly: [5, bool],
+    retentionMs: [6, absentAs(undefined, string)],
+    checkedTopicId: [7, absentAs(undefined, uuid)],
     policy: localOnly,
   },
   reply: {
@@ -145,11 +216,16 @@ export const restoreTopic = change<RestoreTopicCommand, RestoreTopicReply>('Rest
     topic: [3, optional(keptTopic)],
     gaps: [4, repeated(string)],
     offsets: [5, repeated(groupOffset)],
+    gapCodes: [6, repeated(string)],
+    unchecked: [7, optional(uncheckedTopic)],
   },
-  // No right on the cluster lets a client read a topic.
   needs: ({ name, newName }) => [
-    { operation: 'READ', resourceType: 'TOPIC', resourceName: name },
+    FOR_KEPT_FILES,
+    onMessages('READ', name),
+    onTopic('DESCRIBE_CONFIGS', name),
+    onTopic('DELETE', name),
     onTopic('CREATE', newName),
+    onMessages('WRITE', newName),
   ],
   isRepeatable: true,
   changes: ({ stage }, { name, newName }) => ({
@@ -189,7 +265,7 @@ export const purgeTopic = change<PurgeTopicCommand, PurgeTopicReply>('PurgeTopic
     remainingBrokerIds: [2, repeated(nodeId)],
     silentBrokerIds: [3, repeated(nodeId)],
   },
-  needs: ({ name }) => [onTopic('DELETE', name)],
+  needs: ({ name }) => [FOR_KEPT_FILES, onTopic('DELETE', name)],
   isRepeatable: true,
   changes: ({ topics }) => ({ items: topics.map(({ name }) => done(name)) }),
 });

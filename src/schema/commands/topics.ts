@@ -9,6 +9,7 @@ import {
   bool,
   int32,
   localOnly,
+  onlyTrue,
   optional,
   repeated,
   repeatedMessage,
@@ -260,8 +261,10 @@ export interface TopicDescription {
   readonly name: string;
   readonly topicId: Uuid;
   readonly partitions: readonly PartitionDescription[];
-  /** Only the configs that are set for this topic, without defaults. */
+  /** Only the configs that are set for this topic, without defaults. A secret has the value `(hidden)`. */
   readonly configs: readonly { readonly name: string; readonly value: string }[];
+  /** The client lacks the right DescribeConfigs on the topic, so `configs` is empty. */
+  readonly areConfigsHidden?: true;
 }
 
 const topicDescription = message<TopicDescription>({
@@ -269,6 +272,7 @@ const topicDescription = message<TopicDescription>({
   topicId: [2, uuid],
   partitions: [3, repeated(partitionDescription)],
   configs: [4, repeatedMessage({ name: [1, string], value: [2, string] })],
+  areConfigsHidden: [5, absentAs(undefined, onlyTrue)],
 });
 
 /** Describes topics. */
@@ -276,6 +280,8 @@ export interface DescribeTopicsCommand extends Query {
   readonly kind: 'DescribeTopics';
   /** null: all topics. */
   readonly topics: readonly TopicSelector[] | null;
+  /** The server adds it for Kafka's requests, whose responses have no configs. Nobody is then asked for that right. */
+  readonly ignoresConfigs?: true;
 }
 
 /** The reply to {@link DescribeTopicsCommand}. */
@@ -291,6 +297,7 @@ export const describeTopics = query<DescribeTopicsCommand, DescribeTopicsReply>(
   request: {
     topics: [1, optional(wrappedList(topicSelector))],
     consistency: [2, consistency],
+    ignoresConfigs: localOnly,
   },
   reply: {
     topics: [1, repeated(describedOrFailed(topicDescription, { topic: [1, topicSelector] }))],

@@ -45,8 +45,11 @@ const DESCRIBERS: Describers = {
       yield { resource: topicResource(name), detail: `id ${topicId}`, ...effects };
     }
   },
-  *RestoreTopic({ newName }, { stage, topic }) {
-    if (stage === 'CREATED') yield { resource: topicResource(newName), detail: `from the id ${topic?.topicId}` };
+  *RestoreTopic({ name, newName }, { stage, topic }) {
+    if (stage !== 'CREATED') return;
+    // Each entry names one topic, because its reader may not be allowed to describe the other.
+    yield { resource: topicResource(newName), detail: `from the id ${topic?.topicId}` };
+    if (name !== newName) yield { resource: topicResource(name), detail: `id ${topic?.topicId}, under another name` };
   },
   *PurgeTopic(_command, { topics }) {
     for (const { name, topicId } of topics) yield { resource: topicResource(name), detail: `id ${topicId}` };

@@ -463,6 +463,8 @@ export interface ChangeResult {
   readonly plan?: PlanPreview;
   /** What a restored topic will lack, or lacks, each as a sentence. */
   readonly lacks?: readonly string[];
+  /** Set by the dry run of a restore: the same as codes, for `acceptedLacks`. */
+  readonly lackCodes?: readonly string[];
   /** The move job that the change has started. */
   readonly jobId?: number;
   /** Set by a dry run that has found nothing to do. */

@@ -1,5 +1,5 @@
 /** What the functions that make the console's changes get. */
-import type { GroupRequests } from '../../client/broker-requests.ts';
+import type { GroupRequests, LogRequests } from '../../client/broker-requests.ts';
 import type { DisksOf } from '../../client/moves/cluster-space.ts';
 import type { Command, Replies } from '../../schema/commands/commands.ts';
 import type { HttpRequest } from '../http/http-route.ts';
@@ -19,6 +19,7 @@ export interface ChangeContext {
   readonly execute: <C extends Command>(command: C) => Promise<Replies[C['kind']]>;
   /** Asks the brokers about groups, with the rights of that user. */
   readonly groups: GroupRequests;
+  readonly logs: LogRequests;
   /** Asks the brokers for their free space, with the rights of that user. */
   readonly disksOf: DisksOf;
   /** The command line with these words. */

@@ -59,7 +59,7 @@ const REQUEST = z.discriminatedUnion('kind', [
     topic: filled,
     topicId: uuid,
     newName: filled,
-    /** The `lacks` that a dry run has shown. With any other, nothing is restored. */
+    /** The `lackCodes` of a dry run, or its `lacks`. With any other, nothing is restored. */
     acceptedLacks: z.array(z.string()).readonly().optional(),
   }),
   change('purge-topic', { topic: filled, topicId: uuid }),

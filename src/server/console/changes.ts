@@ -47,7 +47,7 @@ export async function makeChange(
   client: ConsoleClient,
   slices: Slices,
   planner: JobPlanner,
-  kafka: Pick<KafkaViews, 'disksOf' | 'groupsOf'>,
+  kafka: Pick<KafkaViews, 'disksOf' | 'groupsOf' | 'logsOf'>,
   request: HttpRequest,
 ): Promise<ChangeResult> {
   const change = readChange(request.body);
@@ -60,7 +60,7 @@ export async function makeChange(
     await request.rights.require(onTopic('ALTER', changedTopic));
   const { execute } = asUser(client, request);
   const line: ChangeContext['line'] = (...words) => commandLine(client.node.config, ...words);
-  const brokers = { groups: kafka.groupsOf(request), disksOf: kafka.disksOf(request) };
+  const brokers = { groups: kafka.groupsOf(request), logs: kafka.logsOf(request), disksOf: kafka.disksOf(request) };
   const isPassedOn = !client.leads;
   try {
     const result = await carryOut(change, { client, slices, session: request, execute, ...brokers, line }, planner);

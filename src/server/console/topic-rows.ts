@@ -1,6 +1,6 @@
 /** Builds the rows of the console's tables of topics and partitions. */
 
-import { HIDDEN, isSecretConfig } from '../../base/secret-configs.ts';
+import { shownStoredValue } from '../../base/settings/shown-value.ts';
 import type { DefaultMinimums } from '../../metadata/min-isr.ts';
 import { servingLeaderAt } from '../../metadata/partitions/offline-partitions.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
@@ -28,7 +28,7 @@ export function* topicRow(state: ReadonlyState, defaults: DefaultMinimums, topic
   }
   const configs = [...state.configs.configsOf('TOPIC', name)]
     .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([setting, value]) => ({ name: setting, value: isSecretConfig(setting) ? HIDDEN : value }));
+    .map(([setting, value]) => ({ name: setting, value: shownStoredValue('TOPIC', setting, value) }));
   return { name, id, partitions: partitionCount, replicationFactor, ...counts, configs };
 }
 

@@ -15,7 +15,7 @@ import { RequestRights } from './request-rights.ts';
 /** The node whose ACLs decide. */
 export interface GuardedNode {
   acls(): Pick<AclTable, 'changeCount'>;
-  /** Why the node cannot serve, as `/readyz` says it to every client; null: it can. */
+  /** Why the node cannot serve, for clients that have logged in; null: it can. */
   whyNotReady(): string | null;
 }
 
@@ -61,7 +61,7 @@ function refusalOf(
 ): HttpResponse {
   if (code === 'CLUSTER_AUTHORIZATION_FAILED') return refusal(code, message, caller.isKnown ? 403 : 401);
   if (code === 'UNKNOWN_SERVER_ERROR') return route.withoutVerdict?.() ?? refusal(code, message, 503);
-  const why = node?.whyNotReady() ?? null;
+  const why = caller.isKnown ? (node?.whyNotReady() ?? null) : null;
   return refusal(code, why === null ? message : `${message}. This node is not ready: ${why}`, 503);
 }
 

@@ -50,6 +50,8 @@ export interface Scrape extends CommonScrape, DriverInspection {
   readonly disk: { readonly freeBytes: number; readonly sizeBytes: number } | null;
   /** Of Kafka's brokers, by id. */
   readonly diskSpaces: ReadonlyMap<number, DiskSpace>;
+  /** Of the deleted topics, by broker id. */
+  readonly keptBytes: ReadonlyMap<number, number>;
   /** null: there is no snapshot. */
   readonly snapshotAgeMs: number | null;
   /** null: it saves none. */

@@ -25,6 +25,10 @@ export const SPACE_METRICS = {
     ({ diskSpaces }) =>
       [...diskSpaces].map(([id, { requestFailed }]) => [{ broker: String(id) }, Number(requestFailed)]),
   ),
+  quorate_broker_kept_bytes: gauge(
+    "Size of the deleted topics that a broker's node keeps, at the active controller; label broker.",
+    ({ keptBytes }) => [...keptBytes].map(([id, bytes]) => [{ broker: String(id) }, bytes]),
+  ),
 };
 
 function ofDirectories(read: (directory: DirectorySpace) => number | null): (scrape: Scrape) => Series {

@@ -7,9 +7,11 @@ import type { ReportNodeCommand, ReportNodeReply } from '../../../src/schema/com
 import { TICK_MS } from '../../../src/server/runtime/loop/shared-tick.ts';
 import { listening } from '../../brokers/mock-broker.ts';
 import { until } from '../../e2e/until.ts';
+import { scratchForEachTest } from '../../fixtures/scratch.ts';
 import { PingedBroker } from '../watch/pinged-broker.ts';
 import { FakeControllers, leaderAt } from './fake-controllers.ts';
 
+const dir = scratchForEachTest();
 const END = { brokerEpoch: 7, reason: 'it hangs' };
 
 /** Node 1, whose broker has responded. The test moves its clock. */
@@ -36,7 +38,7 @@ async function watching() {
     log: (_level, event) => events.push(event),
     limits: new LimitWatch(async (pid) => [{ name: 'broker-files', used: pid ?? 0, limit: 100 }]),
     broker: {
-      dirs: [],
+      dirs: [dir],
       runningPid: () => 90,
       runningEpoch: () => node.epoch,
       endHung: (reason) => node.ended.push(reason),

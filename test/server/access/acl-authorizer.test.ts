@@ -164,7 +164,7 @@ describe('authorization by ACLs', () => {
       if (isFailure(part)) throw new Error(part.message);
       const list = 'resources' in command ? 'resources' : 'topics';
       const left = (part.command as unknown as Record<string, object[]>)[list] ?? [];
-      const done = { kind: command.kind, [list]: left.map((_, at) => ({ done: at })) } as unknown as Reply;
+      const done = { kind: command.kind, [list]: left.map((each, at) => ({ ...each, done: at })) } as unknown as Reply;
       const all = (part.completion()(done) as unknown as Record<string, object[]>)[list] ?? [];
       return all.map((entry) =>
         /"done":\d|"code":"\w+/.exec(JSON.stringify(entry))?.[0].replace(/"(code|done)":"?/, ''),

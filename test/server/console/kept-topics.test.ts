@@ -7,6 +7,7 @@ import { KeptNode } from '../../fixtures/kept-node.ts';
 import { SmallConsole } from './small-console.ts';
 
 const GAP = 'Partition 1 will be empty, because no running node has the files (broker 2 is down).';
+const UNCHECKED = expect.stringContaining('The result cannot be checked');
 const node = new KeptNode(1);
 let small: SmallConsole;
 let reports: ReturnType<typeof setInterval>;
@@ -46,11 +47,11 @@ test('lists the kept topics, the latest first, and names the brokers that do not
 test('restores a topic under another name, but only with the gaps that it has shown', async () => {
   const restore = (fields: object) => change('restore-topic', 'orders', { newName: 'copy', ...fields });
   const { body: plan } = await restore({ dryRun: true });
-  expect(plan).toMatchObject({ lacks: [GAP], command: expect.stringContaining('--as copy') });
+  expect(plan).toMatchObject({ lacks: [GAP, UNCHECKED], command: expect.stringContaining('--as copy') });
   expect((await restore({ dryRun: false })).body.message).toContain(`nothing was restored. ${GAP}`);
   expect(node.stageOrders).toEqual([]);
   const { body } = await restore({ dryRun: false, acceptedLacks: plan.lacks });
-  expect(body.message).toContain('Topic orders (2 partitions) is restored as copy.');
+  expect(body.message).toContain('Topic orders (2 partitions) was created again as copy, but not checked.');
   expect((await small.get('/api/topics/copy')).body).toMatchObject({ topic: { configs: [{ name: 'retention.ms' }] } });
 });
 

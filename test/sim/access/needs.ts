@@ -23,6 +23,15 @@ const DESCRIBE = onCluster('DESCRIBE');
 const CLUSTER_ACTION = onCluster('CLUSTER_ACTION');
 const NOTHING = (): Needs => ({ whole: [] });
 
+/** What a client would need for each effect of a restore or a purge, if it had only Kafka's requests. */
+const EFFECTS = {
+  /** Only a client that can change ACLs could have got every right on the topic while that existed. */
+  usesDeletedTopic: [cluster('ALTER')],
+  revealsContent: (name: string) => [topic('READ', name), topicOrCluster('DESCRIBE_CONFIGS', name)],
+  destroysKeptCopy: (name: string) => [topicOrCluster('DELETE', name)],
+  fillsNewTopic: (name: string) => [topicOrCluster('CREATE', name), topic('WRITE', name)],
+};
+
 const NEEDS: Table = {
   AllocateProducerIds: CLUSTER_ACTION,
   AlterClientQuotas: onCluster('ALTER_CONFIGS'),
@@ -86,12 +95,19 @@ const NEEDS: Table = {
     return { whole: [...whole, ...items.flat(), ...oldValues] };
   },
   PromoteBrokers: ALTER,
-  PurgeTopic: ({ name }) => ({ whole: [topicOrCluster('DELETE', name)] }),
+  PurgeTopic: ({ name }) => ({ whole: [...EFFECTS.usesDeletedTopic, ...EFFECTS.destroysKeptCopy(name)] }),
   RecommissionBroker: ALTER,
   RegisterBroker: CLUSTER_ACTION,
   RenewDelegationToken: NOTHING,
   ReportNode: CLUSTER_ACTION,
-  RestoreTopic: ({ name, newName }) => ({ whole: [topic('READ', name), topicOrCluster('CREATE', newName)] }),
+  RestoreTopic: ({ name, newName }) => ({
+    whole: [
+      ...EFFECTS.usesDeletedTopic,
+      ...EFFECTS.revealsContent(name),
+      ...EFFECTS.destroysKeptCopy(name),
+      ...EFFECTS.fillsNewTopic(newName),
+    ],
+  }),
   StartMoveJob: ({ moves }) => ({
     whole: [cluster('ALTER'), ...moves.map((move) => topicOrCluster('ALTER', move.topic))],
   }),

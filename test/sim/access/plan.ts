@@ -106,5 +106,8 @@ function drawAcls(random: Random): readonly Acl[] {
     { ...onCluster('CREATE_TOKENS'), resourceType: 'USER', resourceName: 'User:dave' },
     { ...onCluster('READ'), resourceType: 'TOPIC', resourceName: 'log-', patternType: 'PREFIXED' },
   ];
+  // A restore needs six rights at once.
+  if (chance(random, 0.5))
+    acls.push({ ...onCluster('ALL'), resourceType: 'TOPIC', resourceName: 'log-', patternType: 'PREFIXED' });
   return [...new Map(acls.map((acl) => [aclText(acl), acl])).values()];
 }

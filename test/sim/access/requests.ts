@@ -50,7 +50,6 @@ const NO_FILTER = {
   ...{ resourceType: null, resourceName: null, patternType: null },
   ...{ principal: null, host: null, operation: null, permissionType: null },
 };
-const NEVER_EXPIRES_MS = 2 ** 42;
 const FOR_REAL = { validateOnly: false };
 
 const DRAW: { readonly [K in Request['kind']]: (source: Source) => Omit<RequestOf<K>, 'kind'> } = {
@@ -208,10 +207,10 @@ export function keptReport({ random }: Source, sessionId: Uuid, sequence: number
   const nodeId = 101;
   const partitions = [{ replicas: [nodeId], inSync: [nodeId], leader: nodeId, leaderEpoch: 0 }];
   const copies = TOPICS.map((name): KeptCopy => {
-    const topic = { topicId: randomUuid(random), name, deletedMs: NEVER_EXPIRES_MS, configs: [], partitions };
+    const topic = { topicId: randomUuid(random), name, deletedMs: 0, configs: [], partitions };
     return { topic, state: 'KEPT', partitions: [0], bytes: 1, staged: null };
   });
-  const kept = { sessionId, sequence, copies, isComplete: true, results: [] };
+  const kept = { sessionId, sequence, copies, isComplete: true, results: [], forgotten: [] };
   return { kind: 'ReportNode', nodeId, hasBroker: true, isOverloaded: false, disks: [], brokers: [], kept };
 }
 

@@ -40,6 +40,7 @@ export class ResponseOracle {
     this.#checkOldRights(call, got, toOffset);
     this.#checkVerdicts(call, result, got, states);
     this.#checkNames(call, result, states);
+    this.#checkConfigs(call, result, states);
     if (call.user.isSuper) return;
     if (got.includes(true)) this.#counters.add(`served.${call.request.kind}`);
     if (got.includes(false)) this.#counters.add(`denied.${call.request.kind}`);
@@ -96,6 +97,20 @@ export class ResponseOracle {
       if (failure === null || !isDenial(failure)) continue;
       if (!('name' in selector)) this.#counters.add('denied.byId');
       else if (hidden.includes(selector.name)) this.#compareDenials(call, selector.name, failure, states);
+    }
+  }
+
+  #checkConfigs(call: Call, result: Result, states: readonly State[]): void {
+    if (!('reply' in result) || result.reply?.kind !== 'DescribeTopics') return;
+    for (const topic of result.reply.topics) {
+      if (isFailure(topic)) continue;
+      const verdicts = states.map((state) => has(state, call.user, topicOrCluster('DESCRIBE_CONFIGS', topic.name)));
+      const isShown = topic.areConfigsHidden !== true;
+      if (!verdicts.includes(isShown))
+        throw broken(
+          isShown ? 'A2' : 'A6',
+          `${callText(call)} gets ${isShown ? 'the' : 'no'} configs of ${topic.name}`,
+        );
     }
   }
 

@@ -87,6 +87,7 @@ export const SEPARATE_COVERAGE: Readonly<Record<SeparateProfile, SeparateCoverag
       ...faults(KEPT_FAULTS, 15),
       'check.U1': 5,
       'check.U4': 100,
+      'check.U10': 100,
       'log.diverged': 3,
       'marker.ABORT': 30,
       'marker.COMMIT': 15,

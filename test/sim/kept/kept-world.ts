@@ -30,6 +30,11 @@ import { FAULTY_MS, NODE_IDS, type Plan, type Step } from './plan.ts';
 const VOTERS = [1, 2, 3];
 const MAX_LATE_MS = 3_000;
 
+/** The controllers' wall clocks are further apart than the time for which topics are kept. */
+function wallErrorMs(id: number): number {
+  return id * 8 * 3_600_000;
+}
+
 export class KeptWorld implements NodeHost {
   readonly plan: Plan;
   readonly timeline = new Timeline();
@@ -81,7 +86,7 @@ export class KeptWorld implements NodeHost {
       isLucky: null,
     };
     this.controllers = Array.from(disks, ([id, disk]) => {
-      const own = { id, disk, mirror: new LogMirror(), clock: new SimClock(timeline, 1, 1000 * id, 0) };
+      const own = { id, disk, mirror: new LogMirror(), clock: new SimClock(timeline, 1, 1000 * id, wallErrorMs(id)) };
       return new SimNode({ ...shared, ...own, options: () => driverOptions(scenario, id), host: this });
     });
     this.nodes = NODE_IDS.map((id) => new Node(this, id));

@@ -5,6 +5,8 @@ export interface Transaction {
   readonly producerId: number;
   readonly producerEpoch: number;
   readonly startedMs: number;
+  /** Its coordinator has added a topic with the name of the deleted one. */
+  readonly hasTopic: boolean;
   /** What its coordinator has decided. */
   end: TransactionEnd;
   /** When all its markers were acknowledged or skipped; null: not yet. */
@@ -25,6 +27,9 @@ export class Log {
   firstOffset = 0;
   /** Consumers cannot read the entries before it. */
   startOffset = 0;
+  /** Of a kept log: the start in the broker's last checkpoint, and the one in its cache of leader epochs. */
+  statedStart = 0;
+  cachedStart = 0;
 
   get endEpoch(): number {
     return this.entries.length > this.firstOffset ? (this.entries.at(-1)?.epoch ?? 0) : 0;

@@ -1,5 +1,7 @@
 /** A node's part of keeping and restoring: it reports its copies, and follows the reply to its newest report. */
 import { type Uuid, ZERO_UUID } from '../../../src/base/uuid.ts';
+import { factsAfter } from '../../../src/node/broker-data/kept/coordinator-facts.ts';
+import type { Found } from '../../../src/node/broker-data/kept/read-coordinators.ts';
 import type {
   CopyState,
   DeletedTopic,
@@ -7,7 +9,6 @@ import type {
   KeptLog,
   KeptOrders,
   KeptTaskResult,
-  LastTransaction,
   SettleOrder,
   StagedLog,
   StagedTopic,
@@ -16,21 +17,21 @@ import type {
 import { between, chance } from '../world/random-streams.ts';
 import { Broker, type Folder } from './broker.ts';
 import type { KeptWorld } from './kept-world.ts';
+import type { Log } from './log.ts';
 import { COORDINATORS } from './plan.ts';
 
 const REPORT_MS = 700;
 /** A node reads the transactions that were not complete this long before the deletion. */
 const LOOK_BACK_MS = 1_000;
-const NO_RESULT = { error: null, logs: [], coordinators: null } as const;
+const NO_RESULT = { error: null, logs: [], coordinators: null, staged: [] } as const;
 
-/** It outlives the node's process while it has files, or something staged. */
+/** It outlives the node's process, unless the node has needed the space. */
 export interface Copy {
   readonly topic: DeletedTopic;
   state: CopyState;
   folders: readonly Folder[];
   staged: StagedTopic | null;
-  /** The logs as they were before a restore took them. An inspection still describes them. */
-  restored?: readonly Folder[];
+  stagedLogs: readonly StagedLog[];
 }
 
 /** What a node forgets when its process ends. */
@@ -68,7 +69,7 @@ export class Node {
     this.#process = null;
     this.broker.stop();
     for (const [topicId, { state, staged }] of this.copies) {
-      if (state === 'KEPT' || state === 'KEEPING' || staged?.isPending) continue;
+      if (state !== 'NO_SPACE' || staged?.isPending) continue;
       this.copies.delete(topicId);
       this.hasGivenUpCopy = true;
     }
@@ -93,9 +94,16 @@ export class Node {
     if (broker.folders.some(isOwn)) return;
     copy.state = 'KEPT';
     copy.folders = broker.renamed.filter(isOwn);
-    // The broker has removed the oldest segment before the node could link it.
-    for (const { log } of copy.folders)
-      if (chance(this.#world.random, 0.05)) log.firstOffset = Math.min(log.startOffset + 2, log.entries.length);
+    const { random } = this.#world;
+    for (const { log } of copy.folders) {
+      // The broker has removed the oldest segment before the node could link it.
+      const lacksSegment = chance(random, 0.05);
+      if (lacksSegment) log.firstOffset = Math.min(log.startOffset + 2, log.entries.length);
+      log.statedStart = chance(random, 0.3) ? between(random, 0, log.startOffset) : log.startOffset;
+      // With both faults, a log looks exactly like one whose retention has ended. The manual names that limit.
+      const isLate = chance(random, 0.1) && !lacksSegment;
+      log.cachedStart = isLate ? between(random, log.startOffset, log.entries.length) : log.startOffset;
+    }
   }
 
   #report(process: Process): void {
@@ -106,7 +114,7 @@ export class Node {
     const copies = all.filter((copy) => sent.get(copy.topic.topicId) !== JSON.stringify(copy));
     for (const { topic } of copies) sent.delete(topic.topicId);
     const results = [...tasks.values()].flatMap((result) => result ?? []);
-    const kept = { sessionId, sequence, copies, isComplete: true, results };
+    const kept = { sessionId, sequence, copies, isComplete: true, results, forgotten: [] };
     const node = { nodeId: this.broker.id, hasBroker: true, isOverloaded: false, disks: [], brokers: [] };
     this.#world.callUnreliably({ kind: 'ReportNode', ...node, kept }, (reply) => {
       if (reply.kind !== 'ReportNode' || reply.kept === undefined) return;
@@ -125,15 +133,16 @@ export class Node {
     });
   }
 
-  #follow(process: Process, { keep, purge, inspect, stage, settle }: KeptOrders): void {
+  #follow(process: Process, { keep, purge, inspect, stage, settle, release }: KeptOrders): void {
     const world = this.#world;
     for (const topic of keep) {
       world.oracle.orderedToKeep(this.broker.id, topic);
       if (!this.copies.has(topic.topicId))
-        this.copies.set(topic.topicId, { topic, state: 'KEEPING', folders: [], staged: null });
+        this.copies.set(topic.topicId, { topic, state: 'KEEPING', folders: [], staged: null, stagedLogs: [] });
     }
     for (const copy of this.copies.values()) if (purge.includes(copy.topic.topicId)) this.#remove(copy, 'PURGED');
     for (const order of settle) this.#settle(order);
+    for (const newTopicId of release) this.#release(newTopicId);
     for (const order of inspect) this.#work(process, order, () => this.#inspect(order.topicId));
     for (const order of stage) this.#stage(process, order);
     for (const [step, orders] of Object.entries({ keep, purge, inspect, stage, settle }))
@@ -141,7 +150,7 @@ export class Node {
   }
 
   #remove(copy: Copy, state: CopyState): void {
-    if (copy.state !== 'KEPT' && copy.state !== 'KEEPING') return;
+    if (copy.state === 'PURGED') return;
     copy.state = state;
     copy.folders = [];
   }
@@ -165,17 +174,13 @@ export class Node {
   #inspect(topicId: Uuid): Partial<KeptTaskResult> {
     const { topics } = this.#world.metadata;
     const copy = this.copies.get(topicId);
-    const logs = ((copy?.staged?.isPending === false ? copy.restored : copy?.folders) ?? []).map(describeLog);
-    if (chance(this.#world.random, 0.05)) return { logs };
-    const sinceMs = (topics.get(topicId)?.deletedMs ?? 0) - LOOK_BACK_MS;
-    const entries = this.broker.folders.find(({ name }) => name === COORDINATORS)?.log.entries ?? [];
-    const byStart = new Map<number, LastTransaction>();
-    for (const { transaction, end } of entries) {
-      if (transaction === null || (transaction.completedMs ?? sinceMs) < sinceMs) continue;
-      const { producerId, producerEpoch, startedMs } = transaction;
-      byStart.set(startedMs, { producerId, producerEpoch, startedMs, end });
-    }
-    return { logs, coordinators: { offsets: [], transactions: [...byStart.values()] } };
+    if (copy === undefined) return {};
+    const result = { logs: copy.folders.map(describeLog), staged: copy.stagedLogs };
+    if (chance(this.#world.random, 0.05)) return result;
+    const log = this.broker.folders.find(({ name }) => name === COORDINATORS)?.log;
+    const found = transactionsIn(log, (topics.get(topicId)?.deletedMs ?? 0) - LOOK_BACK_MS);
+    const known = { topic: copy.topic, coordinators: null, hasFinalFacts: false };
+    return { ...result, coordinators: factsAfter(known, [], found) };
   }
 
   #stage(process: Process, order: StageOrder): void {
@@ -183,6 +188,7 @@ export class Node {
     const copy = this.copies.get(order.topicId);
     if (copy === undefined || copy.staged?.isPending || process.tasks.has(order.taskId)) return;
     copy.staged = { topicId: newTopicId, name: newName, isPending: true };
+    copy.stagedLogs = order.logs;
     this.#world.oracle.orderedToStage(newTopicId);
     this.#work(process, order, () => {
       if (copy.staged?.topicId !== newTopicId || !copy.staged.isPending) return { error: 'it was given up' };
@@ -196,19 +202,35 @@ export class Node {
     });
   }
 
+  #release(newTopicId: Uuid): void {
+    this.#world.oracle.releasesFiles(this.broker.id, newTopicId);
+    for (const copy of this.copies.values()) if (copy.staged?.topicId === newTopicId) copy.folders = [];
+  }
+
   #settle({ newTopicId, isCreated }: SettleOrder): void {
     for (const copy of this.copies.values()) {
       if (copy.staged?.topicId !== newTopicId || !copy.staged.isPending) continue;
       copy.staged = isCreated ? { ...copy.staged, isPending: false } : null;
-      if (isCreated) {
-        // The files belong to the restored topic now.
-        [copy.restored, copy.folders] = [copy.folders, []];
-        continue;
-      }
+      if (isCreated) continue;
+      copy.stagedLogs = [];
       this.#world.oracle.removesStaged(this.broker.id, newTopicId);
       this.broker.folders = this.broker.folders.filter(({ topicId }) => topicId !== newTopicId);
     }
   }
+}
+
+/** The records about the deleted topic in a replica of the coordinator's log. */
+function transactionsIn(log: Log | undefined, sinceMs: number): Found {
+  const transactions: Found['transactions'] = new Map();
+  for (const [logOffset, { transaction, end }] of log?.entries.entries() ?? []) {
+    if (transaction?.hasTopic !== true || (transaction.completedMs ?? sinceMs) < sinceMs) continue;
+    const { producerId, producerEpoch, startedMs } = transaction;
+    transactions.set(producerId, [
+      { producerEpoch, startedMs, end, logOffset },
+      ...(transactions.get(producerId) ?? []),
+    ]);
+  }
+  return { offsets: [], hasUnclearOffsets: false, transactions, ends: [] };
 }
 
 function describe({ topic, state, folders, staged }: Copy): KeptCopy {
@@ -216,14 +238,15 @@ function describe({ topic, state, folders, staged }: Copy): KeptCopy {
 }
 
 function describeLog({ partition, directoryId, log }: Folder): KeptLog {
-  const { startOffset, firstOffset, endEpoch } = log;
+  const { statedStart, cachedStart, firstOffset, endEpoch } = log;
   const openTransactions = log
     .openTransactions()
     .map(({ producerId, producerEpoch }) => ({ producerId, producerEpoch }));
   return {
     partition,
     directoryId,
-    startOffset,
+    startOffset: Math.min(Math.max(statedStart, firstOffset), cachedStart),
+    latestStartOffset: cachedStart,
     firstOffset,
     endOffset: log.entries.length,
     endEpoch,

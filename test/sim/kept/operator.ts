@@ -1,7 +1,9 @@
 /** An operator's client, which repeats its command until the job is done, and accepts every gap that it is shown. */
 import type { Failure } from '../../../src/base/error.ts';
+import type { Uuid } from '../../../src/base/uuid.ts';
 import type { Command, Reply } from '../../../src/schema/commands/commands.ts';
 import type { KeptWorld } from './kept-world.ts';
+import type { Copy } from './node.ts';
 import type { ModelTopic } from './partition.ts';
 import type { Job } from './plan.ts';
 
@@ -13,6 +15,8 @@ export class Operator {
   lastText = 'nothing';
   readonly #world: KeptWorld;
   #acceptedGaps: readonly string[] = [];
+  /** The restored topic that it has checked. */
+  #checkedTopicId: Uuid | null = null;
   #deadUntilMs = 0;
 
   constructor(world: KeptWorld, job: Job) {
@@ -23,6 +27,7 @@ export class Operator {
   die(durationMs: number): void {
     this.#deadUntilMs = this.#world.timeline.nowMs + durationMs;
     this.#acceptedGaps = [];
+    this.#checkedTopicId = null;
     if (!this.job.isRepeated && this.outcome === 'running') this.outcome = 'abandoned';
   }
 
@@ -40,7 +45,11 @@ export class Operator {
   #command({ name, topicId }: ModelTopic): Command {
     const { newName } = this.job;
     if (newName === null) return { kind: 'PurgeTopic', name, topicId, validateOnly: false };
-    return { kind: 'RestoreTopic', name, topicId, newName, acceptedGaps: this.#acceptedGaps, validateOnly: false };
+    const terms = {
+      acceptedGaps: this.#acceptedGaps,
+      ...(this.#checkedTopicId && { checkedTopicId: this.#checkedTopicId }),
+    };
+    return { kind: 'RestoreTopic', name, topicId, newName, ...terms, validateOnly: false };
   }
 
   #take(reply: Reply): void {
@@ -55,10 +64,16 @@ export class Operator {
     if (reply.kind !== 'RestoreTopic' || newName === null || reply.stage === 'WAITING') return;
     counters.add(`restore.${reply.stage}`);
     if (reply.stage === 'PLANNED') {
-      this.#acceptedGaps = reply.gaps;
-      oracle.accepted(newName, reply.gaps);
-    } else if (oracle.restored.has(newName)) this.outcome = 'done';
-    else this.#world.fail('U7', `the client is sent ${reply.stage}, but ${newName} was not restored`);
+      this.#acceptedGaps = reply.gapCodes;
+      oracle.accepted(newName, reply.gapCodes);
+    } else if (!oracle.restored.has(newName))
+      this.#world.fail('U7', `the client is sent ${reply.stage}, but ${newName} was not restored`);
+    else if (reply.unchecked === null) this.outcome = 'done';
+    else {
+      // The oracle has compared the logs.
+      this.#checkedTopicId = reply.unchecked.topicId;
+      oracle.checked(reply.unchecked.topicId);
+    }
   }
 
   /** The operator gives up only if the model agrees that the job cannot be done. */
@@ -71,9 +86,12 @@ export class Operator {
     // Only the nodes know that a topic was restored, and they forget it with their copies.
     const isByOthers = !oracle.restored.has(newName ?? '') || nodes.some((node) => node.hasGivenUpCopy);
     const copies = nodes.map((node) => node.copies.get(topicId));
-    const hasNoFiles = copies.every((copy) => copy !== undefined && copy.state !== 'KEEPING' && !copy.folders.length);
+    const isSpent = (copy: Copy): boolean => copy.folders.length === 0 || copy.staged?.isPending === false;
+    const hasNoFiles = copies.every((copy) => copy !== undefined && copy.state !== 'KEEPING' && isSpent(copy));
     const isGone = hasNoFiles || operators.some(({ job }) => job.newName === null && newName !== null);
     const isRight = code === 'TOPIC_ALREADY_EXISTS' ? isTaken && isByOthers : isGone;
+    // A node that has needed its space no longer says which topic was restored.
+    if (code === 'UNKNOWN_TOPIC_ID') this.#checkedTopicId = null;
     if (!isRight || (code !== 'TOPIC_ALREADY_EXISTS' && code !== 'UNKNOWN_TOPIC_OR_PARTITION')) return;
     this.outcome = 'refused';
     counters.add(`refused.${code}`);

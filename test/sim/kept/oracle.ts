@@ -8,11 +8,14 @@ import { type Entry, Log } from './log.ts';
 import type { ModelTopic, Partition } from './partition.ts';
 import { TOPIC } from './plan.ts';
 
-/** The words by which a gap admits each kind of loss. */
-const LOST_EARLY = /will lack the older|will be empty/;
-const LOST_ACKNOWLEDGED = /may lack acknowledged|will be empty/;
-const LOST_WITH_ACKS_1 = /acks=1|may lack acknowledged|will be empty/;
-const ABORTED = /It will be aborted/;
+/** The gaps that admit each kind of loss. */
+const LOST_EARLY = ['no-early-segments', 'no-log'];
+const LOST_ACKNOWLEDGED = ['out-of-sync', 'no-log'];
+const LOST_WITH_ACKS_1 = ['no-leader-log', ...LOST_ACKNOWLEDGED];
+const ABORTED = ['unknown-transaction'];
+const RETURNED = ['unknown-start'];
+
+type Admits = (kinds: readonly string[]) => boolean;
 
 /** The manual admits that a broker which was silent for this long, and did not restart, may meet a staged folder. */
 const LONG_SILENCE_MS = 20_000;
@@ -22,7 +25,9 @@ export class Oracle {
   readonly restored = new Set<string>();
   readonly #world: KeptWorld;
   readonly #stagedIds = new Set<Uuid>();
-  /** By the new name. */
+  /** The restored topics that a client has checked. */
+  readonly #checkedIds = new Set<Uuid>();
+  /** Their codes, by the new name. */
   readonly #acceptedGaps = new Map<string, readonly string[]>();
   /** By broker id: for how long it was frozen at most. */
   readonly #frozenMs = new Map<number, number>();
@@ -37,6 +42,15 @@ export class Oracle {
 
   frozen(brokerId: number, durationMs: number): void {
     this.#frozenMs.set(brokerId, (this.#frozenMs.get(brokerId) ?? 0) + durationMs);
+  }
+
+  checked(topicId: Uuid): void {
+    this.#checkedIds.add(topicId);
+  }
+
+  releasesFiles(brokerId: number, topicId: Uuid): void {
+    this.#world.counters.add('check.U10');
+    if (!this.#checkedIds.has(topicId)) this.#world.fail('U10', `node ${brokerId} gives up the files of ${topicId}`);
   }
 
   orderedToStage(newTopicId: Uuid): void {
@@ -81,12 +95,12 @@ export class Oracle {
       const folder = world.node(brokerId).broker.find(name, after);
       return folder?.topicId === topicId ? folder.log : new Log();
     };
-    const gaps = (this.#acceptedGaps.get(name) ?? []).filter((gap) => partitionsIn(gap).includes(partition));
-    const admits = (words: RegExp): boolean => gaps.some((gap) => words.test(gap));
+    const gaps = (this.#acceptedGaps.get(name) ?? []).filter((code) => code.endsWith(`:${partition}`));
+    const admits: Admits = (kinds) => kinds.some((kind) => gaps.includes(`${kind}:${partition}`));
     for (const brokerId of isr) {
       const [log, where] = [logOn(brokerId), `${name}-${partition} on broker ${brokerId}`];
       this.#checkMessages(before, log, where, admits);
-      this.#checkStart(before, log, where, isr);
+      if (!admits(RETURNED)) this.#checkStart(before, log, where, isr);
       this.#checkMarkers(before, log, where, admits);
       if (textOf(log) !== textOf(logOn(isr[0] ?? brokerId))) world.fail('U3', `${where} differs from broker ${isr[0]}`);
     }
@@ -97,12 +111,12 @@ export class Oracle {
       world.counters.add('restored.follower');
   }
 
-  #checkMessages(before: Partition, log: Log, where: string, admits: (words: RegExp) => boolean): void {
-    const check = (promised: ReadonlyMap<number, Entry>, words: RegExp): void => {
+  #checkMessages(before: Partition, log: Log, where: string, admits: Admits): void {
+    const check = (promised: ReadonlyMap<number, Entry>, kinds: readonly string[]): void => {
       for (const [offset, entry] of promised) {
         if (offset < before.deletedBefore || log.has(offset, entry)) continue;
-        if (!admits(words) && !(offset < log.startOffset && admits(LOST_EARLY)))
-          this.#world.fail('U2', `${where} lacks offset ${offset}, and no gap says ${words}`);
+        if (!admits(kinds) && !(offset < log.startOffset && admits(LOST_EARLY)))
+          this.#world.fail('U2', `${where} lacks offset ${offset}, and no gap says ${kinds}`);
       }
     };
     check(before.acknowledged, LOST_ACKNOWLEDGED);
@@ -127,7 +141,7 @@ export class Oracle {
     }
   }
 
-  #checkMarkers(before: Partition, log: Log, where: string, admits: (words: RegExp) => boolean): void {
+  #checkMarkers(before: Partition, log: Log, where: string, admits: Admits): void {
     const world = this.#world;
     if (log.openTransactions().length > 0) world.fail('U5', `${where} has an open transaction`);
     for (const { epoch, transaction, end } of log.entries) {
@@ -141,11 +155,6 @@ export class Oracle {
   #exists(topicId: Uuid): boolean {
     return this.#world.metadata.topics.get(topicId)?.deletedMs === null;
   }
-}
-
-function partitionsIn(gap: string): readonly number[] {
-  const named = /^partitions? ((?:\d+|, | and )+)/.exec(gap)?.[1] ?? '';
-  return named.match(/\d+/g)?.map(Number) ?? [];
 }
 
 function textOf({ entries, startOffset }: Log): string {

@@ -28,7 +28,8 @@ function* transact(world: KeptWorld, topic: ModelTopic, coordinator: Partition):
   for (let count = 0; timeline.nowMs < (topic.deletedMs ?? Number.POSITIVE_INFINITY) + LINGER_MS; count++) {
     const producer = { producerId: PRODUCER_ID, producerEpoch: plan.hasEpochPerTransaction ? count : 0 };
     const startedMs = Math.floor(timeline.nowMs);
-    const transaction: Transaction = { ...producer, startedMs, end: 'OPEN', completedMs: null };
+    const hasTopic = world.metadata.state.topics.byName(topic.name) !== undefined;
+    const transaction: Transaction = { ...producer, startedMs, hasTopic, end: 'OPEN', completedMs: null };
     const write = (partition: Partition, isGone: () => boolean): Turns =>
       writeUntilAcknowledged(partition, { transaction, end: transaction.end }, isGone);
     const isDeleted = (): boolean => topic.deletedMs !== null;

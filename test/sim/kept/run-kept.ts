@@ -71,9 +71,7 @@ function unfinished({ metadata, operators, nodes }: KeptWorld): readonly ['U7' |
   if (running !== undefined) return ['U7', `${JSON.stringify(running.job)} has last got ${running.lastText}`];
   const [reserved] = metadata.reservedNames();
   if (reserved !== undefined) return ['U7', `a name is still reserved: ${reserved}`];
-  const isRemembered = nodes.some(({ copies }) => [...copies.values()].some(({ state }) => state === 'PURGED'));
-  const mayBeForgotten = !isRemembered && nodes.some((node) => node.hasGivenUpCopy);
-  const isPurged = !mayBeForgotten && operators.some(({ job, outcome }) => job.newName === null && outcome === 'done');
+  const isPurged = operators.some(({ job, outcome }) => job.newName === null && outcome === 'done');
   for (const { broker, copies } of nodes) {
     const stray = broker.folders.find(({ topicId }) => metadata.topics.get(topicId)?.deletedMs !== null);
     if (stray !== undefined) return ['U7', `broker ${broker.id} still has a folder of ${stray.topicId}`];

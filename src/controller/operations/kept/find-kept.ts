@@ -24,16 +24,16 @@ export function findKept(decision: Decision, selector: Selector & { readonly new
   const all = matchingKept(decision, selector).filter(({ isPurged }) => !isPurged);
   const restored = all.filter((entry) => kept.restoredFrom(entry).some(({ name }) => name === selector.newName));
   const mayHaveFiles = (entry: KeptEntry): boolean =>
-    kept.describe(entry).keptPartitions > 0 || kept.unfinished(entry, now.monotonicMs).length > 0;
+    kept.describe(entry, now).keptPartitions > 0 || kept.unfinished(entry, now.monotonicMs).length > 0;
   const entries = [restored, all.filter(mayHaveFiles), all].find((each) => each.length > 0) ?? [];
   const [only] = entries;
   if (only === undefined) return notKept(decision, selector);
   if (entries.length === 1) return only;
   const choices = entries
-    .map((entry) => decision.kept.describe(entry))
+    .map((entry) => kept.describe(entry, now))
     .map(({ topicId, deletedMs, bytes }) => `${topicId} (deleted at ${timeText(deletedMs)}, ${bytesText(bytes)})`);
   const what = `${entries.length} deleted topics were called '${selector.name}'`;
-  return failure('INVALID_REQUEST', `${what}. Choose one by its topic id: ${choices.join(', ')}`);
+  return failure('INVALID_REQUEST', `${what}. Choose one by its topic id (--topic-id): ${choices.join(', ')}`);
 }
 
 export function notKept({ state }: Decision, { name, topicId }: Selector): Failure {

@@ -1,7 +1,7 @@
 /** ListKeptTopics and PurgeTopic, and the part of ReportNode that is about kept files. None of them writes a record. */
-import { failure } from '../../../base/error.ts';
+import { type Failure, failure } from '../../../base/error.ts';
 import type { PurgeTopicCommand } from '../../../schema/commands/kept-topics.ts';
-import type { KeptOrders, KeptReport } from '../../../schema/commands/reports/kept-reports.ts';
+import { compareDeletions, type KeptOrders, type KeptReport } from '../../../schema/commands/reports/kept-reports.ts';
 import { reserveOf } from '../../configs/disk-reserve.ts';
 import { failed, type Outcome, replyOnly } from '../../outcome.ts';
 import type { Decision } from '../context.ts';
@@ -9,7 +9,7 @@ import { matchingKept, notKept } from './find-kept.ts';
 import { keepMs } from './kept-limits.ts';
 import { hasFiles } from './kept-table.ts';
 
-const NO_ORDERS = { keep: [], purge: [], inspect: [], stage: [], settle: [] } as const;
+const NO_ORDERS = { keep: [], purge: [], forget: [], release: [], inspect: [], stage: [], settle: [] } as const;
 
 /** Only the nodes remember a purge beyond the term of this controller. */
 const NO_NODES = failure('BROKER_NOT_AVAILABLE', 'no running node reports kept files. Start a node, and try again');
@@ -18,12 +18,11 @@ export function keptOrders(decision: Decision, brokerId: number, report: KeptRep
   const { state, kept, restores, now, random } = decision;
   const { sessionId, isCurrent } = kept.note(brokerId, report, now, random);
   const directoryIds = state.brokers.get(brokerId)?.logDirs ?? [];
-  const { displacedUntilMs } = kept;
   const terms = {
     sessionId,
     directoryIds,
     keepMs: keepMs(state),
-    displacedUntilMs,
+    displacedUntilMs: 0,
     reservePercent: reserveOf(decision) ?? 0,
   };
   if (!isCurrent) return { ...terms, ...NO_ORDERS };
@@ -40,9 +39,9 @@ export function listKeptTopics({ state, kept, now }: Decision): Outcome {
   return replyOnly({
     kind: 'ListKeptTopics',
     topics: entries
-      .map((entry) => kept.describe(entry))
-      .filter(({ keptPartitions }) => keptPartitions > 0)
-      .sort((a, b) => b.deletedMs - a.deletedMs),
+      .sort((a, b) => compareDeletions(b.topic, a.topic))
+      .map((entry) => kept.describe(entry, now))
+      .filter(({ keptPartitions }) => keptPartitions > 0),
     keepMs: keepMs(state),
     isComplete: !isKeeping && kept.brokersWith('AWAITED', now.monotonicMs).length === 0,
     silentBrokerIds: kept.brokersWith('SILENT', now.monotonicMs),
@@ -59,18 +58,28 @@ export function purgeTopic(decision: Decision, command: PurgeTopicCommand): Outc
   const current = kept.brokersWith('CURRENT', now.monotonicMs);
   if (current.length === 0) return failed(NO_NODES);
   const fresh = entries.filter(({ isPurged }) => !isPurged);
-  const topics = fresh.map((entry) => kept.describe(entry));
+  const topics = fresh.map((entry) => kept.describe(entry, now));
   for (const entry of command.validateOnly ? [] : fresh) {
     kept.purge(entry);
     restores.end(entry.topic.topicId);
   }
   const hosts = new Set(entries.flatMap(({ topic }) => topic.partitions.flatMap(({ replicas }) => replicas)));
+  const copiesOn = (brokerId: number) => entries.map(({ copies }) => copies.get(brokerId));
   const holds = (brokerId: number): boolean =>
-    entries.some(({ copies }) => !copies.has(brokerId) || hasFiles(copies.get(brokerId)));
+    copiesOn(brokerId).some((copy) => copy === undefined || hasFiles(copy) || copy.isRemoving === true);
+  for (const brokerId of command.validateOnly ? [] : current) {
+    const [error] = copiesOn(brokerId).flatMap((copy) => copy?.removalError ?? []);
+    if (error !== undefined) return failed(notRemoved(brokerId, error));
+  }
   return replyOnly({
     kind: 'PurgeTopic',
     topics,
     remainingBrokerIds: command.validateOnly ? [] : current.filter(holds),
     silentBrokerIds: kept.brokersWith('SILENT', now.monotonicMs).filter((brokerId) => hosts.has(brokerId)),
   });
+}
+
+function notRemoved(brokerId: number, error: string): Failure {
+  const what = `the topic cannot be restored any more, but node ${brokerId} has not removed all its files: ${error}`;
+  return failure('KAFKA_STORAGE_ERROR', `${what}. Correct that; the node keeps trying`);
 }

@@ -5,13 +5,17 @@
  * 1. No node is asked to keep a topic that exists.
  * 2. A topic that one node has purged is purged by all, also by one that was down.
  * 3. A report never replaces what a later report of the same node has said.
- * 4. If more topics are deleted than may be kept, the oldest go, from this table and from all nodes.
+ * 4. If more topics are deleted than may be kept, the first ones in the log go, from this table and from all nodes.
+ * 5. No wall clock decides. This controller and each node count the age of a deletion on their monotonic clocks, from
+ *    when they learned of it. None of these ages is too high, so the highest one counts.
  */
 import type { Random } from '../../../base/random.ts';
 import { randomUuid, type Uuid } from '../../../base/uuid.ts';
 import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
+import type { Topic } from '../../../metadata/topics.ts';
 import type { KeptTopic } from '../../../schema/commands/kept-topics.ts';
 import {
+  compareDeletions,
   type DeletedTopic,
   firstPage,
   type KeptCopy,
@@ -31,14 +35,23 @@ export interface KeptEntry {
   readonly topic: DeletedTopic;
   /** By broker id. */
   readonly copies: Map<number, Omit<KeptCopy, 'topic'>>;
+  /** The topic was deleted no later than this, on this controller's monotonic clock (invariant 5). */
+  deletedByMs: number;
   isPurged: boolean;
+  /** Its time has run out, or it has had to make room. The entry stays until the nodes have forgotten it. */
+  isOver: boolean;
+  /** The restored topic that a client has found complete, and the brokers whose nodes ran at that time. */
+  checked: { readonly topicId: Uuid; readonly brokerIds: readonly number[] } | null;
 }
+
+type TableOrders = Pick<KeptOrders, 'keep' | 'purge' | 'forget' | 'release'>;
 
 interface Session {
   readonly id: Uuid;
   sequence: number;
   isComplete: boolean;
   reportedMs: number;
+  cannotKeep: boolean;
   /** The version of the table for which the node needed no order. */
   doneVersion: number;
 }
@@ -57,7 +70,6 @@ export class KeptTable {
   #deletionsVersion = 0;
   #version = 0;
   #prunedMs = Number.NEGATIVE_INFINITY;
-  #displacedUntilMs = 0;
 
   constructor(state: ReadonlyState, deletions: RecentDeletions, nowMs: number) {
     this.#state = state;
@@ -65,18 +77,19 @@ export class KeptTable {
     this.#startedMs = nowMs;
   }
 
-  keptForMs(partitionCounts: readonly number[]): number {
-    return this.hasNodes && canAllBeKept(this.#state, partitionCounts) ? keepMs(this.#state) : 0;
-  }
-
-  /** The topics that were deleted until then have had to make room for newer ones (invariant 4). */
-  get displacedUntilMs(): number {
-    return this.#displacedUntilMs;
-  }
-
-  /** Whether any node keeps deleted topics. */
-  get hasNodes(): boolean {
-    return this.#sessions.size > 0;
+  /** Each partition needs a replica in sync whose node runs, and has not said that it can keep nothing. */
+  keptForMs(topics: readonly Topic[], nowMs: number): number {
+    const { brokers, partitions } = this.#state;
+    const sizes = topics.map(({ partitionCount }) => partitionCount);
+    if (this.#sessions.size === 0 || !canAllBeKept(this.#state, sizes)) return 0;
+    const canKeep = (brokerId: number): boolean =>
+      this.standingOf(brokerId, nowMs) !== 'SILENT' && this.#sessions.get(brokerId)?.cannotKeep !== true;
+    const able = new Set(brokers.all().flatMap(({ brokerId }) => (canKeep(brokerId) ? brokerId : [])));
+    if (able.size === brokers.all().length) return keepMs(this.#state);
+    for (const topic of topics)
+      for (let at = 0; at < topic.partitionCount; at++)
+        if (!partitions.isrOf(topic.rowOf(at)).some((brokerId) => able.has(brokerId))) return 0;
+    return keepMs(this.#state);
   }
 
   /** Returns the id of the node's session, and whether the report belongs to it and is its newest (invariant 3). */
@@ -88,29 +101,41 @@ export class KeptTable {
     session.sequence = report.sequence;
     session.isComplete = report.isComplete;
     session.reportedMs = now.monotonicMs;
-    for (const copy of report.copies) this.#noteCopy(brokerId, copy);
+    session.cannotKeep = report.cannotKeep === true;
+    for (const topicId of report.forgotten) this.#entries.get(topicId)?.copies.delete(brokerId);
+    if (report.forgotten.length > 0) this.#version++;
+    for (const copy of report.copies) this.#noteCopy(brokerId, copy, now.monotonicMs);
     return { sessionId: session.id, isCurrent: true };
   }
 
-  ordersFor(brokerId: number, now: Now): Pick<KeptOrders, 'keep' | 'purge'> {
+  ordersFor(brokerId: number, now: Now): TableOrders {
     const session = this.#sessions.get(brokerId);
-    if (session?.isComplete !== true || session.doneVersion === this.#version) return { keep: [], purge: [] };
+    if (session?.isComplete !== true || session.doneVersion === this.#version)
+      return { keep: [], purge: [], forget: [], release: [] };
     const entries = this.entries(now);
+    const idsOf = (some: readonly KeptEntry[]): readonly Uuid[] => some.map(({ topic }) => topic.topicId);
     // A node also learns of a purged topic, so that it can pass the purge on to the next active controller.
     const unknown = entries.filter(({ copies }) => !copies.has(brokerId));
-    const purged = entries.filter((entry) => entry.isPurged && hasFiles(entry.copies.get(brokerId)));
-    if (unknown.length + purged.length === 0) session.doneVersion = this.#version;
     const keep = firstPage(unknown, ({ topic }) => topic).map(({ topic }) => topic);
-    return { keep, purge: purged.map(({ topic }) => topic.topicId) };
+    const purge = idsOf(
+      entries.filter(({ isPurged, copies }) => isPurged && (copies.get(brokerId)?.state ?? 'PURGED') !== 'PURGED'),
+    );
+    const forget = idsOf([...this.#entries.values()].filter(({ isOver, copies }) => isOver && copies.has(brokerId)));
+    const release = entries.flatMap(({ checked, copies }) =>
+      checked?.brokerIds.includes(brokerId) && sharesFilesWith(copies.get(brokerId), checked.topicId)
+        ? checked.topicId
+        : [],
+    );
+    if (keep.length + purge.length + forget.length + release.length === 0) session.doneVersion = this.#version;
+    return { keep, purge, forget, release };
   }
 
   /** The deleted topics whose time has not run out. */
   entries(now: Now): readonly KeptEntry[] {
     this.#refresh(now);
-    const earliestMs = this.#earliestMs(now.wallMs);
-    return [...this.#entries.values()].filter(
-      ({ topic }) => topic.deletedMs > earliestMs && this.#state.topics.byId(topic.topicId) === undefined, // invariant 1
-    );
+    const earliestMs = now.monotonicMs - keepMs(this.#state);
+    const isGone = ({ topic }: KeptEntry): boolean => this.#state.topics.byId(topic.topicId) === undefined; // invariant 1
+    return [...this.#entries.values()].filter((each) => !each.isOver && each.deletedByMs > earliestMs && isGone(each));
   }
 
   /** Those of {@link entries} are among them, as far as a node has reported them. */
@@ -121,6 +146,29 @@ export class KeptTable {
   purge(entry: KeptEntry): void {
     entry.isPurged = true;
     this.#version++;
+  }
+
+  /** Lets the running nodes give up the files from which this topic was restored. Returns those that have them. */
+  noteChecked(entry: KeptEntry, topicId: Uuid, nowMs: number): readonly number[] {
+    const brokerIds = this.brokersWith('CURRENT', nowMs);
+    entry.checked = { topicId, brokerIds };
+    this.#version++;
+    return brokerIds.filter((brokerId) => sharesFilesWith(entry.copies.get(brokerId), topicId));
+  }
+
+  /** Whether another topic has had the name of this one since its deletion. */
+  isNameReused({ topic }: KeptEntry): boolean {
+    const isLater = (other: DeletedTopic): boolean =>
+      other !== topic && other.name === topic.name && compareDeletions(other, topic) >= 0;
+    const exists = this.#state.topics.byName(topic.name) !== undefined;
+    return exists || [...this.#entries.values()].some((other) => isLater(other.topic));
+  }
+
+  bytesByBroker(): ReadonlyMap<number, number> {
+    const sums = new Map(Array.from(this.#sessions.keys(), (brokerId) => [brokerId, 0]));
+    for (const { copies } of this.#entries.values())
+      for (const [brokerId, { bytes }] of copies) sums.set(brokerId, (sums.get(brokerId) ?? 0) + bytes);
+    return sums;
   }
 
   /** Whether a topic with this id exists, or is known to have existed. */
@@ -168,14 +216,15 @@ export class KeptTable {
     return staged.filter(({ topicId }) => this.#state.topics.byId(topicId) !== undefined);
   }
 
-  describe(entry: KeptEntry): KeptTopic {
+  describe(entry: KeptEntry, { monotonicMs, wallMs }: Now): KeptTopic {
     const { name, topicId, deletedMs, partitions } = entry.topic;
     const copies = [...entry.copies].filter(([, copy]) => copy.partitions.length > 0);
+    const leftMs = entry.deletedByMs + keepMs(this.#state) - monotonicMs;
     return {
       name,
       topicId,
       deletedMs,
-      expiresMs: Math.min(deletedMs + keepMs(this.#state), Number.MAX_SAFE_INTEGER),
+      expiresMs: Math.min(Math.max(0, Math.round(wallMs + leftMs)), Number.MAX_SAFE_INTEGER),
       partitions: partitions.length,
       keptPartitions: new Set(copies.flatMap(([, copy]) => copy.partitions)).size,
       bytes: copies.reduce((sum, [, { bytes }]) => sum + bytes, 0),
@@ -186,14 +235,16 @@ export class KeptTable {
 
   #begin(brokerId: number, { monotonicMs }: Now, random: Random): Uuid {
     const id = randomUuid(random);
-    this.#sessions.set(brokerId, { id, sequence: -1, isComplete: false, reportedMs: monotonicMs, doneVersion: -1 });
+    const unheard = { sequence: -1, isComplete: false, cannotKeep: false, doneVersion: -1 };
+    this.#sessions.set(brokerId, { id, reportedMs: monotonicMs, ...unheard });
     this.#pending.delete(brokerId);
     for (const { copies } of this.#entries.values()) copies.delete(brokerId);
     return id;
   }
 
-  #noteCopy(brokerId: number, { topic, ...copy }: KeptCopy): void {
-    const entry = this.#entries.get(topic.topicId) ?? this.#add(topic);
+  #noteCopy(brokerId: number, { topic, ...copy }: KeptCopy, nowMs: number): void {
+    const entry = this.#entries.get(topic.topicId) ?? this.#add(topic, nowMs);
+    entry.deletedByMs = Math.min(entry.deletedByMs, nowMs - (copy.ageMs ?? 0)); // invariant 5
     entry.copies.set(brokerId, copy);
     if (copy.state === 'PURGED') entry.isPurged = true; // invariant 2
     this.#version++;
@@ -202,46 +253,56 @@ export class KeptTable {
     else pending.delete(topic.topicId);
   }
 
-  #add(topic: DeletedTopic): KeptEntry {
-    const entry = { topic, copies: new Map(), isPurged: false };
+  #add(topic: DeletedTopic, deletedByMs: number): KeptEntry {
+    const entry = { topic, copies: new Map(), deletedByMs, isPurged: false, isOver: false, checked: null };
     this.#entries.set(topic.topicId, entry);
     return entry;
   }
 
-  /** Takes in the latest deletions, and forgets the entries whose time has run out. */
-  #refresh({ monotonicMs, wallMs }: Now): void {
+  /** Takes in the latest deletions, and ends the entries whose time has run out. */
+  #refresh({ monotonicMs: nowMs }: Now): void {
     if (this.#deletionsVersion !== this.#deletions.version) {
+      // An entry without copies may be of a deletion that was rolled back.
+      for (const { topic, appliedMs } of this.#deletions.since(this.#deletionsVersion)) {
+        const known = this.#entries.get(topic.topicId);
+        if (known === undefined || (known.copies.size === 0 && !known.isPurged)) this.#add(topic, appliedMs);
+      }
       this.#deletionsVersion = this.#deletions.version;
       this.#version++;
-      // An entry without copies may be of a deletion that was rolled back.
-      for (const topic of this.#deletions.all()) {
-        const known = this.#entries.get(topic.topicId);
-        if (known === undefined || (known.copies.size === 0 && !known.isPurged)) this.#add(topic);
-      }
     }
-    if (monotonicMs - this.#prunedMs < reportIntervalMs(this.#state.brokers)) return;
-    this.#prunedMs = monotonicMs;
+    if (nowMs - this.#prunedMs < reportIntervalMs(this.#state.brokers)) return;
+    this.#prunedMs = nowMs;
+    const earliestMs = nowMs - keepMs(this.#state);
+    for (const entry of this.#entries.values()) if (entry.deletedByMs <= earliestMs) this.#end(entry);
     this.#displaceOldest();
-    const earliestMs = this.#earliestMs(wallMs);
-    for (const [topicId, { topic }] of this.#entries) if (topic.deletedMs <= earliestMs) this.#entries.delete(topicId);
+    // A node that is down, or of release 0.6.0, forgets the topic by itself.
+    const mustHear = ([brokerId, { ageMs }]: [number, Pick<KeptCopy, 'ageMs'>]): boolean =>
+      ageMs !== undefined && this.standingOf(brokerId, nowMs) !== 'SILENT';
+    for (const [topicId, { isOver, copies }] of this.#entries)
+      if (isOver && ![...copies].some(mustHear)) this.#entries.delete(topicId);
   }
 
-  /** Invariant 4. Topics that were deleted at the same moment stay together. */
+  /** Invariant 4. */
   #displaceOldest(): void {
-    const topics = Array.from(this.#entries.values(), ({ topic }) => topic);
-    let partitions = topics.reduce((sum, topic) => sum + topic.partitions.length, 0);
-    if (!areTooMany(this.#state, topics.length, partitions)) return;
-    for (const [gone, topic] of topics.sort((a, b) => a.deletedMs - b.deletedMs).entries()) {
-      this.#displacedUntilMs = Math.max(this.#displacedUntilMs, topic.deletedMs - 1);
-      if (!areTooMany(this.#state, topics.length - gone, partitions)) return;
-      partitions -= topic.partitions.length;
+    const entries = [...this.#entries.values()].filter(({ isOver }) => !isOver);
+    let partitions = entries.reduce((sum, { topic }) => sum + topic.partitions.length, 0);
+    if (!areTooMany(this.#state, entries.length, partitions)) return;
+    for (const [gone, entry] of entries.sort((a, b) => compareDeletions(a.topic, b.topic)).entries()) {
+      if (!areTooMany(this.#state, entries.length - gone, partitions)) return;
+      this.#end(entry);
+      partitions -= entry.topic.partitions.length;
     }
   }
 
-  /** Only the topics that were deleted later are kept. */
-  #earliestMs(wallMs: number): number {
-    return Math.max(wallMs - keepMs(this.#state), this.#displacedUntilMs);
+  #end(entry: KeptEntry): void {
+    if (!entry.isOver) this.#version++;
+    entry.isOver = true;
   }
+}
+
+/** Whether the node still keeps the files from which it has made the folders of this topic. */
+export function sharesFilesWith(copy: Omit<KeptCopy, 'topic'> | undefined, topicId: Uuid): boolean {
+  return copy?.staged?.topicId === topicId && copy.partitions.length > 0;
 }
 
 /** Whether the node has files of the topic, or is about to. */

@@ -7,14 +7,24 @@ import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
 import type { Topic } from '../../../metadata/topics.ts';
 import type { DeletedPartition, DeletedTopic } from '../../../schema/commands/reports/kept-reports.ts';
 import { partitionAt } from '../../lookups.ts';
+import type { Now } from '../../outcome.ts';
 import { areTooMany, keepMs, MAX_PARTITIONS } from './kept-limits.ts';
+import { readersOf } from './topic-readers.ts';
 
 const REMEMBERED_MS = 10 * 60_000;
+
+export interface Deletion {
+  readonly topic: DeletedTopic;
+  /** When this controller applied it, on its monotonic clock. */
+  readonly appliedMs: number;
+  /** The {@link RecentDeletions.version} that it has brought. */
+  readonly version: number;
+}
 
 export class RecentDeletions {
   readonly #state: ReadonlyState;
   /** The oldest first. A deletion that was rolled back stays here, so check that its topic is gone. */
-  readonly #topics = new Map<Uuid, DeletedTopic>();
+  readonly #deletions = new Map<Uuid, Deletion>();
   #partitions = 0;
   #version = 0;
 
@@ -22,47 +32,55 @@ export class RecentDeletions {
     this.#state = state;
   }
 
-  /** Changes with each deletion. */
+  /** Grows with each deletion. */
   get version(): number {
     return this.#version;
   }
 
-  all(): Iterable<DeletedTopic> {
-    return this.#topics.values();
+  since(version: number): readonly Deletion[] {
+    return [...this.#deletions.values()].filter((deletion) => deletion.version > version);
   }
 
   has(topicId: Uuid): boolean {
-    return this.#topics.has(topicId);
+    return this.#deletions.has(topicId);
   }
 
-  /** Call it just before the record that removes the topic is applied. */
-  note(topicId: Uuid, wallMs: number): void {
+  /** Call it just before the record that removes the topic is applied. `wallMs` is the time in that record's batch. */
+  note(topicId: Uuid, deletedOffset: number, { monotonicMs, wallMs }: Now): void {
     const state = this.#state;
     const topic = state.topics.byId(topicId);
     if (topic === undefined || keepMs(state) === 0 || state.brokers.clusterKind() !== 'kafka') return;
     this.#forget(topicId);
     if (topic.partitionCount > MAX_PARTITIONS.ofOneTopic) return;
-    for (const { topicId: oldId, deletedMs } of this.#topics.values()) {
-      const isFull = areTooMany(state, this.#topics.size + 1, this.#partitions + topic.partitionCount);
-      if (!isFull && wallMs - deletedMs < REMEMBERED_MS) break;
+    for (const [oldId, { appliedMs }] of this.#deletions) {
+      const isFull = areTooMany(state, this.#deletions.size + 1, this.#partitions + topic.partitionCount);
+      if (!isFull && monotonicMs - appliedMs < REMEMBERED_MS) break;
       this.#forget(oldId);
     }
-    const configs = Array.from(state.configs.configsOf('TOPIC', topic.name), ([name, value]) => ({ name, value }));
-    const partitions = partitionsOf(state, topic);
-    this.#topics.set(topicId, { topicId, name: topic.name, deletedMs: Math.floor(wallMs), configs, partitions });
-    this.#partitions += partitions.length;
-    this.#version++;
+    const readers = readersOf(state, topic.name);
+    const deleted: DeletedTopic = {
+      topicId,
+      name: topic.name,
+      deletedMs: Math.floor(wallMs),
+      deletedOffset,
+      configs: Array.from(state.configs.configsOf('TOPIC', topic.name), ([name, value]) => ({ name, value })),
+      partitions: partitionsOf(state, topic),
+      ...(readers && { readers }),
+    };
+    this.#deletions.set(topicId, { topic: deleted, appliedMs: monotonicMs, version: ++this.#version });
+    this.#partitions += topic.partitionCount;
   }
 
   #forget(topicId: Uuid): void {
-    this.#partitions -= this.#topics.get(topicId)?.partitions.length ?? 0;
-    this.#topics.delete(topicId);
+    this.#partitions -= this.#deletions.get(topicId)?.topic.partitions.length ?? 0;
+    this.#deletions.delete(topicId);
   }
 }
 
 function partitionsOf(state: ReadonlyState, topic: Topic): readonly DeletedPartition[] {
-  return Array.from({ length: topic.partitionCount }, (_, partition) => {
-    const { replicas, isr, elr, leader, leaderEpoch } = partitionAt(state, topic, topic.rowOf(partition));
-    return { replicas, inSync: [...isr, ...elr], leader, leaderEpoch };
+  return Array.from({ length: topic.partitionCount }, (_, at) => {
+    const { replicas, isr, elr, leader, leaderEpoch, addingReplicas } = partitionAt(state, topic, topic.rowOf(at));
+    const partition = { replicas, inSync: [...isr, ...elr], leader, leaderEpoch };
+    return addingReplicas.length === 0 ? partition : { ...partition, adding: addingReplicas };
   });
 }

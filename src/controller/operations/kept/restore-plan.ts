@@ -1,14 +1,16 @@
 /**
- * Decides from the kept logs how each partition comes back, and what the restored topic will lack.
+ * Decides from the kept logs how each partition comes back, and how the restored topic will differ.
  *
  * Invariants:
  * 1. The ISR has only replicas whose logs start with the partition, and end like the best one, with the same open
  *    transactions. The others follow, and catch up.
  * 2. The best log is one that was in sync at the deletion. Whenever it may lack acknowledged messages, a gap says so.
- * 3. A partition starts at the highest start of the logs that were in sync or could lead it, so deleted messages do not
- *    come back.
+ * 3. A partition starts at the highest start that a broker has stated, among the logs that were in sync or could lead
+ *    it. Whenever deleted messages may come back, a gap says so.
  * 4. An open transaction is committed only if its coordinator has committed it, and the log was in sync.
  * 5. The markers of those transactions get a leader epoch above all old ones, and the new leader one above that.
+ * 6. A damaged log is used only if there is no other, and then only one.
+ * 7. A partition that was being moved gets as many replicas as it had before the move.
  */
 import type {
   DeletedPartition,
@@ -16,65 +18,79 @@ import type {
   KeptLog,
   StagedLog,
 } from '../../../schema/commands/reports/kept-reports.ts';
-import { endOf, NO_TRANSACTIONS, type Transactions } from './open-transactions.ts';
+import { type EndOf, NO_ENDS } from './open-transactions.ts';
 
 export interface HeldLog extends KeptLog {
   readonly brokerId: number;
 }
 
-/** The reasons why a partition may lack messages. */
-export type Shortfall = 'no-log' | 'out-of-sync' | 'no-leader-log' | 'no-early-segments' | 'unknown-transaction';
+/** The reasons why a partition may differ from the deleted one. */
+export type Shortfall =
+  | 'no-log'
+  | 'damaged'
+  | 'out-of-sync'
+  | 'no-leader-log'
+  | 'no-early-segments'
+  | 'unknown-start'
+  | 'unknown-transaction';
 
 export interface PartitionPlan {
   readonly partition: number;
+  readonly replicas: readonly number[];
   readonly leaderEpoch: number;
   /** By broker id. Empty: the partition comes back without messages. */
   readonly logs: ReadonlyMap<number, StagedLog>;
   readonly endOffset: number;
+  /** The deleted partition may have started as late as this. */
+  readonly latestStartOffset: number;
   readonly shortfalls: readonly Shortfall[];
 }
 
-export function planPartitions(
-  topic: DeletedTopic,
-  held: readonly HeldLog[],
-  transactions: Transactions,
-): readonly PartitionPlan[] {
+export function planPartitions(topic: DeletedTopic, held: readonly HeldLog[], endOf: EndOf): readonly PartitionPlan[] {
   const byPartition = topic.partitions.map((): HeldLog[] => []);
-  for (const log of held)
+  for (const log of held.map(withStatedStart))
     if (topic.partitions[log.partition]?.replicas.includes(log.brokerId)) byPartition[log.partition]?.push(log);
-  return topic.partitions.map((old, partition) =>
-    planPartition(partition, old, byPartition[partition] ?? [], transactions),
-  );
+  return topic.partitions.map((old, partition) => planPartition(partition, old, byPartition[partition] ?? [], endOf));
+}
+
+/** A node of release 0.6.0 takes the start from a cache, which may begin later than the log. */
+function withStatedStart(log: HeldLog): HeldLog {
+  if (log.latestStartOffset !== undefined) return log;
+  return { ...log, startOffset: Math.min(log.startOffset, log.firstOffset), latestStartOffset: log.startOffset };
 }
 
 function planPartition(
   partition: number,
   old: DeletedPartition,
   held: readonly HeldLog[],
-  transactions: Transactions,
+  endOf: EndOf,
 ): PartitionPlan {
   const markerEpoch = Math.max(old.leaderEpoch, ...held.map(({ endEpoch }) => endEpoch)) + 1; // invariant 5
   const leaderEpoch = markerEpoch + 1;
-  const hasLed = ({ brokerId }: HeldLog): number => Number(brokerId === old.leader);
-  const newestFirst = held.toSorted(
-    (a, b) => b.endEpoch - a.endEpoch || b.endOffset - a.endOffset || hasLed(b) - hasLed(a),
-  );
-  const inSync = newestFirst.filter(({ brokerId }) => old.inSync.includes(brokerId));
+  const newestFirst = usableLogs(old, held);
+  const inSync = newestFirst.filter(({ brokerId, isDamaged }) => old.inSync.includes(brokerId) && !isDamaged);
   const preferences = [inSync.filter(isWhole), inSync, newestFirst.filter(isWhole), newestFirst];
   const candidates = preferences.find((logs) => logs.length > 0) ?? []; // invariant 2
   const [best] = candidates;
-  if (best === undefined) return { partition, leaderEpoch, logs: new Map(), endOffset: 0, shortfalls: ['no-log'] };
+  if (best === undefined) {
+    const empty = { logs: new Map(), endOffset: 0, latestStartOffset: 0 };
+    return { partition, replicas: replicasOf(old, []), leaderEpoch, ...empty, shortfalls: ['no-log'] };
+  }
 
-  const highestStart = Math.max(startOf(best), ...[...candidates, ...inSync].map(({ startOffset }) => startOffset));
+  const witnesses = [...candidates, ...inSync];
+  // Where the first segment of another replica begins says nothing: each broker removes segments by itself.
+  const stated = witnesses.filter((log) => log.startOffset > log.firstOffset);
+  const highestStart = Math.max(startOf(best), ...stated.map(({ startOffset }) => startOffset));
   const start = Math.min(highestStart, best.endOffset); // invariant 3
+  const latestStartOffset = Math.min(latestStartOf(old, witnesses), best.endOffset);
   // A log that was out of sync may end within a transaction that is older than all those reported (invariant 4).
-  const known = inSync.length > 0 ? transactions : NO_TRANSACTIONS;
-  const ends = best.openTransactions.map((open) => ({ ...open, end: endOf(open, known) }));
+  const ends = best.openTransactions.map((open) => ({ ...open, end: (inSync.length > 0 ? endOf : NO_ENDS)(open) }));
   const committedProducerIds = ends.filter(({ end }) => end === 'COMMIT').map(({ producerId }) => producerId);
   const logs = new Map<number, StagedLog>();
   const firstIsr = firstIsrOf(best, newestFirst, start);
+  const replicas = replicasOf(old, firstIsr);
   // A broker has two logs of a partition while it moves one to another directory.
-  for (const log of [...firstIsr, ...newestFirst]) {
+  for (const log of [...firstIsr, ...newestFirst].filter(({ brokerId }) => replicas.includes(brokerId))) {
     const { brokerId, directoryId, endOffset } = log;
     const isInSync = firstIsr.includes(log);
     if (logs.has(brokerId) || (!isInSync && (startOf(log) > start || endOffset <= start))) continue;
@@ -83,12 +99,35 @@ function planPartition(
   }
 
   const shortfalls: Shortfall[] = [];
-  if (inSync.length === 0) shortfalls.push('out-of-sync');
+  if (inSync.length === 0) shortfalls.push(best.isDamaged ? 'damaged' : 'out-of-sync');
   else if (old.leader >= 0 && !candidates.some(({ brokerId }) => brokerId === old.leader))
     shortfalls.push('no-leader-log');
   if (!isWhole(best)) shortfalls.push('no-early-segments');
+  if (latestStartOffset > start) shortfalls.push('unknown-start');
   if (ends.some(({ end }) => end === 'OPEN')) shortfalls.push('unknown-transaction');
-  return { partition, leaderEpoch, logs, endOffset: best.endOffset, shortfalls };
+  return { partition, replicas, leaderEpoch, logs, endOffset: best.endOffset, latestStartOffset, shortfalls };
+}
+
+/** Invariant 6. The newest log comes first. */
+function usableLogs(old: DeletedPartition, held: readonly HeldLog[]): readonly HeldLog[] {
+  const hasLed = ({ brokerId }: HeldLog): number => Number(brokerId === old.leader);
+  const all = held.toSorted((a, b) => b.endEpoch - a.endEpoch || b.endOffset - a.endOffset || hasLed(b) - hasLed(a));
+  const sound = all.filter(({ isDamaged }) => !isDamaged);
+  return sound.length > 0 ? sound : all.slice(0, 1);
+}
+
+/** The followers learn the start from the leader, so none starts later than it does. */
+function latestStartOf({ leader }: DeletedPartition, logs: readonly HeldLog[]): number {
+  const ofLeader = logs.filter(({ brokerId }) => brokerId === leader);
+  return Math.max(...(ofLeader.length > 0 ? ofLeader : logs).map(({ latestStartOffset = 0 }) => latestStartOffset));
+}
+
+/** Invariant 7. A replica that was being added takes the place of an old one only if no old one can lead. */
+function replicasOf({ replicas, adding = [] }: DeletedPartition, firstIsr: readonly HeldLog[]): readonly number[] {
+  const before = replicas.filter((brokerId) => !adding.includes(brokerId));
+  const [first] = firstIsr;
+  if (first === undefined || firstIsr.some(({ brokerId }) => before.includes(brokerId))) return before;
+  return [first.brokerId, ...before.slice(0, -1)];
 }
 
 /**

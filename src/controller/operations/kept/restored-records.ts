@@ -3,8 +3,6 @@
 import { isDecommissioned } from '../../../metadata/moves/move-tables.ts';
 import { DIRECTORY_UNASSIGNED } from '../../../metadata/partitions/directory-table.ts';
 import { NO_LEADER, type PartitionRecord } from '../../../metadata/records.ts';
-import type { ConfigEntry } from '../../../schema/commands/commands.ts';
-import type { DeletedTopic } from '../../../schema/commands/reports/kept-reports.ts';
 import type { Records } from '../../outcome.ts';
 import { NewReplicas } from '../../topics/new-partitions.ts';
 import { release } from '../../topics/reserved-names.ts';
@@ -12,32 +10,21 @@ import type { Decision } from '../context.ts';
 import type { PartitionPlan } from './restore-plan.ts';
 import type { Staging } from './restores.ts';
 
-/** The brokers have deleted the remote segments, so a tiered topic comes back as a local one. */
-const TIERING = /^(remote\.|local\.retention\.)/;
-
-export function restoredConfigs({ configs }: DeletedTopic): readonly ConfigEntry[] {
-  return isTiered({ configs }) ? configs.filter(({ name }) => !TIERING.test(name)) : configs;
-}
-
-export function isTiered({ configs }: Pick<DeletedTopic, 'configs'>): boolean {
-  return configs.some(({ name, value }) => name === 'remote.storage.enable' && value?.trim().toLowerCase() === 'true');
-}
-
-export function* restoredRecords(decision: Decision, topic: DeletedTopic, staging: Staging): Records {
+export function* restoredRecords(decision: Decision, staging: Staging): Records {
   const { newTopicId: topicId, newName } = staging;
   const newReplicas = new NewReplicas(decision);
   yield release(topicId);
   yield { kind: 'Topic', name: newName, topicId };
-  for (const { name, value } of restoredConfigs(topic))
+  for (const { name, value } of staging.configs)
     yield { kind: 'Config', resourceType: 'TOPIC', resourceName: newName, name, value };
   for (const plan of staging.partitions) {
-    const replicas = replicasOf(decision, topic.partitions[plan.partition]?.replicas ?? [], plan);
+    const replicas = replicasOf(decision, plan);
     yield { kind: 'Partition', topicId, ...partitionOf(newReplicas, withLeader(decision, replicas), plan) };
   }
 }
 
 /** The old replicas. One whose broker has left the cluster is replaced, if another broker is free. */
-function replicasOf({ state }: Decision, old: readonly number[], { partition, logs }: PartitionPlan): number[] {
+function replicasOf({ state }: Decision, { partition, replicas: old, logs }: PartitionPlan): number[] {
   const mayHost = (brokerId: number): boolean =>
     state.brokers.get(brokerId) !== undefined && !isDecommissioned(state, brokerId);
   const staying = old.filter((brokerId) => logs.has(brokerId) || mayHost(brokerId));

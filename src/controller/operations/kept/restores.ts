@@ -10,6 +10,7 @@
  */
 import type { Uuid } from '../../../base/uuid.ts';
 import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
+import type { ConfigEntry } from '../../../schema/commands/commands.ts';
 import type { GroupOffset } from '../../../schema/commands/kept-topics.ts';
 import type { KeptOrders, KeptTaskResult, StageOrder } from '../../../schema/commands/reports/kept-reports.ts';
 import type { Now, TickOutcome } from '../../outcome.ts';
@@ -40,11 +41,18 @@ export interface NodeStaging {
   readonly order: StageOrder;
 }
 
-export interface Staging extends NodeTask {
+/** What the restored topic will be. */
+export interface TopicPlan {
+  readonly configs: readonly ConfigEntry[];
+  readonly partitions: readonly PartitionPlan[];
+  /** The partitions whose first messages are older than the retention. */
+  readonly expiring: readonly number[];
+  readonly offsets: readonly GroupOffset[];
+}
+
+export interface Staging extends NodeTask, TopicPlan {
   readonly newTopicId: Uuid;
   readonly newName: string;
-  readonly partitions: readonly PartitionPlan[];
-  readonly offsets: readonly GroupOffset[];
   /** By broker id. */
   readonly orders: ReadonlyMap<number, NodeStaging>;
   /** When a client last asked for this name. One that waits with another name does not keep the staging alive. */

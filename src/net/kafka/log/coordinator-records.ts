@@ -6,12 +6,14 @@ import { FieldError } from '../wire/wire-error.ts';
 import type { DataRecord } from './data-batch.ts';
 
 const OFFSET_KEY = { groupId: 'string', topic: 'string', partition: 'int32' } as const;
-/** Each of these is followed by fields that are not needed here. */
+/** Each of these may be followed by fields that are not needed here. */
 const OFFSET_VALUE = {
   offset: 'int64',
   leaderEpoch: 'int32 3+',
   metadata: 'string',
   committedMs: 'timestamp',
+  /** Zero if the coordinator has not stored it, as before Kafka 4.1. */
+  topicId: 'uuid 4+ tag0',
 } as const;
 const TRANSACTION_VALUE = {
   producerId: 'int64',

@@ -87,6 +87,13 @@ export class ProducerState {
   }
 }
 
+/** Whether a broker can read these bytes as a `.txnindex` file. Each entry begins with the version 0. */
+export function isAbortedIndex(bytes: Uint8Array): boolean {
+  const entryBytes = 34;
+  for (let at = 0; at < bytes.length; at += entryBytes) if (bytes[at] !== 0 || bytes[at + 1] !== 0) return false;
+  return bytes.length % entryBytes === 0;
+}
+
 /** One entry of a `.txnindex` file. `stableOffset`: where the oldest transaction begins that is still open after it. */
 export function abortedEntry(producer: Producer, markerOffset: number, stableOffset: number): Uint8Array {
   const writer = new WireWriter();

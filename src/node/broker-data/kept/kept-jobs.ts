@@ -1,9 +1,10 @@
 /** The work on kept files that blocks, by name. `kept-thread.ts` runs it beside the node's main thread. */
+import { discardBypassed, discardFolders } from './discard-folders.ts';
 import { linkFolders } from './link-folders.ts';
 import { loadManifests, saveManifests } from './manifests.ts';
 import { readCoordinators } from './read-coordinators.ts';
 import { inspectLogs } from './read-kept-log.ts';
-import { discardFolders, stageFolders } from './stage-folders.ts';
+import { stageFolders } from './stage-folders.ts';
 
 export const JOBS = {
   loadManifests,
@@ -13,6 +14,7 @@ export const JOBS = {
   inspectLogs,
   stageFolders,
   discardFolders,
+  discardBypassed,
 };
 
 export type Jobs = typeof JOBS;

@@ -1,9 +1,15 @@
 /** Decides which kept topics must go, so that they never cost a live topic its space. */
 import { type DiskSize, spareBytesOf } from '../../../base/disk-reserve.ts';
+import { compareDeletions } from '../../../schema/commands/reports/kept-reports.ts';
 import type { Manifest } from './kept-files.ts';
 
 /** Kept files go when a disk has less free space above its reserve than the larger of these. */
 const MARGIN = { share: 0.1, bytes: 256 * 1024 * 1024 };
+
+/** How much a disk lacks for keeping anything; 0 or less: nothing. */
+export function missingBytesOf(disk: DiskSize, reservePercent: number): number {
+  return Math.max(MARGIN.bytes, MARGIN.share * disk.totalBytes) - spareBytesOf(disk, reservePercent);
+}
 
 /** The oldest topics whose files in `dir` would free enough, or all that have files there. */
 export function topicsToRelease(
@@ -12,10 +18,10 @@ export function topicsToRelease(
   disk: DiskSize,
   reservePercent: number,
 ): readonly Manifest[] {
-  let missingBytes = Math.max(MARGIN.bytes, MARGIN.share * disk.totalBytes) - spareBytesOf(disk, reservePercent);
+  let missingBytes = missingBytesOf(disk, reservePercent);
   if (missingBytes <= 0) return [];
   const released: Manifest[] = [];
-  for (const manifest of manifests.toSorted((a, b) => a.topic.deletedMs - b.topic.deletedMs)) {
+  for (const manifest of manifests.toSorted((a, b) => compareDeletions(a.topic, b.topic))) {
     const logs = manifest.logs.filter((log) => log.dir === dir);
     if (missingBytes <= 0 || logs.length === 0) continue;
     released.push(manifest);

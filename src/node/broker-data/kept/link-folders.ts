@@ -9,18 +9,19 @@
 
 import { existsSync, linkSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { crc32c } from '../../../base/crc32c.ts';
 import { messageOf, systemCodeOf } from '../../../base/error.ts';
 import type { Uuid } from '../../../base/uuid.ts';
 import { isDirectoryOnline } from '../../../metadata/partitions/directory-table.ts';
 import type { DeletedTopic } from '../../../schema/commands/reports/kept-reports.ts';
-import { unlessMissing } from '../logs/segments.ts';
+import { baseOffsetOf, unlessMissing } from '../logs/segments.ts';
 import { type LinkedLog, linkPath } from './kept-files.ts';
 import { directoryIdOf, flush } from './manifests.ts';
 
 export const PARTITION_METADATA = 'partition.metadata';
 export const LEADER_EPOCHS = 'leader-epoch-checkpoint';
 const FOLDER = /^(.+)-(\d+)(?:\.[0-9a-f]{32}-(delete|stray))?$/;
-const SEGMENT_FILE = /^\d{20}\.(log|index|timeindex|txnindex|snapshot)$/;
+const SEGMENT_FILE = /^\p{Nd}{20}\.(log|index|timeindex|txnindex|snapshot)$/u;
 /** Kafka cuts a long topic name, so that the name of a given-up folder has at most this many characters. */
 const MAX_FOLDER_NAME = 255;
 
@@ -52,8 +53,22 @@ export function foldersIn(dir: string): readonly ReplicaFolder[] {
 
 /** null: the folder has no id yet, or is gone. */
 export function topicIdIn({ path }: Pick<ReplicaFolder, 'path'>): string | null {
-  const text = unlessMissing(() => readFileSync(join(path, PARTITION_METADATA), 'latin1'));
-  return /^topic_id: (\S+)$/m.exec(text ?? '')?.[1] ?? null;
+  return topicIdOf(unlessMissing(() => readFileSync(join(path, PARTITION_METADATA), 'latin1')) ?? '');
+}
+
+/** Takes the content of a folder's {@link PARTITION_METADATA}. */
+export function topicIdOf(text: string): string | null {
+  return /^topic_id: (\S+)$/m.exec(text)?.[1] ?? null;
+}
+
+/** Kafka has no checksum for its indexes of aborted transactions, and consumers would read what a damaged one lacks. */
+export function abortedChecksumOf(topicId: Uuid, log: Pick<LinkedLog, 'dir' | 'files' | 'partition'>): number {
+  const indexes = log.files.filter((file) => file.endsWith('.txnindex'));
+  const contents = indexes.map((file) => linkPath(topicId, log, file));
+  return contents.reduce((checksum, path) => {
+    const bytes = readFileSync(path);
+    return crc32c(bytes, 0, bytes.length, checksum);
+  }, 0);
 }
 
 /** Leaves out the topics whose folders the broker has not given up yet. `onlineIds`: the directories that it uses. */
@@ -121,21 +136,24 @@ function linkTopic(
 }
 
 function linkLog(topicId: Uuid, folder: ReplicaFolder, directoryId: Uuid): LinkedLog {
-  const names = readdirSync(folder.path).sort();
-  const segments = names.filter((name) => SEGMENT_FILE.test(name) && name.endsWith('.log'));
+  const all = readdirSync(folder.path);
+  const names = all.filter((name) => SEGMENT_FILE.test(name)).sort((a, b) => baseOffsetOf(a) - baseOffsetOf(b));
+  const segments = names.filter((name) => name.endsWith('.log'));
+  const unknown = all.find((name) => name.endsWith('.log') && !segments.includes(name));
+  if (segments.length === 0 && unknown !== undefined) throw new Error(`${join(folder.path, unknown)} is no segment`);
   const last = segments.at(-1)?.replace(/log$/, '');
   if (last === undefined) throw new Error(`the broker has removed ${folder.path} already`);
   // A restore makes the indexes of the last segment again.
-  const isNeeded = (name: string): boolean =>
-    name === LEADER_EPOCHS || (SEGMENT_FILE.test(name) && name !== `${last}index` && name !== `${last}timeindex`);
-  const files = names.filter(isNeeded);
+  const needed = names.filter((name) => name !== `${last}index` && name !== `${last}timeindex`);
+  const files = all.includes(LEADER_EPOCHS) ? [...needed, LEADER_EPOCHS] : needed;
   let bytes = 0;
   for (const file of files) {
     const link = linkPath(topicId, folder, file);
     replaceLink(join(folder.path, file), link); // invariant 2
     if (file.endsWith('.log')) bytes += statSync(link).size;
   }
-  return { partition: folder.partition, directoryId, dir: folder.dir, files, bytes };
+  const log = { partition: folder.partition, directoryId, dir: folder.dir, files, bytes };
+  return { ...log, abortedChecksum: abortedChecksumOf(topicId, log) };
 }
 
 /** An attempt that was interrupted may have left the link. */

@@ -1,36 +1,23 @@
 /**
- * Finds the groups' offsets and the last transactions of deleted topics in the node's replicas of the coordinators'
- * topics. It reads them backwards, and no further than it must. The calls block.
+ * Finds the records about deleted topics in the node's replicas of the coordinators' topics. It reads them backwards
+ * down to the marks, and further only for the value of a deleted offset. The calls block.
  *
  * A coordinator deletes an offset by a tombstone. The offset is the last committed value before that tombstone.
  */
 import { closeSync, readSync } from 'node:fs';
-import type { Uuid } from '../../../base/uuid.ts';
+import { type Uuid, ZERO_UUID } from '../../../base/uuid.ts';
 import {
   offsetKeyOf,
   offsetValueOf,
   TRANSACTION_STATUS,
   transactionValueOf,
 } from '../../../net/kafka/log/coordinator-records.ts';
-import {
-  type DataBatch,
-  type DataRecord,
-  isCommit,
-  readDataBatch,
-  recordsOf,
-} from '../../../net/kafka/log/data-batch.ts';
+import { type DataBatch, isCommit, readDataBatch, recordsOf } from '../../../net/kafka/log/data-batch.ts';
 import type { GroupOffset } from '../../../schema/commands/kept-topics.ts';
-import type { DeletedTopic, LastTransaction, TransactionEnd } from '../../../schema/commands/reports/kept-reports.ts';
+import type { TransactionEnd } from '../../../schema/commands/reports/kept-reports.ts';
 import { batchesBackwards, openToRead, segmentsIn, unlessMissing, unreadable } from '../logs/segments.ts';
-import { foldersIn } from './link-folders.ts';
-
-/** Around a deletion. Before it, this allows for clocks that differ. After it, for a transaction's default timeout. */
-export const WINDOW_MS = { before: 30_000, after: 75_000 } as const;
-/**
- * If a producer has begun a transaction before a deletion, all its earlier ones have their markers. This allows for
- * clocks that differ. It can be small, because a producer rarely adds a deleted partition to a further transaction.
- */
-const SETTLED_MS = 100;
+import type { Marks } from './kept-files.ts';
+import { foldersIn, type ReplicaFolder } from './link-folders.ts';
 
 const ENDS: Readonly<Partial<Record<number, TransactionEnd>>> = {
   [TRANSACTION_STATUS.ongoing]: 'OPEN',
@@ -38,97 +25,145 @@ const ENDS: Readonly<Partial<Record<number, TransactionEnd>>> = {
   [TRANSACTION_STATUS.prepareAbort]: 'ABORT',
 };
 
-export type Deletion = Pick<DeletedTopic, 'deletedMs' | 'name' | 'topicId'>;
-
-interface Facts {
-  readonly offsets: GroupOffset[];
-  readonly transactions: LastTransaction[];
+export interface Search {
+  readonly name: string;
+  readonly marks: Marks;
+  /** It needs no offsets, and of each producer only the first transaction that ends. */
+  readonly isForEnds: boolean;
 }
 
-/** The deletion of the topic with this name that is nearest to a time, with what was found about it. */
-type FindDeletion = (name: string, atMs: number) => (Deletion & Facts) | undefined;
+export interface DeletedOffset extends GroupOffset {
+  readonly logOffset: number;
+  /** null: the coordinator has not stored it. */
+  readonly topicId: Uuid | null;
+}
 
-/** By topic id. Throws if a log cannot be read, because the result would be incomplete. */
-export function readCoordinators(dirs: readonly string[], deletions: readonly Deletion[]): ReadonlyMap<Uuid, Facts> {
-  const found = deletions.map((deletion): Deletion & Facts => ({ ...deletion, offsets: [], transactions: [] }));
-  const byName = new Map<string, (Deletion & Facts)[]>();
-  for (const each of found) byName.set(each.name, [...(byName.get(each.name) ?? []), each]);
-  const find: FindDeletion = (name, atMs) =>
-    byName
-      .get(name)
-      ?.filter(({ deletedMs }) => atMs >= deletedMs - WINDOW_MS.before && atMs <= deletedMs + WINDOW_MS.after)
-      .sort((a, b) => Math.abs(a.deletedMs - atMs) - Math.abs(b.deletedMs - atMs))[0];
-  const earliestMs = deletions.reduce((min, { deletedMs }) => Math.min(min, deletedMs), Infinity) - WINDOW_MS.before;
-  for (const { topic, kind, path } of dirs.flatMap((dir) => unlessMissing(() => foldersIn(dir)) ?? [])) {
-    if (kind === 'current' && topic === '__consumer_offsets') readOffsets(path, find, earliestMs);
-    if (kind === 'current' && topic === '__transaction_state') readTransactions(path, find, earliestMs);
+export interface TransactionRecord {
+  readonly producerEpoch: number;
+  readonly startedMs: number;
+  readonly end: TransactionEnd;
+  readonly logOffset: number;
+}
+
+/** The records after the marks, the newest first. They may belong to any topic that has had the name. */
+export interface Found {
+  readonly offsets: DeletedOffset[];
+  /** A deleted offset has no value any more, or its last one is part of a transaction that has not ended. */
+  hasUnclearOffsets: boolean;
+  /** By producer id. */
+  readonly transactions: Map<number, TransactionRecord[]>;
+  /** Where the transactions' logs ended, by partition. */
+  readonly ends: readonly number[];
+}
+
+interface OpenSearch extends Search {
+  readonly found: Found;
+}
+
+type ByName = ReadonlyMap<string, readonly OpenSearch[]>;
+
+/** One result for each search. Throws if a log cannot be read, because the results would be incomplete. */
+export function readCoordinators(dirs: readonly string[], searches: readonly Search[]): readonly Found[] {
+  const ends: number[] = [];
+  const open = searches.map(
+    (search): OpenSearch => ({
+      ...search,
+      found: { offsets: [], hasUnclearOffsets: false, transactions: new Map(), ends },
+    }),
+  );
+  const [forTransactions, forOffsets] = [byName(open), byName(open.filter(({ isForEnds }) => !isForEnds))];
+  for (const folder of dirs.flatMap((dir) => unlessMissing(() => foldersIn(dir)) ?? [])) {
+    if (folder.kind !== 'current') continue;
+    if (folder.topic === '__consumer_offsets' && forOffsets.size > 0) readOffsets(folder, forOffsets);
+    if (folder.topic === '__transaction_state') ends[folder.partition] = readTransactions(folder, forTransactions);
   }
-  return new Map(found.map((each) => [each.topicId, { offsets: each.offsets, transactions: lastTransactions(each) }]));
+  return open.map(({ found }) => found);
 }
 
-function readOffsets(folder: string, find: FindDeletion, earliestMs: number): void {
-  /** The keys with a tombstone, whose value is still to be found. */
-  const wanted = new Map<string, Facts>();
+function byName(searches: readonly OpenSearch[]): ByName {
+  const grouped = new Map<string, OpenSearch[]>(searches.map(({ name }) => [name, []]));
+  for (const search of searches) grouped.get(search.name)?.push(search);
+  return grouped;
+}
+
+function lowestMark(searches: ByName, kind: keyof Marks, partition: number): number {
+  const all = [...searches.values()].flat();
+  return all.reduce((min, { marks }) => Math.min(min, marks[kind][partition] ?? 0), Number.POSITIVE_INFINITY);
+}
+
+/** A tombstone whose value is still to be found. */
+interface Wanted {
+  readonly logOffset: number;
+  readonly results: readonly Found[];
+  /** Kafka also deletes the offsets of a transaction that is then aborted. */
+  hasAbortedValue: boolean;
+}
+
+function readOffsets({ path, partition: own }: ReplicaFolder, searches: ByName): void {
+  const lowest = lowestMark(searches, 'offsets', own);
+  const wanted = new Map<string, Wanted>();
   /** Whether the transaction that is being read backwards was committed, by producer id. */
   const committed = new Map<number, boolean>();
-  for (const { batch, records } of recordsBackwards(folder)) {
-    if (batch.maxTimestamp < earliestMs && wanted.size === 0) return;
+  for (const { batch, bytes } of wholeBatchesBackwards(path)) {
+    if (batch.endOffset <= lowest && wanted.size === 0) return;
     if (batch.isControl) {
-      committed.set(batch.producerId, records.some(isCommit));
+      committed.set(batch.producerId, recordsOf(bytes).some(isCommit));
       continue;
     }
-    const counts = !batch.isTransactional || committed.get(batch.producerId) === true;
-    for (const record of records) {
+    const isCommitted = batch.isTransactional ? committed.get(batch.producerId) : true;
+    for (const record of recordsOf(bytes).toReversed()) {
       const key = offsetKeyOf(record);
-      if (key === null) continue;
+      const named = key === null ? undefined : searches.get(key.topic);
+      if (key === null || named === undefined) continue;
       const { groupId, topic, partition } = key;
       const name = `${topic} ${partition} ${groupId}`;
+      const tombstone = wanted.get(name);
       if (record.value === null) {
-        const deletion = find(topic, batch.maxTimestamp);
-        if (deletion === undefined) wanted.delete(name);
-        else wanted.set(name, deletion);
-      } else if (counts && wanted.has(name)) {
-        const { offset, metadata, committedMs } = offsetValueOf(record.value);
-        const found = { groupId, partition, offset, metadata, committedMs: Math.max(0, committedMs) };
-        if (offset >= 0) wanted.get(name)?.offsets.push(found);
+        const results = named.flatMap(({ marks, found }) => (batch.endOffset > (marks.offsets[own] ?? 0) ? found : []));
+        if (results.length === 0) wanted.delete(name);
+        else wanted.set(name, { logOffset: batch.baseOffset, results, hasAbortedValue: false });
+      } else if (tombstone !== undefined && isCommitted === true) {
+        const { offset, metadata, committedMs, topicId } = offsetValueOf(record.value);
+        const value = { offset, metadata, committedMs: Math.max(0, committedMs) };
+        const source = { logOffset: tombstone.logOffset, topicId: topicId === ZERO_UUID ? null : topicId };
+        if (offset >= 0)
+          for (const { offsets } of tombstone.results) offsets.push({ groupId, partition, ...value, ...source });
         wanted.delete(name);
+      } else if (tombstone !== undefined) {
+        tombstone.hasAbortedValue = true;
+        if (isCommitted === undefined) for (const found of tombstone.results) found.hasUnclearOffsets = true;
       }
     }
   }
+  for (const { results, hasAbortedValue } of wanted.values())
+    for (const found of results) found.hasUnclearOffsets ||= !hasAbortedValue;
 }
 
-function readTransactions(folder: string, find: FindDeletion, earliestMs: number): void {
-  for (const { batch, records } of recordsBackwards(folder)) {
-    if (batch.maxTimestamp < earliestMs) return;
-    for (const { value } of records) {
+/** Returns the end of the log. */
+function readTransactions({ path, partition: own }: ReplicaFolder, searches: ByName): number {
+  const lowest = lowestMark(searches, 'transactions', own);
+  let endOffset = 0;
+  for (const { batch, bytes } of wholeBatchesBackwards(path)) {
+    endOffset = Math.max(endOffset, batch.endOffset);
+    if (batch.endOffset <= lowest) break;
+    for (const { value } of recordsOf(bytes).toReversed()) {
       if (value === null) continue;
       const { producerId, producerEpoch, status, topics, startedMs } = transactionValueOf(value);
       const end = ENDS[status];
       if (end === undefined) continue;
-      for (const { name } of topics ?? []) {
-        const deletion = find(name, batch.maxTimestamp);
-        if (deletion === undefined || startedMs > deletion.deletedMs + WINDOW_MS.before) continue;
-        deletion.transactions.push({ producerId, producerEpoch, startedMs: Math.max(0, startedMs), end });
+      const record = { producerEpoch, startedMs: Math.max(0, startedMs), end, logOffset: batch.baseOffset };
+      for (const { marks, isForEnds, found } of (topics ?? []).flatMap(({ name }) => searches.get(name) ?? [])) {
+        if (batch.endOffset <= (marks.transactions[own] ?? 0) || (isForEnds && end === 'OPEN')) continue;
+        const newer = isForEnds ? undefined : found.transactions.get(producerId);
+        if (newer === undefined) found.transactions.set(producerId, [record]);
+        else newer.push(record);
       }
     }
   }
+  return endOffset;
 }
 
-/** Joins the records of each transaction, which come the newest first, and leaves out those that cannot be open. */
-function lastTransactions({ transactions, deletedMs }: Deletion & Facts): LastTransaction[] {
-  const joined = new Map<string, LastTransaction>();
-  const settled = new Set<number>();
-  for (const record of transactions) {
-    const key = `${record.producerId} ${record.startedMs}`;
-    const newer = joined.get(key);
-    if (newer === undefined && settled.has(record.producerId)) continue;
-    joined.set(key, { ...record, end: newer?.end ?? record.end });
-    if (record.startedMs < deletedMs - SETTLED_MS) settled.add(record.producerId);
-  }
-  return [...joined.values()];
-}
-
-function* recordsBackwards(folder: string): Generator<{ batch: DataBatch; records: readonly DataRecord[] }> {
+function* wholeBatchesBackwards(folder: string): Generator<{ batch: DataBatch; bytes: Uint8Array }> {
   for (const segment of segmentsIn(folder)) {
     const fd = openToRead(segment.path);
     try {
@@ -137,7 +172,7 @@ function* recordsBackwards(folder: string): Generator<{ batch: DataBatch; record
         const batch = readSync(fd, bytes, 0, bytes.length, position) === bytes.length ? readDataBatch(bytes) : null;
         if (batch === null) throw unreadable(segment, position, 'it has been truncated');
         if (batch.isCompressed) throw unreadable(segment, position, 'the batch is compressed');
-        yield { batch, records: recordsOf(bytes).toReversed() };
+        yield { batch, bytes };
       }
     } finally {
       closeSync(fd);

@@ -2,24 +2,30 @@
  * Keeps the files of deleted topics on a node, as the active controller orders, and removes them again.
  *
  * Invariants:
- * 1. The node frees space by itself, without a controller and without waiting for any other work on kept files.
- * 2. A file that no manifest names is removed, also if it was made while its topic was being released.
- * 3. The node reports and removes nothing before it has read its manifests.
+ * 1. A file that no manifest names is removed, also if it was made while its topic was being released.
+ * 2. The node reports and removes nothing before it has read its manifests.
+ * 3. A purge is reported as complete only when its manifest is on the disk, and the links are gone. So a node that
+ *    starts again does not keep the topic a second time.
  */
-import { readdir, statfs } from 'node:fs/promises';
+import { readdir } from 'node:fs/promises';
+import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import { must } from '../../../base/assert.ts';
 import { type DiskSize, reservePercentOf } from '../../../base/disk-reserve.ts';
 import { messageOf } from '../../../base/error.ts';
 import type { Log } from '../../../base/log.ts';
 import { MAX_KEPT_TOPICS } from '../../../base/settings/kept-topics.ts';
 import { firstNames } from '../../../base/text/sentences.ts';
 import type { Uuid } from '../../../base/uuid.ts';
-import type { DeletedTopic, KeptOrders, KeptReport } from '../../../schema/commands/reports/kept-reports.ts';
+import { isFullPage, type KeptOrders, type KeptReport } from '../../../schema/commands/reports/kept-reports.ts';
+import { StoredAges } from '../stored-ages.ts';
+import { BrokerCheckpoints } from './broker-checkpoints.ts';
 import { CoordinatorReading } from './coordinator-reading.ts';
 import { KeptCopies } from './kept-copies.ts';
-import { type KeptFile, keptFilesAmong, type Manifest, sweep } from './kept-files.ts';
+import { diskSize, KeptDirectory } from './kept-directory.ts';
+import { AGES_FILE, type KeptFile, keptFilesAmong, type LinkedLog, type Manifest } from './kept-files.ts';
 import type { JobRunner } from './kept-jobs.ts';
-import { topicsToRelease } from './kept-space.ts';
+import { missingBytesOf, topicsToRelease } from './kept-space.ts';
 import { KeptThread } from './kept-thread.ts';
 import { RestoreTasks } from './restore-tasks.ts';
 
@@ -27,60 +33,71 @@ const INTERVAL_MS = 500;
 /** The broker needs some milliseconds to give up each folder, and links and flushes beside that would slow it down. */
 const HEAD_START_MS = { perPartition: 5, max: 10_000 };
 const MAX_LOGGED_NAMES = 10;
+const NEW_MANIFEST = { logs: [], error: null, coordinators: null, hasFinalFacts: false, staged: null, stagedLogs: [] };
 
 export interface KeeperOptions {
   readonly dirs: readonly string[];
   readonly log: Log;
   reportNow(): void;
   /** The rest is for tests. */
-  wallMs?(): number;
+  monotonicMs?(): number;
   diskSize?(dir: string): Promise<DiskSize>;
-}
-
-interface Directory {
-  readonly path: string;
-  isBusy: boolean;
-  needsSweep: boolean;
 }
 
 export class TopicKeeper {
   readonly #options: Required<KeeperOptions>;
-  readonly #copies = new KeptCopies();
-  readonly #dirs: readonly Directory[];
+  readonly #ages: StoredAges;
+  readonly #copies: KeptCopies;
+  readonly #checkpoints: BrokerCheckpoints;
+  readonly #dirs: readonly KeptDirectory[];
   /** Three, because the links must be made before Kafka removes its folders, however long the other work takes. */
   readonly #jobs: Readonly<Record<'keeping' | 'reading' | 'restoring', JobRunner>>;
   readonly #reading: CoordinatorReading;
   readonly #restores: RestoreTasks;
+  /** The purged topics whose manifests are not on the disk yet, with the error of the last attempt. */
+  readonly #unsavedPurges = new Map<Uuid, string | null>();
   /** Until a controller names it, nothing expires. */
   #keepMs = Number.POSITIVE_INFINITY;
-  #displacedUntilMs = 0;
   #reservePercent = reservePercentOf(null) ?? 0;
   #onlineIds: readonly Uuid[] = [];
   #isLoaded = false;
   #isLinking = false;
+  #isSaving = false;
   /** Since when topics have waited for their links; null: none does. */
   #waitingSinceMs: number | null = null;
   #isClosed = false;
   #dueMs = 0;
-  #lastError: string | null = null;
+  /** By the work during which it came. */
+  readonly #lastErrors = new Map<string, string>();
   /** Resolves when the manifests have been read. */
   readonly loaded: Promise<void>;
 
   constructor(options: KeeperOptions) {
-    this.#options = { wallMs: Date.now, diskSize, ...options };
-    const { dirs, wallMs, reportNow } = this.#options;
-    this.#dirs = dirs.map((path) => ({ path, isBusy: false, needsSweep: false }));
-    this.#jobs = { keeping: new KeptThread(), reading: new KeptThread(), restoring: new KeptThread() };
+    this.#options = { monotonicMs: () => performance.now(), diskSize, ...options };
+    const { dirs, monotonicMs, reportNow } = this.#options;
     const logError = (during: string, thrown: unknown): void => this.#logError(during, thrown);
+    this.#ages = new StoredAges(join(must(dirs[0], 'a broker has a directory'), AGES_FILE), monotonicMs);
+    this.#copies = new KeptCopies(this.#ages);
+    this.#checkpoints = new BrokerCheckpoints(dirs.length);
+    this.#dirs = dirs.map(
+      (path) =>
+        new KeptDirectory(path, {
+          checkpoints: this.#checkpoints,
+          diskSize: this.#options.diskSize,
+          hasLinks: (dir) => this.#copies.all().some(({ logs }) => logs.some((log) => log.dir === dir)),
+          onDiskSize: (dir, disk) => this.#freeSpace(dir, disk),
+          isWanted: (dir, file) => this.#isClosed || this.#isWanted(dir, file),
+          onSwept: () => this.#noteRemovals(),
+          logError,
+        }),
+    );
+    this.#jobs = { keeping: new KeptThread(), reading: new KeptThread(), restoring: new KeptThread() };
     const parts = { dirs, copies: this.#copies, logError };
-    this.#reading = new CoordinatorReading({
-      ...parts,
-      jobs: this.#jobs.reading,
-      wallMs,
-      save: (ids) => this.#save(ids),
-    });
+    this.#reading = new CoordinatorReading({ ...parts, jobs: this.#jobs.reading, save: (ids) => this.#save(ids) });
     this.#restores = new RestoreTasks({
-      ...{ ...parts, jobs: this.#jobs.restoring, reportNow },
+      ...parts,
+      jobs: this.#jobs.restoring,
+      reportNow,
       save: (topicId) => this.#save([topicId]),
       refreshFacts: (topicId) => this.#reading.refresh(topicId),
       sweep: () => this.#sweepSoon(),
@@ -88,34 +105,40 @@ export class TopicKeeper {
     this.loaded = this.#load();
   }
 
-  /** undefined: invariant 3. */
+  /** undefined: invariant 2. */
   compose(): KeptReport | undefined {
-    return this.#isLoaded ? this.#copies.compose() : undefined;
+    if (!this.#isLoaded) return undefined;
+    return { ...this.#copies.compose(), ...(this.#dirs.some(({ cannotKeep }) => cannotKeep) && { cannotKeep: true }) };
   }
 
   follow(report: KeptReport, orders: KeptOrders): void {
     if (!this.#copies.acknowledge(report, orders)) return;
+    const nowMs = this.#options.monotonicMs();
     this.#keepMs = orders.keepMs;
-    this.#displacedUntilMs = orders.displacedUntilMs;
     this.#onlineIds = orders.directoryIds;
     this.#reservePercent = orders.reservePercent;
-    for (const topic of orders.keep) if (this.#copies.get(topic.topicId) === undefined) this.#copies.set(begun(topic));
-    const purged = orders.purge.flatMap((topicId) => this.#copies.get(topicId) ?? []);
-    this.#release(purged, 'PURGED', 'they were purged');
+    for (const topic of orders.keep.filter(({ topicId }) => this.#copies.get(topicId) === undefined))
+      this.#copies.set({ ...NEW_MANIFEST, topic, state: 'KEEPING', marks: this.#checkpoints.marksAt(nowMs) });
+    const isInSession = orders.sessionId === report.sessionId;
+    if (isInSession && report.isComplete && !isFullPage(orders.keep)) this.#checkpoints.noteUpToDate(nowMs);
+    this.#purge(orders.purge.flatMap((topicId) => this.#copies.get(topicId) ?? []));
+    this.#forget(orders.forget, `their time has run out, or more than ${MAX_KEPT_TOPICS} were deleted after them`);
     this.#restores.follow(orders);
-    if (this.#copies.hasNews || orders.sessionId !== report.sessionId) this.#options.reportNow();
+    if (this.#copies.hasNews || !isInSession) this.#options.reportNow();
   }
 
   /** `isWithKafka`: Kafka's controllers run the cluster, so nobody could restore a topic or would remove its files. */
   tick(nowMs: number, isWithKafka: boolean): void {
-    if (!this.#isLoaded || nowMs < this.#dueMs) return;
+    if (!this.#isLoaded || this.#isClosed || nowMs < this.#dueMs) return;
     this.#dueMs = nowMs + INTERVAL_MS;
     if (this.#copies.size > 0) {
       this.#expire(isWithKafka);
       void this.#link(nowMs);
       this.#reading.tick(nowMs);
+      this.#restores.tick(nowMs);
     }
-    for (const dir of this.#dirs) void this.#lookAfter(dir);
+    void this.#saveState();
+    for (const dir of this.#dirs) void dir.tick(nowMs);
   }
 
   close(): void {
@@ -126,7 +149,8 @@ export class TopicKeeper {
   async #load(): Promise<void> {
     const { dirs } = this.#options;
     // The broker reports a directory that cannot be listed.
-    const listings = await Promise.allSettled(dirs.map((dir) => readdir(dir)));
+    const listings = await Promise.allSettled(dirs.map((dir) => readdir(dir, { withFileTypes: true })));
+    await this.#ages.load().catch((thrown: unknown) => this.#logError('the start', thrown));
     if (listings.some((each) => each.status === 'fulfilled' && keptFilesAmong(each.value).length > 0)) {
       while (!this.#isClosed && !(await this.#tryReadManifests())) await pause(INTERVAL_MS, undefined, { ref: false });
       this.#sweepSoon();
@@ -139,6 +163,8 @@ export class TopicKeeper {
     try {
       const { manifests, errors } = await this.#jobs.keeping.run('loadManifests', this.#options.dirs);
       for (const manifest of manifests) this.#copies.set(manifest);
+      for (const { topic, state } of manifests)
+        if (state === 'PURGED') this.#copies.setRemoval(topic.topicId, { error: null });
       for (const error of errors) this.#logError('the start', error);
       return true;
     } catch (thrown) {
@@ -147,26 +173,74 @@ export class TopicKeeper {
     }
   }
 
+  /** The controller orders that too. But it may be down, or have forgotten the topic while this node was. */
   #expire(isWithKafka: boolean): void {
-    const earliestMs = isWithKafka ? Number.POSITIVE_INFINITY : this.#options.wallMs() - this.#keepMs;
-    const expired = this.#copies.all().filter(({ topic }) => topic.deletedMs <= earliestMs);
-    this.#release(expired, 'NO_SPACE', isWithKafka ? 'Kafka runs the cluster' : 'their time has run out');
-    const displaced = this.#copies.all().filter(({ topic }) => topic.deletedMs <= this.#displacedUntilMs);
-    this.#release(displaced, 'NO_SPACE', `too many topics were deleted after them; see ${MAX_KEPT_TOPICS}`);
-    for (const { topic, staged } of [...expired, ...displaced]) {
-      if (isWithKafka && staged?.isPending) this.#restores.settle(staged.topicId, false);
-      const manifest = this.#copies.get(topic.topicId);
-      if (manifest !== undefined && !staged?.isPending) this.#copies.forget(manifest);
+    const expired = this.#copies.all().filter((each) => isWithKafka || this.#copies.ageMsOf(each) >= this.#keepMs);
+    for (const { staged } of isWithKafka ? expired : [])
+      if (staged?.isPending) this.#restores.settle(staged.topicId, false);
+    const topicIds = expired.map(({ topic }) => topic.topicId);
+    this.#forget(topicIds, isWithKafka ? 'Kafka runs the cluster' : 'their time has run out');
+  }
+
+  #forget(topicIds: readonly Uuid[], reason: string): void {
+    const manifests = topicIds.flatMap((topicId) => this.#copies.get(topicId) ?? []);
+    this.#release(manifests.filter(isKept), 'NO_SPACE', reason);
+    const settled = topicIds.filter((topicId) => !this.#copies.get(topicId)?.staged?.isPending);
+    for (const topicId of settled) this.#copies.forget(topicId);
+    if (settled.length > 0) this.#sweepSoon();
+  }
+
+  #purge(manifests: readonly Manifest[]): void {
+    const fresh = manifests.filter(({ state }) => state !== 'PURGED');
+    for (const { topic } of fresh) {
+      this.#unsavedPurges.set(topic.topicId, null);
+      this.#copies.setRemoval(topic.topicId, { error: null });
     }
+    this.#release(fresh, 'PURGED', 'they were purged');
+    if (fresh.length > 0) void this.#saveState();
+  }
+
+  #freeSpace(dir: string, disk: DiskSize): boolean {
+    const released = topicsToRelease(this.#copies.all(), dir, disk, this.#reservePercent);
+    this.#release(released, 'NO_SPACE', `${dir} needs the space`);
+    return missingBytesOf(disk, this.#reservePercent) <= 0;
   }
 
   #release(manifests: readonly Manifest[], state: 'NO_SPACE' | 'PURGED', reason: string): void {
-    const kept = manifests.filter(isKept);
-    if (kept.length === 0) return;
-    for (const { topic } of kept) this.#copies.update(topic.topicId, { state, logs: [], coordinators: null });
-    const withFiles = kept.filter(({ logs }) => logs.length > 0);
+    if (manifests.length === 0) return;
+    const released = { state, logs: [], marks: null, coordinators: null };
+    for (const { topic } of manifests) this.#copies.update(topic.topicId, released);
+    const withFiles = manifests.filter(({ logs }) => logs.length > 0);
     if (withFiles.length > 0) this.#options.log('info', 'topics-released', { ...summaryOf(withFiles), reason });
     this.#sweepSoon();
+  }
+
+  /** Invariant 3. */
+  #noteRemovals(): void {
+    if (this.#isLinking || !this.#dirs.every(({ isSwept }) => isSwept)) return;
+    for (const topicId of this.#copies.removing) {
+      const errors = [this.#unsavedPurges.get(topicId), ...this.#dirs.map((dir) => dir.errorOf(topicId))];
+      const error = errors.find((each) => typeof each === 'string') ?? null;
+      this.#copies.setRemoval(topicId, error === null && !this.#unsavedPurges.has(topicId) ? null : { error });
+    }
+    if (this.#copies.hasNews) this.#options.reportNow();
+  }
+
+  /** Saves the new purges, and the ages. */
+  async #saveState(): Promise<void> {
+    if (this.#isSaving) return;
+    this.#isSaving = true;
+    const topicIds = [...this.#unsavedPurges.keys()];
+    try {
+      await this.#save(topicIds);
+      for (const topicId of topicIds) this.#unsavedPurges.delete(topicId);
+      await this.#ages.save((topicId) => this.#copies.get(topicId as Uuid) !== undefined);
+    } catch (thrown) {
+      for (const id of topicIds) if (this.#unsavedPurges.has(id)) this.#unsavedPurges.set(id, messageOf(thrown));
+      this.#logError('the saving of purges and ages', thrown);
+    }
+    this.#isSaving = false;
+    if (this.#copies.removing.length > 0) this.#noteRemovals();
   }
 
   async #link(nowMs: number): Promise<void> {
@@ -180,11 +254,12 @@ export class TopicKeeper {
     this.#isLinking = true;
     try {
       const linked = await this.#jobs.keeping.run('linkFolders', this.#options.dirs, topics, this.#onlineIds);
-      const kept = linked.flatMap(({ topicId, logs, error }) => {
+      const kept = linked.flatMap(({ topicId, logs: links, error }) => {
         if (error !== null) this.#logError('the keeping of a topic', error);
+        const logs = links.map((log) => this.#withStatedStart(topicId, log));
         if (this.#copies.get(topicId)?.state === 'KEEPING')
           return this.#copies.update(topicId, { state: 'KEPT', logs, error }) ?? [];
-        this.#sweepSoon(); // invariant 2
+        this.#sweepSoon(); // invariant 1
         return [];
       });
       const withFiles = kept.filter(({ logs }) => logs.length > 0);
@@ -197,6 +272,11 @@ export class TopicKeeper {
     this.#isLinking = false;
   }
 
+  #withStatedStart(topicId: Uuid, log: LinkedLog): LinkedLog {
+    const statedStart = this.#checkpoints.startOf(topicId, log.partition);
+    return statedStart === undefined ? log : { ...log, statedStart };
+  }
+
   async #save(topicIds: readonly Uuid[]): Promise<void> {
     const wanted = (): readonly Manifest[] =>
       topicIds.flatMap((id) => this.#copies.get(id) ?? []).filter(needsManifest);
@@ -204,34 +284,13 @@ export class TopicKeeper {
     try {
       if (manifests.length > 0) await this.#jobs.keeping.run('saveManifests', this.#options.dirs, manifests);
     } finally {
-      if (wanted().length < manifests.length) this.#sweepSoon(); // invariant 2
+      const isOutdated = ({ topic, logs }: Manifest): boolean => this.#copies.get(topic.topicId)?.logs !== logs;
+      if (wanted().length < manifests.length || manifests.some(isOutdated)) this.#sweepSoon(); // invariant 1
     }
   }
 
   #sweepSoon(): void {
-    for (const dir of this.#dirs) dir.needsSweep = true;
-    for (const dir of this.#dirs) void this.#lookAfter(dir);
-  }
-
-  /** Invariant 1. */
-  async #lookAfter(dir: Directory): Promise<void> {
-    if (dir.isBusy || this.#isClosed || (this.#copies.size === 0 && !dir.needsSweep)) return;
-    dir.isBusy = true;
-    try {
-      if (this.#copies.all().some(({ logs }) => logs.some((log) => log.dir === dir.path))) {
-        const disk = await this.#options.diskSize(dir.path);
-        const released = topicsToRelease(this.#copies.all(), dir.path, disk, this.#reservePercent);
-        this.#release(released, 'NO_SPACE', `${dir.path} needs the space`);
-      }
-      while (dir.needsSweep) {
-        dir.needsSweep = false;
-        await sweep(dir.path, (file) => this.#isWanted(dir.path, file));
-      }
-    } catch (thrown) {
-      dir.needsSweep = true;
-      this.#logError('the removal of kept files', thrown);
-    }
-    dir.isBusy = false;
+    for (const dir of this.#dirs) dir.sweepSoon();
   }
 
   #isWanted(dir: string, { topicId, isManifest }: KeptFile): boolean {
@@ -243,33 +302,22 @@ export class TopicKeeper {
 
   #logError(during: string, thrown: unknown): void {
     const error = messageOf(thrown);
-    if (error !== this.#lastError && !this.#isClosed) this.#options.log('warn', 'topic-not-kept', { during, error });
-    this.#lastError = error;
+    const isNew = error !== this.#lastErrors.get(during);
+    if (isNew && !this.#isClosed) this.#options.log('warn', 'topic-not-kept', { during, error });
+    this.#lastErrors.set(during, error);
   }
-}
-
-function begun(topic: DeletedTopic): Manifest {
-  const nothing = { logs: [], error: null, coordinators: null, hasFinalFacts: false, staged: null, stagedLogs: [] };
-  return { topic, state: 'KEEPING', ...nothing };
 }
 
 function isKept({ state }: Manifest): boolean {
   return state === 'KEEPING' || state === 'KEPT';
 }
 
-function needsManifest(manifest: Manifest): boolean {
-  return isKept(manifest) || manifest.staged?.isPending === true;
+function needsManifest({ state, staged }: Manifest): boolean {
+  return state !== 'NO_SPACE' || staged?.isPending === true;
 }
 
 function summaryOf(manifests: readonly Manifest[]): { count: number; topics: string; bytes: number } {
   const bytes = manifests.flatMap(({ logs }) => logs).reduce((sum, log) => sum + log.bytes, 0);
   const names = manifests.map(({ topic }) => topic.name);
   return { count: manifests.length, topics: firstNames(names, MAX_LOGGED_NAMES), bytes };
-}
-
-/** A disk that runs out of inodes counts as that full. Some file systems have no limit for them. */
-async function diskSize(dir: string): Promise<DiskSize> {
-  const { bavail, blocks, bsize, ffree, files } = await statfs(dir);
-  const freeBlocks = files > 0 ? Math.min(bavail, (blocks * ffree) / files) : bavail;
-  return { totalBytes: blocks * bsize, freeBytes: freeBlocks * bsize };
 }

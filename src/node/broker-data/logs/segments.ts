@@ -9,10 +9,11 @@
 import { closeSync, constants, fstatSync, openSync, readdirSync, readSync } from 'node:fs';
 import { join } from 'node:path';
 import { QuorateError, systemCodeOf } from '../../../base/error.ts';
+import { withAsciiDigits } from '../../../base/text/digits.ts';
 import { HEADER_BYTES } from '../../../net/kafka/log/batch.ts';
 import { type BatchHeader, checkBatch, MAGIC_AT, readHeader } from '../../../net/kafka/log/checked-batch.ts';
 
-const SEGMENT = /^\d{20}\.log$/;
+const SEGMENT = /^\p{Nd}{20}\.log$/u;
 const ENTRY_BYTES = 8;
 /** Kafka adds an entry to the index after about this many bytes, or after each larger batch. */
 export const INDEX_INTERVAL_BYTES = 4_096;
@@ -43,9 +44,13 @@ interface OpenSegment {
 export function segmentsIn(folder: string): readonly Segment[] {
   const names = readdirSync(folder).filter((name) => SEGMENT.test(name));
   return names
-    .sort()
-    .reverse()
-    .map((name) => ({ path: join(folder, name), baseOffset: Number.parseInt(name, 10) }));
+    .map((name) => ({ path: join(folder, name), baseOffset: baseOffsetOf(name) }))
+    .sort((a, b) => b.baseOffset - a.baseOffset);
+}
+
+/** The offset in the name of a segment, or of one of its indexes. */
+export function baseOffsetOf(fileName: string): number {
+  return Number.parseInt(withAsciiDigits(fileName), 10);
 }
 
 /** Throws if a segment is damaged, or changes other than by growing. */

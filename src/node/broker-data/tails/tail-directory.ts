@@ -11,6 +11,7 @@ import { join } from 'node:path';
 import { messageOf, systemCodeOf } from '../../../base/error.ts';
 import type { Log } from '../../../base/log.ts';
 import { folderOf, type Tail } from '../logs/log-queries.ts';
+import { StoredAges } from '../stored-ages.ts';
 import { CAUSES, type Cause, isSavedName, markerName, markerText, savedName, UNFINISHED } from './tail-files.ts';
 import type { TailLimits } from './tail-limits.ts';
 
@@ -18,10 +19,10 @@ import type { TailLimits } from './tail-limits.ts';
 const MIN_FILE_BYTES = 64 * 1024;
 const MAX_MARKERS = 10_000;
 const OWNER_ONLY = 0o600;
+const AGES_FILE = 'quorate-tails.ages';
 
 interface FileFacts {
   readonly size: number;
-  readonly mtimeMs: number;
 }
 
 export class TailDirectory {
@@ -34,6 +35,7 @@ export class TailDirectory {
   readonly #markers = new Map<string, FileFacts | null>();
   /** The tails in memory, by the names that their files will get. */
   readonly #waiting = new Map<string, Uint8Array>();
+  readonly #ages: StoredAges;
   #waitingBytes = 0;
   #work: Promise<void> = Promise.resolve();
   #isScanQueued = false;
@@ -44,6 +46,8 @@ export class TailDirectory {
     this.#limits = limits;
     this.#log = log;
     this.#onChange = onChange;
+    this.#ages = new StoredAges(join(path, AGES_FILE), () => performance.now());
+    this.#enqueue(() => this.#ages.load());
   }
 
   get files(): readonly string[] {
@@ -76,6 +80,7 @@ export class TailDirectory {
       await this.#list();
       await this.#expire();
       await this.#writeMarkers();
+      await this.#ages.save((name) => this.#saved.has(name) || this.#markers.has(name));
     });
   }
 
@@ -133,7 +138,7 @@ export class TailDirectory {
     }
     const dir = await open(this.path, 'r');
     await dir.sync().finally(() => dir.close());
-    this.#saved.set(name, { size: bytes.length, mtimeMs: Date.now() });
+    this.#saved.set(name, { size: bytes.length });
     this.#log('warn', 'tail-saved', {
       partition: folderOf(tail),
       fromOffset: tail.fromOffset,
@@ -166,7 +171,7 @@ export class TailDirectory {
   async #expire(): Promise<void> {
     for (const files of [this.#saved, this.#markers]) {
       for (const [name, facts] of files) {
-        if (facts === null || Date.now() - facts.mtimeMs < this.#limits.retentionMs) continue;
+        if (facts === null || this.#ages.ageMsOf(name) < this.#limits.retentionMs) continue;
         await rm(join(this.path, name), { force: true });
         files.delete(name);
         this.#log('warn', 'tail-expired', { file: join(this.path, name) });
@@ -178,7 +183,7 @@ export class TailDirectory {
     for (const [name, facts] of this.#markers) {
       if (facts !== null) continue;
       await writeFile(join(this.path, name), '', { mode: OWNER_ONLY });
-      this.#markers.set(name, { size: 0, mtimeMs: Date.now() });
+      this.#markers.set(name, { size: 0 });
     }
   }
 }

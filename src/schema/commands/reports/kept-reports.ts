@@ -2,17 +2,20 @@
 
 import type { Uuid } from '../../../base/uuid.ts';
 import {
+  absentAs,
   bool,
   enumOf,
   int32,
   nodeId,
   nodeIdOrNone,
+  onlyTrue,
   optional,
   repeated,
   string,
   uint32,
   uint64,
   uuid,
+  wrappedList,
 } from '../../fields.ts';
 import { message } from '../../message.ts';
 import { type ConfigEntry, sentConfig } from '../configs.ts';
@@ -26,14 +29,28 @@ export interface DeletedPartition {
   /** −1: it had none. */
   readonly leader: number;
   readonly leaderEpoch: number;
+  /** The replicas that a reassignment was adding. Left out: none. */
+  readonly adding?: readonly number[];
+}
+
+/** Who may read a topic, according to the ACLs. Each item is a principal and a host, such as `User:alice at *`. */
+export interface TopicReaders {
+  readonly allowed: readonly string[];
+  readonly denied: readonly string[];
+  /** Whether any ACL applies to the topic. If none does, a cluster may let everybody read it. */
+  readonly hasAcls: boolean;
 }
 
 /** What the metadata said about a topic at the moment of its deletion. */
 export interface DeletedTopic {
   readonly topicId: Uuid;
   readonly name: string;
-  /** On the wall clock of the active controller. */
+  /** On the wall clock of the active controller. It is only shown to people. */
   readonly deletedMs: number;
+  /** Where the deletion is in the metadata log. Left out: release 0.6.0 has noted it. */
+  readonly deletedOffset?: number;
+  /** Left out: they are not known. */
+  readonly readers?: TopicReaders;
   readonly configs: readonly ConfigEntry[];
   readonly partitions: readonly DeletedPartition[];
 }
@@ -58,6 +75,12 @@ export interface KeptCopy {
   readonly bytes: number;
   /** null: there is none. */
   readonly staged: StagedTopic | null;
+  /** The deletion is at least this old, by the node's monotonic clock. Left out: the node is of release 0.6.0. */
+  readonly ageMs?: number;
+  /** The topic is purged, but the node has not removed all its files yet. */
+  readonly isRemoving?: true;
+  /** Why the last attempt at that has failed. */
+  readonly removalError?: string;
 }
 
 /** A transaction that has messages in a log, but no marker. */
@@ -72,18 +95,46 @@ export interface KeptLog {
   readonly directoryId: Uuid;
   /** Consumers could not read the messages before this offset any more. */
   readonly startOffset: number;
+  /**
+   * The log may have started as late as this. Left out: the node is of release 0.6.0, and `startOffset` has this
+   * meaning.
+   */
+  readonly latestStartOffset?: number;
   /** Where its first segment begins. */
   readonly firstOffset: number;
   readonly endOffset: number;
   /** The leader epoch of its last batch; 0: it has none. */
   readonly endEpoch: number;
   readonly openTransactions: readonly OpenTransaction[];
+  /** Its files have changed since the deletion, or cannot be read to their end. */
+  readonly isDamaged?: true;
+  /** The age of its first segment, as the broker's retention counts it. Left out: it has no message. */
+  readonly oldestAgeMs?: number;
 }
 
 /** How a transaction has ended. OPEN: it had not ended when its coordinator's log was read. */
 export type TransactionEnd = 'OPEN' | 'COMMIT' | 'ABORT';
 
-/** A transaction that wrote to a topic around the time of its deletion. */
+/** Transactions of one producer that have followed each other, and have ended in the same way. */
+export interface TransactionRun {
+  /** The lowest and the highest producer epoch that their messages may have. */
+  readonly firstEpoch: number;
+  readonly lastEpoch: number;
+  readonly end: TransactionEnd;
+}
+
+/** The transactions in which a producer has written to a topic around the time of its deletion. */
+export interface ProducerHistory {
+  readonly producerId: number;
+  /** The oldest first. */
+  readonly runs: readonly TransactionRun[];
+  /** Where the last record about them is in the coordinator's log. */
+  readonly logOffset: number;
+  /** Tells the last transaction from the next one. */
+  readonly startedMs: number;
+}
+
+/** What a node of release 0.6.0 reports in place of a {@link ProducerHistory}. */
 export interface LastTransaction {
   readonly producerId: number;
   /** The lowest one in its records. Its end may have raised the epoch by one. */
@@ -95,6 +146,10 @@ export interface LastTransaction {
 /** What a node has found about a deleted topic in its replicas of the coordinators' topics. */
 export interface CoordinatorFacts {
   readonly offsets: readonly GroupOffset[];
+  /** The node has found a sign of further offsets, or of later ones, but not their values. */
+  readonly areOffsetsInDoubt?: true;
+  readonly producers: readonly ProducerHistory[];
+  /** Only nodes of release 0.6.0 fill it. It is ignored, because they choose these by comparing clocks. */
   readonly transactions: readonly LastTransaction[];
 }
 
@@ -107,6 +162,8 @@ export interface KeptTaskResult {
   readonly logs: readonly KeptLog[];
   /** Only for an inspection. null: the node could not read them in time. */
   readonly coordinators: CoordinatorFacts | null;
+  /** Only for an inspection: the folders that the node has made for its {@link StagedTopic}. */
+  readonly staged: readonly StagedLog[];
 }
 
 /** The news of a node since the last report that the active controller has replied to. */
@@ -119,6 +176,10 @@ export interface KeptReport {
   /** With these, the node has sent all its copies in this session. */
   readonly isComplete: boolean;
   readonly results: readonly KeptTaskResult[];
+  /** The ids of the deleted topics that the node has forgotten. */
+  readonly forgotten: readonly Uuid[];
+  /** One of its disks lacks the space for deleted topics, or has no hard links. */
+  readonly cannotKeep?: true;
 }
 
 /** The order to read the kept logs of a topic. */
@@ -165,7 +226,7 @@ export interface KeptOrders {
   readonly sessionId: Uuid;
   /** How long after its deletion a topic is kept. */
   readonly keepMs: number;
-  /** The topics that were deleted until then must make room for newer ones. */
+  /** Always 0. Nodes of release 0.6.0 remove the topics that were deleted until then. */
   readonly displacedUntilMs: number;
   /** The part of each disk that should stay free. */
   readonly reservePercent: number;
@@ -173,6 +234,10 @@ export interface KeptOrders {
   readonly directoryIds: readonly Uuid[];
   readonly keep: readonly DeletedTopic[];
   readonly purge: readonly Uuid[];
+  /** The deleted topics whose time has run out, or that must make room for newer ones. */
+  readonly forget: readonly Uuid[];
+  /** The restored topics that a client has checked, by their new ids. Their files need not be kept any more. */
+  readonly release: readonly Uuid[];
   readonly inspect: readonly InspectOrder[];
   readonly stage: readonly StageOrder[];
   readonly settle: readonly SettleOrder[];
@@ -183,6 +248,13 @@ const deletedPartition = message<DeletedPartition>({
   inSync: [2, repeated(nodeId)],
   leader: [3, nodeIdOrNone],
   leaderEpoch: [4, uint32],
+  adding: [5, absentAs(undefined, wrappedList(nodeId))],
+});
+
+const topicReaders = message<TopicReaders>({
+  allowed: [1, repeated(string)],
+  denied: [2, repeated(string)],
+  hasAcls: [3, bool],
 });
 
 export const deletedTopic = message<DeletedTopic>({
@@ -191,6 +263,8 @@ export const deletedTopic = message<DeletedTopic>({
   deletedMs: [3, uint64],
   configs: [4, repeated(sentConfig)],
   partitions: [5, repeated(deletedPartition)],
+  deletedOffset: [6, absentAs(undefined, uint64)],
+  readers: [7, absentAs(undefined, topicReaders)],
 });
 
 export const copyState = enumOf<CopyState>({ KEEPING: 1, KEPT: 2, NO_SPACE: 3, PURGED: 4 }, { noun: 'state' });
@@ -203,9 +277,12 @@ const keptCopy = message<KeptCopy>({
   partitions: [3, repeated(uint32)],
   bytes: [4, uint64],
   staged: [5, optional(stagedTopic)],
+  ageMs: [6, absentAs(undefined, uint64)],
+  isRemoving: [7, absentAs(undefined, onlyTrue)],
+  removalError: [8, absentAs(undefined, string)],
 });
 
-export const keptLog = message<KeptLog>({
+const keptLog = message<KeptLog>({
   partition: [1, uint32],
   directoryId: [2, uuid],
   startOffset: [3, uint64],
@@ -213,18 +290,48 @@ export const keptLog = message<KeptLog>({
   endOffset: [5, uint64],
   endEpoch: [6, uint32],
   openTransactions: [7, repeated(message<OpenTransaction>({ producerId: [1, uint64], producerEpoch: [2, int32] }))],
+  latestStartOffset: [8, absentAs(undefined, uint64)],
+  isDamaged: [9, absentAs(undefined, onlyTrue)],
+  oldestAgeMs: [10, absentAs(undefined, uint64)],
+});
+
+const transactionEnd = enumOf<TransactionEnd>({ OPEN: 1, COMMIT: 2, ABORT: 3 }, { noun: 'end' });
+
+const transactionRun = message<TransactionRun>({
+  firstEpoch: [1, int32],
+  lastEpoch: [2, int32],
+  end: [3, transactionEnd],
+});
+
+const producerHistory = message<ProducerHistory>({
+  producerId: [1, uint64],
+  runs: [2, repeated(transactionRun)],
+  logOffset: [3, uint64],
+  startedMs: [4, uint64],
 });
 
 const lastTransaction = message<LastTransaction>({
   producerId: [1, uint64],
   producerEpoch: [2, int32],
   startedMs: [3, uint64],
-  end: [4, enumOf<TransactionEnd>({ OPEN: 1, COMMIT: 2, ABORT: 3 }, { noun: 'end' })],
+  end: [4, transactionEnd],
 });
 
 export const coordinatorFacts = message<CoordinatorFacts>({
   offsets: [1, repeated(groupOffset)],
   transactions: [2, repeated(lastTransaction)],
+  producers: [3, repeated(producerHistory)],
+  areOffsetsInDoubt: [4, absentAs(undefined, onlyTrue)],
+});
+
+export const stagedLog = message<StagedLog>({
+  partition: [1, uint32],
+  directoryId: [2, uuid],
+  startOffset: [3, uint64],
+  endOffset: [4, uint64],
+  isInSync: [5, bool],
+  markerEpoch: [6, uint32],
+  committedProducerIds: [7, repeated(uint64)],
 });
 
 const taskResult = message<KeptTaskResult>({
@@ -232,6 +339,7 @@ const taskResult = message<KeptTaskResult>({
   error: [2, optional(string)],
   logs: [3, repeated(keptLog)],
   coordinators: [4, optional(coordinatorFacts)],
+  staged: [5, repeated(stagedLog)],
 });
 
 export const keptReport = message<KeptReport>({
@@ -240,16 +348,8 @@ export const keptReport = message<KeptReport>({
   copies: [3, repeated(keptCopy)],
   isComplete: [4, bool],
   results: [5, repeated(taskResult)],
-});
-
-const stagedLog = message<StagedLog>({
-  partition: [1, uint32],
-  directoryId: [2, uuid],
-  startOffset: [3, uint64],
-  endOffset: [4, uint64],
-  isInSync: [5, bool],
-  markerEpoch: [6, uint32],
-  committedProducerIds: [7, repeated(uint64)],
+  forgotten: [6, repeated(uuid)],
+  cannotKeep: [7, absentAs(undefined, onlyTrue)],
 });
 
 const stageOrder = message<StageOrder>({
@@ -268,6 +368,8 @@ export const keptOrders = message<KeptOrders>({
   directoryIds: [9, repeated(uuid)],
   keep: [4, repeated(deletedTopic)],
   purge: [5, repeated(uuid)],
+  forget: [11, repeated(uuid)],
+  release: [12, repeated(uuid)],
   inspect: [6, repeated(message<InspectOrder>({ taskId: [1, uint64], topicId: [2, uuid] }))],
   stage: [7, repeated(stageOrder)],
   settle: [8, repeated(message<SettleOrder>({ newTopicId: [1, uuid], isCreated: [2, bool] }))],
@@ -285,7 +387,21 @@ export function firstPage<T>(items: Iterable<T>, topicOf: (item: T) => DeletedTo
   for (const item of items) {
     if (partitions >= PARTITIONS_PER_PAGE) break;
     page.push(item);
-    partitions += TOPIC_COST + topicOf(item).partitions.length;
+    partitions += costOf(topicOf(item));
   }
   return page;
+}
+
+/** Whether more topics may be waiting for the next page. */
+export function isFullPage(topics: readonly DeletedTopic[]): boolean {
+  return topics.reduce((sum, topic) => sum + costOf(topic), 0) >= PARTITIONS_PER_PAGE;
+}
+
+function costOf({ partitions, readers }: DeletedTopic): number {
+  return TOPIC_COST + partitions.length + (readers?.allowed.length ?? 0) + (readers?.denied.length ?? 0);
+}
+
+/** Sorts topics in the order of their deletions. */
+export function compareDeletions(a: DeletedTopic, b: DeletedTopic): number {
+  return (a.deletedOffset ?? 0) - (b.deletedOffset ?? 0);
 }

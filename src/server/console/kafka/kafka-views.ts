@@ -10,7 +10,7 @@ import type { ConfigReport } from '../../../brokers/config-reader.ts';
 import type { Visible } from '../../../brokers/console/broker-reader.ts';
 import { BrokerThread } from '../../../brokers/console/broker-thread.ts';
 import type { ReplicaPlace } from '../../../brokers/readings.ts';
-import type { GroupRequests } from '../../../client/broker-requests.ts';
+import type { GroupRequests, LogRequests } from '../../../client/broker-requests.ts';
 import { orWhy } from '../../../client/health/survey.ts';
 import type { SizesOf } from '../../../client/moves/cluster-layout.ts';
 import type { DisksOf } from '../../../client/moves/cluster-space.ts';
@@ -128,11 +128,24 @@ export class KafkaViews {
     };
   }
 
+  /** The requests that check the logs of a restored topic. */
+  logsOf(request: SessionRequest): LogRequests {
+    return (query) =>
+      orWhy(async () => {
+        const login = await this.#loginOf(request, {
+          operation: 'DESCRIBE',
+          resourceType: 'TOPIC',
+          resourceName: query.topic,
+        });
+        return this.#brokers.ask(login, 'servedLogs', query);
+      });
+  }
+
   /** The requests that give groups their offsets on a restored topic. Each needs Read on the topic and the group. */
   groupsOf(request: SessionRequest): GroupRequests {
-    return (query, { topic, groups }) =>
+    return (query, { groups, ...asked }) =>
       orWhy(async () => {
-        const onTopic = { operation: 'READ', resourceType: 'TOPIC', resourceName: topic } as const;
+        const onTopic = { operation: 'READ', resourceType: 'TOPIC', resourceName: asked.topic } as const;
         await request.rights.require(onTopic);
         const login = await this.#loginOf(request, onTopic);
         const ids = [...groups.keys()];
@@ -140,7 +153,9 @@ export class KafkaViews {
         const rights = new UserRights(request.login, this.#node.config);
         const allowed = await rights.allowed(READ_GROUP, mayRead === null ? ids : ids.filter(mayRead));
         const own = new Map([...groups].filter(([id]) => allowed.has(id)));
-        const obstacles = new Map(own.size === 0 ? [] : await this.#brokers.ask(login, query, { topic, groups: own }));
+        const obstacles = new Map(
+          own.size === 0 ? [] : await this.#brokers.ask(login, query, { ...asked, groups: own }),
+        );
         for (const id of ids) if (!allowed.has(id)) obstacles.set(id, { kind: 'no-group-right' });
         return obstacles;
       });

@@ -6,6 +6,7 @@ import { counted, sentence } from '../../../base/text/sentences.ts';
 import { groupLines, restoredLines } from '../../../client/kept/group-lines.ts';
 import { purgeKept } from '../../../client/kept/kept-topics.ts';
 import { carryOutRestore, planRestore, type RestoredGroup } from '../../../client/kept/restore-topic.ts';
+import { failureText, outcomeText, uncheckedLines } from '../../../client/kept/result-texts.ts';
 import type { WaitingHost } from '../../../client/kept/waiting.ts';
 import type { ChangeResult, KeptTopicList } from '../api.ts';
 import type { Change, ChangeContext } from '../change-context.ts';
@@ -29,23 +30,30 @@ export async function restoreTopic(change: Change<'restore-topic'>, context: Cha
   const { topic: name, topicId, newName, acceptedLacks = [], dryRun } = change;
   const renaming = newName === name ? [] : ['--as', newName];
   const command = context.line('topics', 'restore', '--topic', name, '--topic-id', topicId, ...renaming);
-  const access = { host: HOST, admin: context, groups: context.groups };
-  const plan = await planRestore(access, { name, topicId }, newName);
+  const access = { host: HOST, admin: context, groups: context.groups, logs: context.logs };
+  const plan = await planRestore(access, { name, topicId, newName });
   const planned = await visibleGroups(context, plan.groups);
-  const lacks = [...plan.gaps.map(sentence), ...groupLines(planned, 'will not get')];
+  const lacks = [...plan.gaps.map(sentence), ...groupLines(planned, 'will not get'), ...uncheckedLines(plan)];
+  const lackCodes = [
+    ...plan.gapCodes,
+    ...planned.flatMap(({ groupId, problem }) => (problem === null ? [] : `group:${groupId}`)),
+    ...(plan.whyUnchecked === null ? [] : ['unchecked']),
+  ];
   const head = `Topic ${name} (${counted(plan.topic.partitions, 'partition')})`;
-  const before = `${head} was restored as ${newName} before.`;
   if (dryRun) {
-    const first = plan.exists ? before : `${head} can be restored as ${newName}.`;
-    return { command, message: [first, ...restoredLines(planned, 'will get')].join(' '), lacks };
+    const first = `${head} ${plan.exists ? `was restored as ${newName} before` : `can be restored as ${newName}`}.`;
+    return { command, message: [first, ...restoredLines(planned, 'will get')].join(' '), lacks, lackCodes };
   }
-  const surprises = lacks.filter((lack) => !acceptedLacks.includes(lack));
-  if (surprises.length > 0)
-    throw stateError(`nothing was restored. ${surprises.join(' ')} Go back, and ask again what will happen`);
-  const groups = await visibleGroups(context, await carryOutRestore(access, plan));
+  const accepted = new Set(acceptedLacks);
+  if (![lackCodes, lacks].some((all) => all.every((lack) => accepted.has(lack))))
+    throw stateError(`nothing was restored. ${lacks.join(' ')} Go back, and ask again what will happen`);
+  const result = await carryOutRestore(access, plan);
+  const failure = failureText(plan, result);
+  if (failure !== null) throw stateError(failure);
+  const groups = await visibleGroups(context, result.groups);
   const missed = groupLines(groups, 'did not get');
   const again = missed.length === 0 ? [] : ['Correct that, and run this command. It only sets the missing offsets.'];
-  const first = plan.exists ? before : `${head} is restored as ${newName}.`;
+  const first = `${head} ${outcomeText(plan, result)}.`;
   return { command, message: [first, ...restoredLines(groups, 'got')].join(' '), lacks: [...missed, ...again] };
 }
 

@@ -43,7 +43,7 @@ export const metadata: Handler<'Metadata'> = (request, context, respond) => {
     const convert = (topic: Described): MetadataTopic => mayAppear(topicOf(topic, up), body.allowAutoTopicCreation);
     ask(
       context,
-      { kind: 'DescribeTopics', topics: selectors, consistency: 'local' },
+      { kind: 'DescribeTopics', topics: selectors, consistency: 'local', ignoresConfigs: true },
       () => new EncodedTopics(request),
       (topics, part) => topics.add(part.topics.map(convert), isContinued(part)),
       (topics, failure) => {

@@ -24,7 +24,7 @@ export const describeTopicPartitions: Handler<'DescribeTopicPartitions'> = ({ bo
     withNodes(context, false, (nodes) =>
       ask(
         context,
-        { kind: 'DescribeTopics', topics: names.map((name) => ({ name })), consistency: 'local' },
+        { kind: 'DescribeTopics', topics: names.map((name) => ({ name })), consistency: 'local', ignoresConfigs: true },
         () => new Page(from, limit, new Set(nodes.map(({ nodeId }) => nodeId))),
         (page, part) => page.add(part),
         ({ topics, next }) => respond({ topics, nextCursor: next ?? (after === undefined ? null : startOf(after)) }),

@@ -1,5 +1,6 @@
 /** A controller with three Kafka brokers and their nodes, on which the topic `orders` has just been deleted. */
 import type { Failure } from '../../../../src/base/error.ts';
+import type { ControllerOptions } from '../../../../src/controller/options.ts';
 import type { ReportNodeReply } from '../../../../src/schema/commands/commands.ts';
 import type { RestoreTopicCommand, RestoreTopicReply } from '../../../../src/schema/commands/kept-topics.ts';
 import { KeptNode } from '../../../fixtures/kept-node.ts';
@@ -12,16 +13,23 @@ export function restoreCommand(newName = 'orders', acceptedGaps: readonly string
   return { kind: 'RestoreTopic', name: 'orders', topicId: null, newName, acceptedGaps, validateOnly: false };
 }
 
+interface Past {
+  readonly options?: Partial<ControllerOptions>;
+  beforeDeletion?(world: World): void;
+}
+
 export class KeptCluster {
-  readonly world: World = activeWorld();
+  readonly world: World;
   readonly nodes: readonly [KeptNode, KeptNode, KeptNode] = [new KeptNode(1), new KeptNode(2), new KeptNode(3)];
   /** Their brokers are fenced, and their nodes do not report. */
   readonly #down = new Set<KeptNode>();
 
   /** `assignments`: the replicas of each partition. */
-  constructor(assignments: readonly (readonly number[])[] = [[1, 2, 3]]) {
+  constructor(assignments: readonly (readonly number[])[] = [[1, 2, 3]], { options = {}, beforeDeletion }: Past = {}) {
+    this.world = activeWorld(options);
     for (const { id } of this.nodes) startKafkaBroker(this.world, id);
     this.create('orders', assignments);
+    beforeDeletion?.(this.world);
     this.world.run({ kind: 'DeleteTopics', topics: [{ name: 'orders' }] });
     this.pass(3 * TURN_MS);
   }
@@ -66,6 +74,14 @@ export class KeptCluster {
       const reply = this.world.run(command).reply as RestoreTopicReply | Failure;
       if (!('stage' in reply) || reply.stage !== 'WAITING' || this.world.nowMs >= endMs) return reply;
     }
+  }
+
+  /** Restores the topic as a client does that finds it complete. */
+  restoreAndCheck(command: RestoreTopicCommand): RestoreTopicReply | Failure {
+    const reply = this.restore(command);
+    const checkedTopicId = 'unchecked' in reply ? reply.unchecked?.topicId : undefined;
+    if (checkedTopicId !== undefined) this.restore({ ...command, checkedTopicId });
+    return reply;
   }
 
   /** Returns the gaps of the plan. */

@@ -63,13 +63,46 @@ test('a node that was down during a fail-over brings no displaced topic back', (
   expectKept(cluster, ['a', 'b']);
 });
 
-test('the topics of one request stay together', () => {
+test('no wall clock decides when a topic goes, and a fail-over does not start its time again', () => {
+  const cluster = new KeptCluster();
+  const { world } = cluster;
+  expect(changeSettings(world, CLUSTER, { [KEEP_DELETED_TOPICS]: '60000' })).toBeNull();
+  for (const jumpMs of [8 * 3_600_000, -16 * 3_600_000]) {
+    world.wallErrorMs += jumpMs;
+    cluster.pass(20_000);
+    expectKept(cluster, ['orders']);
+  }
+  const { copies } = cluster.nodes[1];
+  for (const [topicId, copy] of copies) copies.set(topicId, { ...copy, ageMs: 55_000 });
+  cluster.failOver();
+  cluster.pass(1_500);
+  expectKept(cluster, ['orders']);
+  cluster.pass(8_000);
+  expectKept(cluster, []);
+});
+
+test('the first deletion in the log makes room, even if the clock has gone back since', () => {
   const cluster = keepingAtMost(2);
-  createAndDelete(cluster, ['a', 'b']);
-  createAndDelete(cluster, ['c']);
-  expectKept(cluster, ['a', 'b', 'c']);
-  createAndDelete(cluster, ['d']);
-  expectKept(cluster, ['c', 'd']);
+  cluster.world.wallErrorMs = -3_600_000;
+  for (const name of ['a', 'b']) createAndDelete(cluster, [name]);
+  expectKept(cluster, ['a', 'b']);
+});
+
+test.each([
+  [[1, 2], 6 * 3_600_000],
+  [[1, 3], undefined],
+])('a deletion promises to keep a topic on the brokers %j only if one of their nodes can', (replicas, keptForMs) => {
+  const cluster = new KeptCluster();
+  cluster.create('a', [replicas]);
+  for (const node of cluster.nodes) node.cannotKeep = node.id !== 2;
+  cluster.pass(1_000);
+  const { reply } = cluster.world.run({ kind: 'DeleteTopics', topics: [{ name: 'a' }] });
+  expect((reply as DeleteTopicsReply).keptForMs).toBe(keptForMs);
+});
+
+test('the active controller knows how many bytes each node keeps', () => {
+  const { world } = new KeptCluster([[1], [1], [2]]);
+  expect(Object.fromEntries(world.controller.keptBytes())).toEqual({ 1: 2_048, 2: 1_024, 3: 0 });
 });
 
 test.each([
@@ -94,6 +127,7 @@ test('a follower remembers no more deletions than may be kept', () => {
   const { state } = cluster.world;
   const deletions = new RecentDeletions(state);
   for (const name of ['a', 'b', 'c']) cluster.create(name, [[1]]);
-  for (const name of ['a', 'b', 'c']) deletions.note(must(state.topics.byName(name), 'it exists').id, 1_000);
-  expect([...deletions.all()].map(({ name }) => name)).toEqual(['b', 'c']);
+  for (const name of ['a', 'b', 'c'])
+    deletions.note(must(state.topics.byName(name), 'it exists').id, 1, cluster.world.now);
+  expect(deletions.since(0).map(({ topic }) => topic.name)).toEqual(['b', 'c']);
 });

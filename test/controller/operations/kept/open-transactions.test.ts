@@ -1,31 +1,41 @@
 import { expect, test } from 'vitest';
-import { endOf, joinTransactions } from '../../../../src/controller/operations/kept/open-transactions.ts';
-import type { LastTransaction, TransactionEnd } from '../../../../src/schema/commands/reports/kept-reports.ts';
+import { transactionEnds } from '../../../../src/controller/operations/kept/open-transactions.ts';
+import type { ProducerHistory, TransactionEnd } from '../../../../src/schema/commands/reports/kept-reports.ts';
 
-function transaction(startedMs: number, end: TransactionEnd, producerEpoch = 5, producerId = 7): LastTransaction {
-  return { producerId, producerEpoch, startedMs, end };
+type Run = readonly [firstEpoch: number, lastEpoch: number, end: TransactionEnd];
+
+function history(runs: readonly Run[], logOffset = 1, producerId = 7): ProducerHistory {
+  const all = runs.map(([firstEpoch, lastEpoch, end]) => ({ firstEpoch, lastEpoch, end }));
+  return { producerId, runs: all, logOffset, startedMs: 0 };
 }
 
-const endAmong = (...reported: readonly LastTransaction[]): TransactionEnd =>
-  endOf({ producerId: 7, producerEpoch: 5 }, joinTransactions(reported));
+function endAmong(reported: readonly ProducerHistory[], isNameReused = false): TransactionEnd {
+  return transactionEnds(reported, isNameReused)({ producerId: 7, producerEpoch: 5 });
+}
 
-test('takes the end from the replica that has it, in any order', () => {
-  expect(endAmong(transaction(1, 'OPEN'), transaction(1, 'COMMIT', 6))).toBe('COMMIT');
-  expect(endAmong(transaction(1, 'ABORT', 6), transaction(1, 'OPEN'))).toBe('ABORT');
+test('takes the end from the replica that has got furthest, in any order', () => {
+  const [behind, ahead] = [history([[5, 5, 'OPEN']]), history([[5, 5, 'COMMIT']], 2)];
+  expect([endAmong([behind, ahead]), endAmong([ahead, behind])]).toEqual(['COMMIT', 'COMMIT']);
 });
 
 test('knows no end of a producer or an epoch that was not reported', () => {
-  expect(endAmong(transaction(1, 'COMMIT', 5, 8))).toBe('OPEN');
-  expect(endAmong(transaction(1, 'COMMIT', 4), transaction(2, 'COMMIT', 7))).toBe('OPEN');
+  expect(endAmong([history([[5, 5, 'COMMIT']], 1, 8)])).toBe('OPEN');
+  const around: readonly Run[] = [
+    [1, 4, 'COMMIT'],
+    [6, 7, 'ABORT'],
+  ];
+  expect(endAmong([history(around)])).toBe('OPEN');
 });
 
-test('knows the end of several transactions with one epoch only if they have ended alike', () => {
-  expect(endAmong(transaction(1, 'COMMIT'), transaction(2, 'COMMIT'))).toBe('COMMIT');
-  expect(endAmong(transaction(1, 'COMMIT'), transaction(2, 'ABORT'))).toBe('OPEN');
-  expect(endAmong(transaction(1, 'COMMIT'), transaction(2, 'OPEN'))).toBe('OPEN');
-});
-
-test('looks at the next epoch only if no transaction has the epoch itself', () => {
-  expect(endAmong(transaction(1, 'COMMIT', 6))).toBe('COMMIT');
-  expect(endAmong(transaction(1, 'ABORT'), transaction(2, 'COMMIT', 6))).toBe('ABORT');
+test('takes the last transaction with the epoch, unless a later topic with the name may have had it', () => {
+  const sameEpoch = history([
+    [5, 5, 'ABORT'],
+    [5, 5, 'COMMIT'],
+  ]);
+  expect([endAmong([sameEpoch]), endAmong([sameEpoch], true)]).toEqual(['COMMIT', 'OPEN']);
+  const ownEpochs = history([
+    [3, 5, 'ABORT'],
+    [6, 9, 'COMMIT'],
+  ]);
+  expect(endAmong([ownEpochs], true)).toBe('ABORT');
 });

@@ -1,17 +1,21 @@
 import { expect, test } from 'vitest';
 import { must } from '../../../../src/base/assert.ts';
 import { ONE_UUID } from '../../../../src/base/uuid.ts';
-import { joinTransactions } from '../../../../src/controller/operations/kept/open-transactions.ts';
+import { type EndOf, NO_ENDS } from '../../../../src/controller/operations/kept/open-transactions.ts';
 import { planPartitions } from '../../../../src/controller/operations/kept/restore-plan.ts';
-import type { KeptLog } from '../../../../src/schema/commands/reports/kept-reports.ts';
+import type { DeletedPartition, KeptLog } from '../../../../src/schema/commands/reports/kept-reports.ts';
 import { keptLog } from '../../../fixtures/kept-node.ts';
 
 const OPEN = { openTransactions: [{ producerId: 7, producerEpoch: 0 }] };
-const COMMITTED = joinTransactions([{ producerId: 7, producerEpoch: 0, startedMs: 1, end: 'COMMIT' }]);
+const COMMITTED: EndOf = () => 'COMMIT';
 
 /** Broker 1 was the leader, 2 was in sync, and 3 was not. `logs`: by broker id. */
-function plan(logs: Readonly<Record<number, Partial<KeptLog>>>, transactions = COMMITTED) {
-  const partitions = [{ replicas: [1, 2, 3], inSync: [1, 2], leader: 1, leaderEpoch: 4 }];
+function plan(
+  logs: Readonly<Record<number, Partial<KeptLog>>>,
+  transactions = COMMITTED,
+  old: Partial<DeletedPartition> = {},
+) {
+  const partitions = [{ replicas: [1, 2, 3], inSync: [1, 2], leader: 1, leaderEpoch: 4, ...old }];
   const topic = { topicId: ONE_UUID, name: 'orders', deletedMs: 0, configs: [], partitions };
   const held = Object.entries(logs).map(([id, fields]) => ({ ...keptLog(fields), brokerId: Number(id) }));
   const planned = must(planPartitions(topic, held, transactions)[0], 'one partition');
@@ -34,6 +38,8 @@ test.each([
   ['no-log', {}],
   ['out-of-sync', { 3: {} }],
   ['no-leader-log', { 2: {} }],
+  ['damaged', { 1: { isDamaged: true } }],
+  ['unknown-start', { 1: { latestStartOffset: 3 } }],
   ['no-early-segments', { 1: { firstOffset: 3 } }],
 ] as const)('names the shortfall %s', (shortfall, logs) => {
   expect(plan(logs).shortfalls).toEqual([shortfall]);
@@ -43,6 +49,10 @@ test('starts where DeleteRecords has put any replica that was in sync', () => {
   expect(plan({ 1: {}, 2: { startOffset: 4 } }).first?.startOffset).toBe(4);
   const withoutSegment = plan({ 1: { startOffset: 4, firstOffset: 6 }, 2: {} });
   expect(withoutSegment).toMatchObject({ isr: [2], first: { startOffset: 4 } });
+});
+
+test("does not cut off the leader's messages because a follower has removed more segments", () => {
+  expect(plan({ 1: {}, 2: { startOffset: 4, firstOffset: 4 } })).toMatchObject({ isr: [1], first: { startOffset: 0 } });
 });
 
 test('lets at most one replica copy the rest of a segment, and none if one begins at the start', () => {
@@ -56,7 +66,7 @@ test('lets at most one replica copy the rest of a segment, and none if one begin
 
 test('commits a transaction that its coordinator has committed, and aborts one whose end is not known', () => {
   expect(plan({ 1: OPEN })).toMatchObject({ first: { committedProducerIds: [7] }, shortfalls: [] });
-  const unknown = plan({ 1: OPEN }, joinTransactions([]));
+  const unknown = plan({ 1: OPEN }, NO_ENDS);
   expect(unknown).toMatchObject({ first: { committedProducerIds: [] }, shortfalls: ['unknown-transaction'] });
 });
 
@@ -67,4 +77,34 @@ test('commits nothing in a log that was out of sync, whose open transaction may 
 
 test('keeps a replica out of the ISR that would write other markers', () => {
   expect(plan({ 1: OPEN, 2: {}, 3: OPEN }).isr).toEqual([1, 3]);
+});
+
+test("keeps the messages before a follower's first cached epoch", () => {
+  expect(plan({ 1: {}, 2: { latestStartOffset: 9 } })).toMatchObject({ first: { startOffset: 0 }, shortfalls: [] });
+  const alone = plan({ 2: { latestStartOffset: 9 } });
+  expect(alone).toMatchObject({ first: { startOffset: 0 }, shortfalls: ['no-leader-log', 'unknown-start'] });
+});
+
+test('takes the start that a node of release 0.6.0 reports only for the latest possible one', () => {
+  const { latestStartOffset: _, ...old } = keptLog({ startOffset: 9 });
+  const partitions = [{ replicas: [1], inSync: [1], leader: 1, leaderEpoch: 4 }];
+  const topic = { topicId: ONE_UUID, name: 'orders', deletedMs: 0, configs: [], partitions };
+  const [planned] = planPartitions(topic, [{ ...old, brokerId: 1 }], NO_ENDS);
+  expect([planned?.logs.get(1)?.startOffset, planned?.shortfalls]).toEqual([0, ['unknown-start']]);
+});
+
+test('uses a damaged log only if there is no other, and then lets all others copy it', () => {
+  const damaged = { isDamaged: true, endEpoch: 9, endOffset: 50 } as const;
+  expect([...plan({ 1: {}, 2: damaged }).logs.keys()]).toEqual([1]);
+  expect([...plan({ 1: damaged, 2: damaged }).logs.keys()]).toEqual([1]);
+});
+
+test('gives a partition that was being moved one set of replicas', () => {
+  const moving = { inSync: [1, 2, 3], adding: [3] };
+  const whole = plan({ 1: {}, 2: {}, 3: {} }, COMMITTED, moving);
+  expect([whole.replicas, [...whole.logs.keys()]]).toEqual([
+    [1, 2],
+    [1, 2],
+  ]);
+  expect(plan({ 3: {} }, COMMITTED, moving)).toMatchObject({ replicas: [3, 1], isr: [3] });
 });

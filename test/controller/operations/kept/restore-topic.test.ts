@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
 import { failure } from '../../../../src/base/error.ts';
-import { ZERO_UUID } from '../../../../src/base/uuid.ts';
+import { ONE_UUID, ZERO_UUID } from '../../../../src/base/uuid.ts';
 import type { ControllerService } from '../../../../src/engine/driver/ports.ts';
 import type { Reply } from '../../../../src/schema/commands/commands.ts';
+import type { RestoreTopicReply } from '../../../../src/schema/commands/kept-topics.ts';
+import type { KeptCopy } from '../../../../src/schema/commands/reports/kept-reports.ts';
 import { withPolicies } from '../../../../src/server/policies/with-policies.ts';
 import { startBroker } from '../../requests.ts';
 import { activeWorld } from '../../world.ts';
@@ -79,8 +81,9 @@ test.each([
   const producer = { producerId: 7, producerEpoch: 0 };
   for (const node of cluster.nodes) {
     node.log = { openTransactions: [producer] };
-    const transactions = [{ ...producer, startedMs: 1, end: 'COMMIT' } as const];
-    node.coordinators = node.id <= unread ? null : { offsets: [], transactions };
+    const runs = [{ firstEpoch: 0, lastEpoch: 0, end: 'COMMIT' } as const];
+    const producers = [{ producerId: 7, runs, logOffset: 1, startedMs: 1 }];
+    node.coordinators = node.id <= unread ? null : { offsets: [], producers, transactions: [] };
   }
   expect(cluster.gaps()).toEqual(gaps);
 });
@@ -96,7 +99,7 @@ test('finds the topic that it has restored, and does not restore the same files 
 
 test('restores a topic a second time by its name alone, after it was restored and deleted again', () => {
   const cluster = new KeptCluster();
-  expect(cluster.restore(restoreCommand())).toMatchObject({ stage: 'CREATED' });
+  expect(cluster.restoreAndCheck(restoreCommand())).toMatchObject({ stage: 'CREATED' });
   cluster.pass(2_000);
   cluster.world.run({ kind: 'DeleteTopics', topics: [{ name: 'orders' }] });
   cluster.pass(2_000);
@@ -153,4 +156,68 @@ test('restores a topic with three replicas although one of three brokers is deco
   cluster.world.run({ kind: 'UpdateFeatures', updates, validateOnly: false });
   expect(cluster.world.run(jobOf([], { type: 'DECOMMISSION', brokerIds: [3] })).reply).toMatchObject({ jobId: 1 });
   expect(cluster.restore(restoreCommand())).toMatchObject({ stage: 'CREATED' });
+});
+
+test('keeps the files until a client has checked the restored topic, also across a fail-over', () => {
+  const cluster = new KeptCluster();
+  const keptPartitions = (): readonly number[] =>
+    cluster.nodes.map(({ copies }) => [...copies.values()].flatMap(({ partitions }) => partitions).length);
+  const partitions = [{ partition: 0, startOffset: 0, endOffset: 10, lastEpoch: 1, isExpiring: false }];
+  expect(cluster.restore(restoreCommand())).toMatchObject({ ...CREATED, unchecked: { partitions } });
+  cluster.failOver();
+  cluster.pass(60_000);
+  expect(keptPartitions()).toEqual([1, 1, 1]);
+  expect(cluster.restore({ ...restoreCommand(), checkedTopicId: ONE_UUID })).toMatchObject({
+    code: 'UNKNOWN_TOPIC_ID',
+  });
+  expect(cluster.restoreAndCheck(restoreCommand())).toMatchObject({ stage: 'EXISTS', unchecked: { partitions } });
+  expect(keptPartitions()).toEqual([0, 0, 0]);
+  expect(cluster.restore(restoreCommand())).toMatchObject({ stage: 'EXISTS', unchecked: null });
+});
+
+test('restores a topic again once the one that has failed its check is deleted', () => {
+  const cluster = new KeptCluster();
+  const { topic } = cluster.restore(restoreCommand()) as RestoreTopicReply;
+  const again = { ...restoreCommand('copy'), topicId: topic?.topicId ?? null };
+  expect(cluster.restore(again)).toMatchObject({ message: expect.stringContaining('first delete the topic orders') });
+  cluster.world.run({ kind: 'DeleteTopics', topics: [{ name: 'orders' }] });
+  expect(cluster.restore(again)).toMatchObject(CREATED);
+});
+
+test('takes consent by the codes of the gaps, although their words have changed, and by the words', () => {
+  const plan = { ...restoreCommand(), validateOnly: true };
+  for (const field of ['gapCodes', 'gaps'] as const) {
+    const cluster = new KeptCluster();
+    cluster.stop(cluster.nodes[0]);
+    const accepted = (cluster.restore(plan) as RestoreTopicReply)[field];
+    expect(cluster.restore(restoreCommand('orders', ['no-leader-log:1']))).toMatchObject({
+      gapCodes: ['no-leader-log:0'],
+    });
+    if (field === 'gapCodes') cluster.world.run({ kind: 'UnregisterBroker', brokerId: 1 });
+    expect(cluster.restore(restoreCommand('orders', accepted))).toMatchObject(CREATED);
+  }
+});
+
+test('says how to get a name back that a running client has created again', () => {
+  const cluster = new KeptCluster();
+  cluster.create('orders', [[1]]);
+  const [topicId] = cluster.nodes[0].copies.keys();
+  const message = expect.stringContaining(
+    `stop them, delete the new topic, and restore the old one with --topic-id=${topicId}`,
+  );
+  expect(cluster.restore(restoreCommand())).toMatchObject({ code: 'TOPIC_ALREADY_EXISTS', message });
+});
+
+test('reports a purge as done only when the files are gone, and says why they are not', () => {
+  const cluster = new KeptCluster();
+  cluster.world.run(PURGE);
+  cluster.pass(1_000);
+  const { copies } = cluster.nodes[1];
+  const change = (fields: Partial<KeptCopy>): unknown => {
+    for (const [topicId, copy] of copies) copies.set(topicId, { ...copy, ...fields });
+    cluster.pass(1_000);
+    return cluster.world.run(PURGE).reply;
+  };
+  expect(change({ isRemoving: true })).toMatchObject({ remainingBrokerIds: [2] });
+  expect(change({ removalError: 'EPERM' })).toMatchObject({ message: expect.stringMatching(/node 2 .*: EPERM/) });
 });

@@ -13,9 +13,9 @@ export const DELETED_MS = 1_700_000_000_000;
 export const GIVEN_UP = `.${'0'.repeat(32)}`;
 const [ATTRIBUTES_AT, PRODUCER_ID_AT, TRANSACTIONAL] = [21, 43, 0x10];
 
-export function deleted(name: string, topicId: Uuid = OLD_ID, deletedMs: number = DELETED_MS): DeletedTopic {
+export function deleted(name: string, topicId: Uuid = OLD_ID, deletedOffset = 100): DeletedTopic {
   const partitions = [{ replicas: [1], inSync: [1], leader: 1, leaderEpoch: 4 }];
-  return { topicId, name, deletedMs, configs: [], partitions };
+  return { topicId, name, deletedMs: DELETED_MS, deletedOffset, configs: [], partitions };
 }
 
 export function newDirectory(): string {

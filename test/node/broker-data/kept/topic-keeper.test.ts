@@ -1,21 +1,26 @@
-import { existsSync, readdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { must } from '../../../../src/base/assert.ts';
 import { ONE_UUID, TWO_UUID, type Uuid } from '../../../../src/base/uuid.ts';
 import { DIRECTORY_UNASSIGNED } from '../../../../src/metadata/partitions/directory-table.ts';
-import { countKeptTopics } from '../../../../src/node/broker-data/kept/kept-files.ts';
+import { countKeptTopics, manifestPath, removeKeptFiles } from '../../../../src/node/broker-data/kept/kept-files.ts';
 import { KeptThread } from '../../../../src/node/broker-data/kept/kept-thread.ts';
 import { TopicKeeper } from '../../../../src/node/broker-data/kept/topic-keeper.ts';
-import type { KeptCopy, KeptOrders, KeptReport } from '../../../../src/schema/commands/reports/kept-reports.ts';
+import type {
+  KeptCopy,
+  KeptOrders,
+  KeptReport,
+  KeptTaskResult,
+} from '../../../../src/schema/commands/reports/kept-reports.ts';
 import { until } from '../../../e2e/until.ts';
-import { DELETED_MS, deleted, GIVEN_UP, NEW_ID, newDirectory, OLD_ID, writeFolder } from './broker-folders.ts';
+import { deleted, GIVEN_UP, NEW_ID, newDirectory, OLD_ID, writeFolder } from './broker-folders.ts';
 
 const GIB = 2 ** 30;
 const KEEP_MS = 3_600_000;
 const NO_ORDERS: KeptOrders = {
   ...{ sessionId: ONE_UUID, keepMs: KEEP_MS, displacedUntilMs: 0, reservePercent: 10, directoryIds: [] },
-  ...{ keep: [], purge: [], inspect: [], stage: [], settle: [] },
+  ...{ keep: [], purge: [], forget: [], release: [], inspect: [], stage: [], settle: [] },
 };
 const LOG = { partition: 0, directoryId: DIRECTORY_UNASSIGNED, startOffset: 0, endOffset: 40, isInSync: true };
 const STAGE = {
@@ -28,15 +33,16 @@ class Node {
   readonly heard = new Map<Uuid, KeptCopy>();
   readonly events: string[] = [];
   readonly keeper: TopicKeeper;
-  wallMs = DELETED_MS + 100_000;
+  /** On the monotonic clock for the ages. */
+  ageClockMs = 0;
   freeBytes = 50 * GIB;
   isWithKafka = false;
-  results = 0;
+  readonly results: KeptTaskResult[] = [];
   #nowMs = 0;
 
   constructor(dir: string) {
     this.keeper = new TopicKeeper({
-      ...{ dirs: [dir], reportNow: () => {}, wallMs: () => this.wallMs },
+      ...{ dirs: [dir], reportNow: () => {}, monotonicMs: () => this.ageClockMs },
       log: (_level, event) => void this.events.push(event),
       diskSize: async () => ({ totalBytes: 100 * GIB, freeBytes: this.freeBytes }),
     });
@@ -46,7 +52,7 @@ class Node {
   report(orders: Partial<KeptOrders> = {}): KeptReport {
     const report = must(this.keeper.compose(), 'it has read its manifests');
     for (const copy of report.copies) this.heard.set(copy.topic.topicId, copy);
-    this.results += report.results.length;
+    this.results.push(...report.results);
     this.keeper.follow(report, { ...NO_ORDERS, ...orders });
     return report;
   }
@@ -113,7 +119,7 @@ test('the broker gets a head start of at most ten seconds when many partitions a
 test('the oldest topic goes first when a disk nears its reserve, also without a controller', async () => {
   const { dir, node } = await nodeWithOrders();
   writeFolder(dir, `newer-0${GIVEN_UP}-delete`, { topicId: NEW_ID });
-  const keep = [deleted('newer', NEW_ID, DELETED_MS + 1)];
+  const keep = [deleted('newer', NEW_ID, 101)];
   await node.runUntil(() => node.heard.get(NEW_ID)?.state === 'KEPT', 'the second topic', { keep });
   // The disk has the space again as soon as the node has decided.
   Object.defineProperty(node, 'freeBytes', { get: () => 20 * GIB - (node.events.includes('topics-released') ? 0 : 1) });
@@ -126,13 +132,14 @@ test.for(['its time runs out', 'it is purged', 'newer ones displace it', 'Kafka 
   'no file of a topic stays when %s',
   async (why) => {
     const { dir, node } = await nodeWithOrders();
-    if (why === 'its time runs out') node.wallMs = DELETED_MS + KEEP_MS;
+    if (why === 'its time runs out') node.ageClockMs = KEEP_MS;
     node.isWithKafka = why === 'Kafka runs the cluster';
     await node.runUntil(() => countKeptTopics([dir]) === 0, 'the files to go', {
       purge: why === 'it is purged' ? [OLD_ID] : [],
-      displacedUntilMs: why === 'newer ones displace it' ? DELETED_MS : 0,
+      forget: why === 'newer ones displace it' ? [OLD_ID] : [],
     });
-    expect(readdirSync(dir)).toEqual([`orders-0${GIVEN_UP}-delete`]);
+    const left = [`orders-0${GIVEN_UP}-delete`, ...(why === 'it is purged' ? [`quorate-kept.${OLD_ID}.info`] : [])];
+    await node.runUntil(() => readdirSync(dir).join() === left.join(), 'the other files to go');
   },
 );
 
@@ -140,7 +147,7 @@ test.for([true, false])(
   'a staged topic is pending after a crash, until it is settled as created: %s',
   async (isCreated) => {
     const { dir, node } = await nodeWithOrders();
-    await node.runUntil(() => node.results > 0, 'the folder to be staged', { stage: [STAGE] });
+    await node.runUntil(() => node.results.length > 0, 'the folder to be staged', { stage: [STAGE] });
     node.keeper.close();
     const next = new Node(dir);
     await next.runUntil(() => next.heard.has(OLD_ID), 'a report');
@@ -149,7 +156,8 @@ test.for([true, false])(
     const settle = [{ newTopicId: NEW_ID, isCreated }];
     await next.runUntil(() => next.heard.get(OLD_ID)?.staged?.isPending !== true, 'the settlement', { settle });
     expect(existsSync(join(dir, 'back-0'))).toBe(isCreated);
-    expect(next.heard.get(OLD_ID)?.partitions).toEqual(isCreated ? [] : [0]);
+    expect([next.heard.get(OLD_ID)?.partitions, countKeptTopics([dir])]).toEqual([[0], 1]);
+    if (isCreated) await next.runUntil(() => countKeptTopics([dir]) === 0, 'the links to go', { release: [NEW_ID] });
   },
 );
 
@@ -162,3 +170,75 @@ test('a change is sent until its report has a reply, and an order in an overtake
   node.keeper.follow(newest, { ...NO_ORDERS, sessionId: TWO_UUID });
   expect(node.keeper.compose()?.copies).toEqual([]);
 });
+
+test('a jump of the wall clock removes nothing, and the age of a topic outlives a restart', async () => {
+  const { dir, node } = await nodeWithOrders();
+  vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 8 * KEEP_MS, shouldAdvanceTime: true });
+  onTestFinished(() => void vi.useRealTimers());
+  node.ageClockMs = KEEP_MS - 1;
+  await node.runUntil(() => existsSync(join(dir, 'quorate-kept.ages')), 'the ages to be saved');
+  node.keeper.close();
+  const next = new Node(dir);
+  await next.runUntil(() => next.heard.has(OLD_ID), 'a report');
+  expect(next.heard.get(OLD_ID)).toMatchObject({ state: 'KEPT', ageMs: KEEP_MS - 1 });
+});
+
+test('a purge lasts, although the broker still has its folder when the node starts again', async () => {
+  const { dir, node } = await nodeWithOrders();
+  const isPurged = (copy?: KeptCopy): boolean => copy?.state === 'PURGED' && copy.isRemoving === undefined;
+  await node.runUntil(() => isPurged(node.heard.get(OLD_ID)), 'the purge', { purge: [OLD_ID] });
+  expect(countKeptTopics([dir])).toBe(0);
+  node.keeper.close();
+  const next = new Node(dir);
+  await next.runUntil(() => isPurged(next.heard.get(OLD_ID)), 'a report', { keep: [deleted('orders')] });
+  expect(countKeptTopics([dir])).toBe(0);
+});
+
+test('a live topic that is named like a kept file stops neither a purge nor a hand-back', async () => {
+  const { dir, node } = await nodeWithOrders();
+  const live = writeFolder(dir, `quorate-kept.${NEW_ID}.info-0`);
+  await node.runUntil(() => countKeptTopics([dir]) === 0, 'the purge', { purge: [OLD_ID] });
+  expect([removeKeptFiles([dir]), existsSync(live), node.events.includes('topic-not-kept')]).toEqual([[], true, false]);
+});
+
+test('a purge that cannot be saved is reported with its error, and its files go all the same', async () => {
+  const { dir, node } = await nodeWithOrders();
+  mkdirSync(`${manifestPath(dir, OLD_ID)}.new`);
+  await node.runUntil(() => node.heard.get(OLD_ID)?.removalError !== undefined, 'the error', { purge: [OLD_ID] });
+  expect(node.heard.get(OLD_ID)).toMatchObject({ isRemoving: true, removalError: expect.stringContaining('EISDIR') });
+  expect(countKeptTopics([dir])).toBe(0);
+});
+
+test.for(['damaged', 'foreign'])('a %s manifest is not reported', async (how) => {
+  const { dir, node } = await nodeWithOrders();
+  await node.runUntil(() => !existsSync(`${manifestPath(dir, OLD_ID)}.new`), 'the manifest');
+  node.keeper.close();
+  const path = manifestPath(dir, OLD_ID);
+  if (how === 'foreign') renameSync(path, manifestPath(dir, NEW_ID));
+  else writeFileSync(path, readFileSync(path, 'latin1').replace('orders', 'ordens'), 'latin1');
+  const next = new Node(dir);
+  await next.keeper.loaded;
+  expect([next.report().copies, next.events]).toEqual([[], ['topic-not-kept']]);
+});
+
+test.for([
+  [OLD_ID, 35],
+  [NEW_ID, 0],
+] as const)(
+  "the start of a log is that of the broker's checkpoint, if that was about the same topic: %j",
+  async ([id, start]) => {
+    const dir = newDirectory();
+    const current = writeFolder(dir, 'orders-0', { topicId: id, startOffset: 35 });
+    writeFileSync(join(dir, 'log-start-offset-checkpoint'), '0\n1\norders 0 35\n');
+    const node = new Node(dir);
+    node.freeBytes = 0;
+    await node.runUntil(() => node.keeper.compose()?.cannotKeep === true, 'a look at the directory', null);
+    node.freeBytes = 50 * GIB;
+    writeFileSync(join(dir, 'log-start-offset-checkpoint'), '0\n0\n');
+    renameSync(current, join(dir, 'other-0'));
+    writeFolder(dir, `orders-0${GIVEN_UP}-delete`, { startOffset: 35 });
+    await node.runUntil(() => node.heard.get(OLD_ID)?.state === 'KEPT', 'the links', { keep: [deleted('orders')] });
+    await node.runUntil(() => node.results.length > 0, 'the inspection', { inspect: [{ taskId: 1, topicId: OLD_ID }] });
+    expect(node.results).toMatchObject([{ logs: [{ startOffset: start, latestStartOffset: 35 }] }]);
+  },
+);

@@ -1,5 +1,5 @@
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import type { Tail } from '../../../../src/node/broker-data/logs/log-queries.ts';
 import { PART_BYTES, queryDirectory } from '../../../../src/node/broker-data/logs/query-directory.ts';
@@ -131,15 +131,16 @@ test('health names a tail that cannot be read or written, even if its marker can
   expect(await healthOf(store)).toMatch(/2 tails: \.\._gone-0 .* could not be read .* could not be written/);
 });
 
-test('deletes a file when its retention has ended', async () => {
+test('deletes a file when the node has had it for the whole retention, whatever the clock says', async () => {
   writeSegment(folder, [1, 2]);
   await save();
   const [file = ''] = filesOf();
+  utimesSync(file, 0, 0);
   for (const [beyondMs, left] of [
     [-60_000, [file]],
     [60_000, []],
   ] as const) {
-    utimesSync(file, 0, new Date(Date.now() - TAIL_LIMITS.retentionMs - beyondMs));
+    writeFileSync(join(dir, 'quorate-tails.ages'), `${TAIL_LIMITS.retentionMs + beyondMs} ${basename(file)}\n`);
     await healthOf(newStore());
     expect(filesOf()).toEqual(left);
   }
