@@ -7,7 +7,7 @@
  * 2. A log is kept only if all its files were linked, and belonged to the topic with this id.
  */
 
-import { existsSync, linkSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { copyFileSync, existsSync, linkSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { crc32c } from '../../../base/crc32c.ts';
 import { messageOf, systemCodeOf } from '../../../base/error.ts';
@@ -149,7 +149,8 @@ function linkLog(topicId: Uuid, folder: ReplicaFolder, directoryId: Uuid): Linke
   let bytes = 0;
   for (const file of files) {
     const link = linkPath(topicId, folder, file);
-    replaceLink(join(folder.path, file), link); // invariant 2
+    // A broker that starts after a crash writes the indexes of aborted transactions again, also in a given-up folder.
+    (file.endsWith('.txnindex') ? replaceCopy : replaceLink)(join(folder.path, file), link); // invariant 2
     if (file.endsWith('.log')) bytes += statSync(link).size;
   }
   const log = { partition: folder.partition, directoryId, dir: folder.dir, files, bytes };
@@ -167,12 +168,17 @@ function replaceLink(file: string, link: string): void {
   }
 }
 
+function replaceCopy(file: string, copy: string): void {
+  rmSync(copy, { force: true });
+  copyFileSync(file, copy);
+}
+
 /** Kafka has flushed all segments but the last. */
 function flushed(linked: LinkedTopic): LinkedTopic {
   try {
     for (const log of linked.logs.filter(({ bytes }) => bytes > 0)) {
       const last = log.files.findLast((file) => file.endsWith('.log')) ?? '';
-      const written = log.files.filter((file) => file === last || file === last.replace(/log$/, 'txnindex'));
+      const written = log.files.filter((file) => file === last || file.endsWith('.txnindex'));
       for (const file of written) flush(linkPath(linked.topicId, log, file));
     }
     return linked;

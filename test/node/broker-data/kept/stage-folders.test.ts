@@ -110,8 +110,18 @@ describe('keeping', () => {
     writeFileSync(join(old, segmentName(0, 'txnindex')), Buffer.alloc(34));
     const manifest = keep(dir);
     expect(inspectLogs(manifest).logs[0]?.isDamaged).toBeUndefined();
-    writeFileSync(join(old, file), change(readFileSync(join(old, file))));
+    const kept = join(dir, readdirSync(dir).find((name) => name.endsWith(file)) ?? '');
+    writeFileSync(kept, change(readFileSync(kept)));
     expect(inspectLogs(manifest).logs).toMatchObject([{ isDamaged: true }]);
+  });
+
+  test('does not mind a broker that recovers the given-up folder after a crash', () => {
+    const dir = newDirectory();
+    const index = join(writeFolder(dir, DELETED_FOLDER), segmentName(0, 'txnindex'));
+    writeFileSync(index, Buffer.alloc(34));
+    const manifest = keep(dir);
+    writeFileSync(index, Buffer.alloc(0));
+    expect(inspectLogs(manifest).logs[0]?.isDamaged).toBeUndefined();
   });
 
   test('says that it does not understand the name of a segment', () => {
