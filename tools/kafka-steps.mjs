@@ -4,11 +4,9 @@ import { program } from './steps.mjs';
 /** Files in test/kafka/real. Those that depend on most of the code come first, so that a failure shows early. */
 const SMOKE_TESTS = [
   'short-migration',
-  'full-disks',
   'fencing',
   'sick-broker',
   'min-isr',
-  'server',
   'unclean-election',
   'smoke',
   'node-files',
@@ -21,7 +19,7 @@ export const FETCH_KAFKA = ['fetch Kafka', 'node tools/fetch-kafka.mjs'];
 /** One step for each file, so that a name that matches no file fails. @type {import('./run-steps.mjs').Steps} */
 export const KAFKA_SMOKE = [
   ...SMOKE_TESTS.map((name) => smokeStep(name)),
-  smokeStep('authorization/controllers', "-t 'of Kafka 4'"),
+  smokeStep('kept-topics/past/past', '', 'PAST_SHORT=1 '),
   smokeStep('authorization/comparison/beside-kafka', "-t 'a few sets'"),
   // The other logins need a Kerberos server.
   smokeStep('logins/controllers', '-t OAuth'),
@@ -63,6 +61,6 @@ export const TWIN_RUN = [
 ];
 
 /** @param {string} name @returns {import('./run-steps.mjs').Step} */
-function smokeStep(name, flags = '') {
-  return [`Kafka: ${name}`, `vitest run --project kafka test/kafka/real/${name}.test.ts ${flags}`];
+function smokeStep(name, flags = '', variables = '') {
+  return [`Kafka: ${name}`, `${variables}vitest run --project kafka test/kafka/real/${name}.test.ts ${flags}`];
 }
