@@ -15,7 +15,7 @@ import { drawPast, GROUPS, type Past } from './draw.ts';
 
 const SEED = Number(process.env.PAST_SEED ?? 1);
 const TOPICS_AT_ONCE = 150;
-const RESTORES_AT_ONCE = 10;
+const RESTORES_AT_ONCE = 6;
 const QUIET = '-Dorg.slf4j.simpleLogger.defaultLogLevel=warn';
 const RUNS =
   process.env.PAST_SHORT === '1'
