@@ -56,7 +56,9 @@ export function differences(restored: Reading, twin: Reading, past: Past): reado
     const positions = ({ groups }: PartitionReading): unknown =>
       Object.entries(groups).map(([group, offset]) => [group, Math.max(offset, from)]);
     const startCodes = got.start < wanted.start ? [`unknown-start:${index}`] : losses;
-    compare(`start of ${index}`, got.start, wanted.start, startCodes);
+    // A log may start earlier if compaction has removed all messages in between.
+    const isEmptyBefore = isCompacted && got.start < wanted.start && got.messages.every(({ offset }) => offset >= from);
+    if (!isEmptyBefore) compare(`start of ${index}`, got.start, wanted.start, startCodes);
     if (!mayHaveMoreMarkers || got.end > wanted.end) compare(`end of ${index}`, got.end, wanted.end, losses);
     compare(`replicas of ${index}`, got.replicas, wanted.replicas);
     compare(`messages of ${index}`, read(got), read(wanted), losses);
