@@ -3,6 +3,7 @@
  * Their types, their schema, their environment variables and the tables in docs/settings.md follow from these
  * declarations.
  */
+import { MAX_INT32 } from '../base/ids.ts';
 
 const KIB = 1024;
 const MIB = 1024 * KIB;
@@ -261,6 +262,13 @@ const SESSION = 'session timeout that a group may have.';
 const HEARTBEAT = 'time between heartbeats that a group may have.';
 const SHARE = 'The same for share groups.';
 const STREAMS = 'The same for groups of Streams.';
+const USUAL = 'of a group without its own.';
+const ASSIGNMENT = 'time between assignments that a group may have.';
+const LOCK = 'lock on a record that a share group may have.';
+const DELIVERIES = 'limit of deliveries that a share group may have.';
+const LOCKS = 'limit of locked records that a share group may have.';
+const TASK_OFFSETS = "The shortest time between the reports of tasks' offsets that a group of Streams may have.";
+const OF_STREAMS = 'replicas that a group of Streams may have.';
 
 const groups = {
   consumerMinSessionTimeoutMs: groupLimit(45_000, `The shortest ${SESSION}`, 'consumer.min.session.timeout.ms'),
@@ -275,10 +283,47 @@ const groups = {
   streamsMaxSessionTimeoutMs: groupLimit(60_000, STREAMS, 'streams.max.session.timeout.ms'),
   streamsMinHeartbeatIntervalMs: groupLimit(5000, STREAMS, 'streams.min.heartbeat.interval.ms'),
   streamsMaxHeartbeatIntervalMs: groupLimit(15_000, STREAMS, 'streams.max.heartbeat.interval.ms'),
+  consumerSessionTimeoutMs: groupLimit(45_000, `The session timeout ${USUAL}`, 'consumer.session.timeout.ms'),
+  consumerHeartbeatIntervalMs: groupLimit(
+    5000,
+    `The time between heartbeats ${USUAL}`,
+    'consumer.heartbeat.interval.ms',
+  ),
+  shareSessionTimeoutMs: groupLimit(45_000, SHARE, 'share.session.timeout.ms'),
+  shareHeartbeatIntervalMs: groupLimit(5000, SHARE, 'share.heartbeat.interval.ms'),
+  streamsSessionTimeoutMs: groupLimit(45_000, STREAMS, 'streams.session.timeout.ms'),
+  streamsHeartbeatIntervalMs: groupLimit(5000, STREAMS, 'streams.heartbeat.interval.ms'),
+  consumerMinAssignmentIntervalMs: groupTime(0, `The shortest ${ASSIGNMENT}`, 'consumer.min.assignment.interval.ms'),
+  consumerMaxAssignmentIntervalMs: groupTime(
+    15_000,
+    `The longest ${ASSIGNMENT}`,
+    'consumer.max.assignment.interval.ms',
+  ),
+  shareMinAssignmentIntervalMs: groupTime(0, SHARE, 'share.min.assignment.interval.ms'),
+  shareMaxAssignmentIntervalMs: groupTime(15_000, SHARE, 'share.max.assignment.interval.ms'),
+  streamsMinAssignmentIntervalMs: groupTime(0, STREAMS, 'streams.min.assignment.interval.ms'),
+  streamsMaxAssignmentIntervalMs: groupTime(15_000, STREAMS, 'streams.max.assignment.interval.ms'),
+  shareMinRecordLockDurationMs: groupTime(15_000, `The shortest ${LOCK}`, 'share.min.record.lock.duration.ms'),
+  shareMaxRecordLockDurationMs: groupTime(60_000, `The longest ${LOCK}`, 'share.max.record.lock.duration.ms'),
+  shareMinDeliveryCountLimit: groupCount(2, `The lowest ${DELIVERIES}`, 'share.min.delivery.count.limit'),
+  shareMaxDeliveryCountLimit: groupCount(10, `The highest ${DELIVERIES}`, 'share.max.delivery.count.limit'),
+  shareMinPartitionMaxRecordLocks: groupCount(100, `The lowest ${LOCKS}`, 'share.min.partition.max.record.locks'),
+  shareMaxPartitionMaxRecordLocks: groupCount(4000, `The highest ${LOCKS}`, 'share.max.partition.max.record.locks'),
+  streamsMinTaskOffsetIntervalMs: groupTime(15_000, TASK_OFFSETS, 'streams.min.task.offset.interval.ms'),
+  streamsMaxStandbyReplicas: groupCount(2, `The most standby ${OF_STREAMS}`, 'streams.max.standby.replicas'),
+  streamsMaxWarmupReplicas: groupCount(20, `The most warm-up ${OF_STREAMS}`, 'streams.max.warmup.replicas'),
 };
 
 function groupLimit(ms: number, what: string, key: string): NumberSetting {
   return milliseconds(ms, 1, 24 * HOUR_MS, { what, kafka: { key: `group.${key}`, min: 1 } });
+}
+
+function groupTime(ms: number, what: string, key: string): NumberSetting {
+  return milliseconds(ms, 0, MAX_INT32, { what, kafka: { key: `group.${key}` } });
+}
+
+function groupCount(byDefault: number, what: string, key: string): NumberSetting {
+  return count(byDefault, 0, MAX_INT32, { what, kafka: { key: `group.${key}` } });
 }
 
 const log = {

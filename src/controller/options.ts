@@ -64,11 +64,8 @@ const DEFAULTS = {
    * controller.quota.window.size.seconds].
    */
   quotaBurstSeconds: 11,
-  /**
-   * The allowed ranges for settings of groups, by name [group.*.min.*, group.*.max.*]. Others have those of
-   * GROUP_CONFIGS.
-   */
-  groupRanges: new Map() as ReadonlyMap<string, readonly [min: number, max: number]>,
+  /** The limits and defaults for the configs of groups, by Kafka's keys. Other configs have those of GROUP_CONFIGS. */
+  groupSettings: new Map() as ReadonlyMap<string, number>,
   /** The maximum size of a response on the wire, in bytes. A response that cannot fit is not collected. */
   maxResponseBytes: 16 * 1024 * 1024,
   /** Milliseconds without an append after which a no-op record is due; 0: never [metadata.max.idle.interval.ms]. */

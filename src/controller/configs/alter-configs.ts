@@ -41,7 +41,7 @@ import { brokerConfigProblem, otherNamesOf } from './broker-configs.ts';
 import { CONFIG_DEFINITIONS, defaultListOf, RESOURCE_NAMES, resourceProblem } from './config-resources.ts';
 import { type ConfigDefinitions, itemsOf } from './config-types.ts';
 import { topicConfigsFor } from './former-topic-configs.ts';
-import { groupConflict, otherConfigProblem } from './other-configs.ts';
+import { groupConflict, groupRangeOf, otherConfigProblem } from './other-configs.ts';
 import { elrEnabled, UNCLEAN_LEADER_ELECTION } from './replication-rules.ts';
 import { newTopicConfigProblem } from './topic-configs.ts';
 import { topicConfigConflict } from './topic-conflicts.ts';
@@ -243,7 +243,7 @@ class ConfigAlteration {
       case 'BROKER':
         return this.#trialOf({ resourceType, resourceName })?.failure ?? null;
       case 'GROUP':
-        return groupConflict(before, records);
+        return groupConflict(this.#decision.options.groupSettings, before, records);
       case 'CLIENT_METRICS':
         return null;
       default:
@@ -262,7 +262,7 @@ class ConfigAlteration {
       return problem ?? (name === CORDONED_LOG_DIRS ? this.#cordoningProblem() : null);
     }
     if (type === 'TOPIC') return newTopicConfigProblem(kind, name, value, this.#topicDefinitions);
-    const range = type === 'GROUP' ? this.#decision.options.groupRanges.get(name) : undefined;
+    const range = type === 'GROUP' ? groupRangeOf(this.#decision.options.groupSettings, name) : undefined;
     const problem = otherConfigProblem(CONFIG_DEFINITIONS[type], RESOURCE_NAMES[type], name, value, range);
     return problem ?? (kind === 'kafka' ? valueSizeProblem(name, value) : null);
   }

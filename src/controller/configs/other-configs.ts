@@ -4,6 +4,7 @@
  */
 
 import { type Failure, failure } from '../../base/error.ts';
+import { MAX_INT32 } from '../../base/ids.ts';
 import { didYouMean } from '../../base/text/closest-name.ts';
 import type { ConfigRecord } from '../../metadata/records.ts';
 import {
@@ -177,12 +178,26 @@ export function otherConfigProblem(
   return valueProblem(name, value, range === undefined ? known.values : int(...range));
 }
 
+/** The values in the controller's file, by Kafka's keys, such as `group.share.max.delivery.count.limit`. */
+type GroupSettings = ReadonlyMap<string, number>;
+
+/** The range that the controller's file gives a config of groups; undefined: it gives none. */
+export function groupRangeOf(settings: GroupSettings, name: string): readonly [min: number, max: number] | undefined {
+  const [min, max] = ['min', 'max'].map((side) => settings.get(`group.${name.replace(/\.(num\.)?/, `.${side}.`)}`));
+  return min === undefined && max === undefined ? undefined : [min ?? 0, max ?? MAX_INT32];
+}
+
 /** Why the configs of a group conflict: a member would be removed between two heartbeats. null: they do not. */
-export function groupConflict(before: ReadonlyMap<string, string>, records: readonly ConfigRecord[]): Failure | null {
+export function groupConflict(
+  settings: GroupSettings,
+  before: ReadonlyMap<string, string>,
+  records: readonly ConfigRecord[],
+): Failure | null {
   const changed = new Map(records.map(({ name, value }) => [name, value]));
   const msOf = (name: string): number => {
     const own = changed.get(name);
-    return Number((own === undefined ? before.get(name) : own) ?? GROUP_CONFIGS.get(name)?.defaultValue);
+    const byDefault = settings.get(`group.${name}`) ?? GROUP_CONFIGS.get(name)?.defaultValue;
+    return Number((own === undefined ? before.get(name) : own) ?? byDefault);
   };
   for (const kind of ['consumer', 'share', 'streams']) {
     const [session, heartbeat] = [`${kind}.session.timeout.ms`, `${kind}.heartbeat.interval.ms`];

@@ -137,8 +137,8 @@ export interface DriverOptions {
      */
     readonly snapshotLogOffsets?: number;
   };
-  /** Allowed ranges of group settings, by setting name. Default: Kafka's own. */
-  readonly groupRanges?: ControllerOptions['groupRanges'];
+  /** The limits and defaults for groups, by Kafka's keys. Default: Kafka's own. */
+  readonly groupSettings?: ControllerOptions['groupSettings'];
   readonly log: {
     readonly segmentBytes: number;
     readonly preallocateBytes: number;

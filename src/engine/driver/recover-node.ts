@@ -114,7 +114,7 @@ export function recoverNode(
       moveWaitTimeoutMs: options.timers.moveWaitTimeoutMs ?? 300_000,
       maxMovesPerBroker: options.limits.maxMovesPerBroker ?? 5,
       maxChangesPerBroker: options.limits.maxChangesPerBroker ?? MAX_CHANGES_PER_BROKER,
-      groupRanges: options.groupRanges ?? new Map(),
+      groupSettings: options.groupSettings ?? new Map(),
       quotaBurstSeconds: Math.ceil(
         ((options.limits.quotaWindows ?? 11) * (options.timers.quotaWindowMs ?? 1000)) / 1000,
       ),

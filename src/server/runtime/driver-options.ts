@@ -2,20 +2,13 @@
 import { randomBytes } from 'node:crypto';
 import { uuidFromBytes } from '../../base/uuid.ts';
 import { type GroupRanges, type NodeConfig, QUORATE } from '../../config/config.ts';
+import { SETTINGS } from '../../config/settings.ts';
 import type { DriverOptions } from '../../engine/driver/options.ts';
 import { tokenSigner } from '../../net/sasl/token-signer.ts';
 
-/** Allowed ranges, by the names of the settings. */
-function groupRanges(groups: GroupRanges): NonNullable<DriverOptions['groupRanges']> {
-  return new Map(
-    (['consumer', 'share', 'streams'] as const).flatMap((kind): (readonly [string, readonly [number, number]])[] => [
-      [`${kind}.session.timeout.ms`, [groups[`${kind}MinSessionTimeoutMs`], groups[`${kind}MaxSessionTimeoutMs`]]],
-      [
-        `${kind}.heartbeat.interval.ms`,
-        [groups[`${kind}MinHeartbeatIntervalMs`], groups[`${kind}MaxHeartbeatIntervalMs`]],
-      ],
-    ]),
-  );
+function groupSettings(groups: GroupRanges): NonNullable<DriverOptions['groupSettings']> {
+  const names = Object.keys(SETTINGS.groups) as (keyof GroupRanges)[];
+  return new Map(names.map((name) => [SETTINGS.groups[name].kafka?.key ?? name, groups[name]]));
 }
 
 /** Addresses of controllers whose ids are unknown. As in Kafka, they get ids from -2 downwards. */
@@ -32,7 +25,7 @@ export function driverOptions(config: NodeConfig): DriverOptions {
     autoJoin: config.quorum.autoJoin,
     timers: config.timers,
     limits: config.limits,
-    groupRanges: groupRanges(config.groups),
+    groupSettings: groupSettings(config.groups),
     policies: config.policies,
     healing: config.healing,
     sickBrokers: config.sickBrokers,
