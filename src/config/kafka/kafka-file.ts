@@ -212,9 +212,10 @@ export class KafkaFile {
     if (path.length === 1 && typeof only === 'string' && (only.includes('.') || this.has(only))) return only;
     const text = pathText(path);
     if (text === 'controllers') return 'controller.quorum.voters';
-    if (text.endsWith('.dir')) return this.has('metadata.log.dir') ? 'metadata.log.dir' : 'log.dirs';
-    const setAt = this.#setBy.get(text);
+    // An item of a list comes from the key of the list.
+    const setAt = this.#setBy.get(text) ?? this.#setBy.get(text.replace(/\[\d+\]$/, ''));
     if (setAt !== undefined) return setAt;
+    if (/^controllers.*\.dir$/.test(text)) return this.has('metadata.log.dir') ? 'metadata.log.dir' : 'log.dirs';
     if (text.includes('.advertised')) return this.has('advertised.listeners') ? 'advertised.listeners' : 'listeners';
     return text.includes('.listeners') ? 'listeners' : text;
   }

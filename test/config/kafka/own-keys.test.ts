@@ -96,6 +96,12 @@ describe('settings as quorate.PATH', () => {
     });
   });
 
+  test('names the line of an invalid item of a list, and of a directory of its own', () => {
+    expect(() => read(['quorate.policies.protectedTopics=a;b'])).toThrow(/:7:34 quorate\.policies\.protectedTopics: /);
+    const shown = JSON.stringify(read(['quorate.backup.dir=.']).settings(1));
+    expect(shown).toMatch(/"backup\.dir"[^}]*:7"/);
+  });
+
   test('refuses a policy that can match nothing, and warns of one that probably does not', () => {
     expect(() => read(['quorate.policies.fixedSettings=retention.ms # ours'])).toThrow('a list of names of settings');
     expect(() => read(['quorate.policies.topicNamePattern=\\\\p{IsLatin}+'])).toThrow('topicNamePattern');
