@@ -38,10 +38,15 @@ test('checks a file that has only operations, and rejects an empty one as void',
   expect(invariantsIn('{}')).toEqual(['run not void']);
 });
 
+test('reads a file with a byte order mark', () => {
+  expect(invariantsIn(`\uFEFF${JSON.stringify({ operations: [PUT] })}`)).toEqual([]);
+});
+
 test.each([
   ['{', /is not a history: .*JSON/],
   [JSON.stringify({ operation: [] }), /Unrecognized key: "operation"/],
   [JSON.stringify({ operations: [{ ...PUT, value: 1 }] }), /operations\.0\.value: /],
+  [JSON.stringify({ operations: [{ ...PUT, calledMs: 1000, endedMs: 4 }] }), /operations\.0: endedMs is a time/],
   [JSON.stringify({ operations: [PUT, PUT] }), /needs a new value/],
 ])('says what is wrong with the file %s', (text, message) => {
   expect(() => invariantsIn(text)).toThrow(message);

@@ -25,7 +25,7 @@ const LAYERS = {
   embedded: ['directories', 'server', 'client', ...SHARED],
   migration: ['directories', 'server', 'client', 'brokers', 'controller', ...SHARED],
   node: ['migration', 'directories', 'server', 'client', 'brokers', ...SHARED],
-  checker: ['client', 'schema', 'base'],
+  checker: ['client', 'config', 'schema', 'base'],
   cli: ['checker', 'node', 'migration', 'directories', 'server', 'client', 'brokers', ...SHARED],
   'public-types.ts': ['server', 'client', 'schema', 'metadata', 'raft', 'base'],
   'index.ts': [

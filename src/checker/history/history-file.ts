@@ -3,6 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { z } from 'zod';
 import { usageError } from '../../base/common-errors.ts';
 import { messageOf } from '../../base/error.ts';
+import { fileText } from '../../config/file-text.ts';
 import { check, ONE_WRITE } from './checker.ts';
 import type { History } from './history.ts';
 import type { Violation } from './invariants.ts';
@@ -12,7 +13,12 @@ const whole = z.int();
 const wholes = z.array(whole);
 const call = { calledMs: z.number(), endedMs: z.number() };
 const result = { outcome: z.enum(['acked', 'refused', 'unknown']), code: text.default('') };
-const listOf = <Shape extends z.ZodRawShape>(shape: Shape) => z.array(z.object(shape)).default([]);
+const listOf = <Shape extends z.ZodRawShape>(shape: Shape) =>
+  z.array(z.object(shape).refine(endsAfterStart, 'endedMs is a time, and must not be before the start')).default([]);
+
+function endsAfterStart({ calledMs, startedMs = calledMs, endedMs }: Readonly<Record<string, unknown>>): boolean {
+  return typeof startedMs !== 'number' || typeof endedMs !== 'number' || endedMs >= startedMs;
+}
 
 const HISTORY: z.ZodType<History> = z.strictObject({
   attempts: listOf({
@@ -59,7 +65,7 @@ export function checkHistoryFile(file: string): readonly Violation[] {
   const reject = (why: string): Error => usageError(`${file} is not a history: ${why}; see docs/check-a-broker.md`);
   let data: unknown;
   try {
-    data = JSON.parse(readFileSync(file, 'utf8'));
+    data = JSON.parse(fileText(readFileSync(file), 'latin1') ?? '');
   } catch (thrown) {
     throw reject(messageOf(thrown));
   }
