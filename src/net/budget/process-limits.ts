@@ -29,7 +29,7 @@ export function openFilesLimit(): number | null {
 }
 
 /** The memory of the cgroup, or else of the machine. */
-function memoryLimit(): number {
+export function memoryLimit(): number {
   return Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY);
 }
 

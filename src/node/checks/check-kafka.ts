@@ -16,12 +16,13 @@ import {
   releaseIn,
 } from '../../jvm/kafka-release.ts';
 import { BROKER_PROPERTIES } from '../../migration/adoption/node-layout.ts';
+import { memoryLimit } from '../../net/budget/process-limits.ts';
 import type { NodeBroker } from '../configured-node.ts';
 import { releaseClassPath, releaseProblem } from '../supervisor/broker/kafka-program.ts';
 import { hideSecrets } from '../supervisor/description/hide-secrets.ts';
 import { brokerSettings } from '../supervisor/description/node-settings.ts';
 import { type Finding, ok, problem, warning } from './doctor-finding.ts';
-import { isProperty, optionsProblem, runJava } from './java-trial.ts';
+import { heapProblem, isProperty, optionsProblem, runJava } from './java-trial.ts';
 import type { CheckRules } from './purposes.ts';
 
 /** Releases before 4.0 still run on this Java. */
@@ -57,8 +58,10 @@ export async function checkKafka(
     return [java, warning('kafka', `${what}. To use a release that you have, set KAFKA_HOME`)];
   }
   const classPath = withOwnClasses(env, await releaseClassPath(io, env));
+  const tooLarge = heapProblem(env, memoryLimit());
   return [
     java,
+    ...(tooLarge === null ? [] : [warning('java', tooLarge)]),
     ok('kafka', `the broker is Kafka ${version}${KAFKA_HOME ? ` in ${KAFKA_HOME}` : ''}`),
     ...(KAFKA_HOME ? checkScript(KAFKA_HOME, version, env) : []),
     ...(rules.starts && !rules.isRestart && hasStartedWith(broker)

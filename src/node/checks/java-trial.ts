@@ -1,6 +1,7 @@
 /** Runs Java for a check, beside a broker that may be running. */
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
+import { bytesText } from '../../base/text/amount-text.ts';
 import type { Environment } from '../../config/environment/placeholders.ts';
 import {
   IMPLICIT_OPTIONS,
@@ -17,6 +18,7 @@ const VARIABLES = [...IMPLICIT_OPTIONS, ...OF_SCRIPTS];
 /** These would take the broker's ports, write to its files, or fill a second heap. */
 const INTRUSIVE =
   /^-(javaagent|agentlib|agentpath|Xrun|Xlog|Dcom\.sun\.management|XX:(\+AlwaysPreTouch|\+UseLargePages|StartFlightRecording|ArchiveClassesAtExit|On))/;
+const HEAP = /^-(?:Xmx|XX:MaxHeapSize=)(\d+)([kmgt]?)$/i;
 
 export interface JavaResult {
   /** null: it did not run, or was killed. */
@@ -41,6 +43,16 @@ export async function optionsProblem(env: Environment): Promise<string | null> {
     .slice(0, 2)
     .join(': ')
     .replace(/=[^\s']+/g, '=…')}): ${todo}`;
+}
+
+/** Why the kernel would kill a broker that fills its heap; null: the heap fits, or no option sets it. */
+export function heapProblem(env: Environment, memoryBytes: number): string | null {
+  // The last option counts.
+  const option = optionsIn(env, VARIABLES).findLast((each) => HEAP.test(each)) ?? '';
+  const [, digits = '0', unit = ''] = HEAP.exec(option) ?? [];
+  if (Number(digits) * 1024 ** (unit === '' ? 0 : 'kmgt'.indexOf(unit.toLowerCase()) + 1) < memoryBytes) return null;
+  const what = `the broker's heap (${option}) does not fit into the ${bytesText(memoryBytes)} of this machine or container`;
+  return `${what}, so the kernel can kill the node: lower it in KAFKA_HEAP_OPTS, or give the node more memory`;
 }
 
 export function isProperty(option: string): boolean {
