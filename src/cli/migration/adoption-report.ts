@@ -1,4 +1,5 @@
 /** The output of `quorate adopt`, with and without `--rolling`. */
+
 import { join } from 'node:path';
 import { serverCommand, type Target } from '../../migration/adoption/adopted-target.ts';
 import { adoptCommand } from '../../migration/adoption/kafka-guard.ts';
@@ -10,6 +11,7 @@ import {
 } from '../../migration/adoption/prepare-adoption.ts';
 import type { NewStandIn } from '../../migration/adoption/prepare-stand-in.ts';
 import type { KafkaMetadata } from '../../migration/kafka-files/kafka-metadata.ts';
+import { upgradeWarnings } from '../../migration/upgrade-warnings.ts';
 import { nodeLines } from '../storage/state-text.ts';
 import { type StepReport, waitLine } from './step-report.ts';
 
@@ -45,7 +47,11 @@ function conversionReport(adoption: PreparedConversion, target: Target, mode: Mo
   const { found, origin, kafkaPid, signOfQuorum } = adoption;
   const { dryRun } = mode;
   const { dir, kept } = placesOf(target);
-  const facts = [...nodeLines(target.node.nodeId, found.clusterId, found), ...ORIGIN_NOTES[origin]];
+  const facts = [
+    ...nodeLines(target.node.nodeId, found.clusterId, found),
+    ...ORIGIN_NOTES[origin],
+    ...upgradeWarnings(found.state),
+  ];
   if (signOfQuorum !== null)
     facts.push(`For now ${signOfQuorum}: stop Kafka on all nodes before you adopt one.`, rollingAdvice(target));
   const [continues, are] = dryRun ? ['would continue', 'would be'] : ['continues', 'are'];
@@ -66,7 +72,7 @@ function standInReport({ found, kafkaPid, takesOverBecause }: NewStandIn, target
   const { node, file } = target;
   const { dryRun } = mode;
   const takesOver = takesOverBecause !== null;
-  const facts = nodeLines(node.nodeId, found.clusterId, found);
+  const facts = [...nodeLines(node.nodeId, found.clusterId, found), ...upgradeWarnings(found.state)];
   const lines = [...facts, ...outcomeLines(target, takesOverBecause, dryRun)];
   if (!dryRun) lines.push(startLine(target, mode), waitLine(file));
   if (kafkaPid !== null) {

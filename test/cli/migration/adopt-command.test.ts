@@ -49,6 +49,20 @@ describe.each([
     expect(differences.join()).not.toMatch(/set LOG_DIR|without a broker|denials/);
   });
 
+  test('is warned of a topic with which a broker of Kafka 4 would not start', async () => {
+    const small = {
+      kind: 'Config',
+      resourceType: 'TOPIC',
+      resourceName: 'a',
+      name: 'segment.bytes',
+      value: '100000',
+    } as const;
+    const log = [LEVEL, topic('a'), small].map((record) => ({ epoch: 4, record }));
+    const { file } = writeKafkaNode(join(dir, 'other'), { id: 1, ports: await freePorts(3), log, hasBroker: true });
+    expect((await run(['adopt', '--dry-run', file, ...flags])).out).toContain('raise it for these topics: a.');
+    expect((await run(['adopt', '--dry-run', node.file, ...flags])).out).not.toContain('segment.bytes');
+  });
+
   test('is described only once without a terminal, on its way in and back', async () => {
     for (const step of [flags, ['--back']]) {
       const { exitCode, out, err } = await run(['adopt', node.file, ...step]);
