@@ -5,11 +5,12 @@ import { ELR_FEATURE } from '../../../src/metadata/features.ts';
 import type { AuditEntry } from '../../../src/schema/audit.ts';
 import type { Command, ConfigResource, Reply } from '../../../src/schema/commands/commands.ts';
 import { withAudit } from '../../../src/server/audit/audited-service.ts';
-import type { ChangedResource } from '../../../src/server/audit/changed-resources.ts';
+import { type ChangedResource, changedResources } from '../../../src/server/audit/changed-resources.ts';
 import { visibleEntries } from '../../../src/server/audit/entry-needs.ts';
 import { run } from '../../cli/run-in-process.ts';
 import { createTopic, WorldAdmin, worldWith } from '../../cli/world-admin.ts';
 import { allow } from '../../controller/access/clients.ts';
+import { KeptCluster, restoreCommand } from '../../controller/operations/kept/kept-cluster.ts';
 import { changeSettings, createTopics, topic } from '../../controller/requests.ts';
 import type { World } from '../../controller/world.ts';
 import { FakeService } from '../grpc/fake-service.ts';
@@ -174,4 +175,10 @@ test('shows no values to a client that may not describe the configs', () => {
   );
   const visible = visibleEntries(entries, (need) => need.operation === 'DESCRIBE' || need.resourceName === 'logs');
   expect(visible.map((entry) => 'effects' in entry)).toEqual([false, true, false]);
+});
+
+test('has a restore under another name under both names', () => {
+  const command = restoreCommand('copy');
+  const changed = changedResources(command, new KeptCluster().restore(command) as Reply);
+  expect(Array.from(changed, ({ resource }) => resource)).toEqual(['topic copy', 'topic orders']);
 });
