@@ -182,6 +182,31 @@ groups:
   # [group.streams.min.heartbeat.interval.ms] [group.streams.max.heartbeat.interval.ms]
   streamsMinHeartbeatIntervalMs: 5000 # default
   streamsMaxHeartbeatIntervalMs: 15000 # default
+  # The session timeout and the time between heartbeats of a group without its own.
+  consumerSessionTimeoutMs: 45000 # default [group.consumer.session.timeout.ms]
+  consumerHeartbeatIntervalMs: 5000 # default [group.consumer.heartbeat.interval.ms]
+  shareSessionTimeoutMs: 45000 # default [group.share.session.timeout.ms]
+  shareHeartbeatIntervalMs: 5000 # default [group.share.heartbeat.interval.ms]
+  streamsSessionTimeoutMs: 45000 # default [group.streams.session.timeout.ms]
+  streamsHeartbeatIntervalMs: 5000 # default [group.streams.heartbeat.interval.ms]
+  # The shortest and the longest time between assignments.
+  consumerMinAssignmentIntervalMs: 0 # default [group.consumer.min.assignment.interval.ms]
+  consumerMaxAssignmentIntervalMs: 15000 # default [group.consumer.max.assignment.interval.ms]
+  shareMinAssignmentIntervalMs: 0 # default [group.share.min.assignment.interval.ms]
+  shareMaxAssignmentIntervalMs: 15000 # default [group.share.max.assignment.interval.ms]
+  streamsMinAssignmentIntervalMs: 0 # default [group.streams.min.assignment.interval.ms]
+  streamsMaxAssignmentIntervalMs: 15000 # default [group.streams.max.assignment.interval.ms]
+  # Limits for the locks and the deliveries of share groups.
+  shareMinRecordLockDurationMs: 15000 # default [group.share.min.record.lock.duration.ms]
+  shareMaxRecordLockDurationMs: 60000 # default [group.share.max.record.lock.duration.ms]
+  shareMinDeliveryCountLimit: 2 # default [group.share.min.delivery.count.limit]
+  shareMaxDeliveryCountLimit: 10 # default [group.share.max.delivery.count.limit]
+  shareMinPartitionMaxRecordLocks: 100 # default [group.share.min.partition.max.record.locks]
+  shareMaxPartitionMaxRecordLocks: 4000 # default [group.share.max.partition.max.record.locks]
+  # Limits for the tasks of Streams.
+  streamsMinTaskOffsetIntervalMs: 15000 # default [group.streams.min.task.offset.interval.ms]
+  streamsMaxStandbyReplicas: 2 # default [group.streams.max.standby.replicas]
+  streamsMaxWarmupReplicas: 20 # default [group.streams.max.warmup.replicas]
 
 # The metadata log on disk, and the log lines of the process.
 log:

@@ -20,7 +20,8 @@ const WITH_THEM: Readonly<Record<string, string>> = {
 test.each(SETTINGS)('a controller starts, leads and responds with %s.%s at its minimum of %d', (section, name, min) => {
   const controllers = 'controllers:\n  - {id: 1, dir: d, listeners: {QUORATE: "h:9"}}\n';
   // The lower end of a range follows the upper one.
-  const lower = section === 'groups' ? `${name.replace('Max', 'Min')}: ${min}` : `${name}: ${min}`;
+  const lowerName = section === 'groups' ? name.replace(/^([a-z]+)Max/, '$1Min') : name;
+  const lower = `${SETTINGS.some(([, each]) => each === lowerName) ? lowerName : name}: ${min}`;
   const upper = lower.startsWith(name) ? '' : `, ${name}: ${min}`;
   const text = WITH_THEM[name] ?? `${section}: {${lower}${upper}}`;
   const { config } = parseConfig('cluster.yaml', `${controllers}${text}\n`);
