@@ -79,7 +79,7 @@ function planPartition(
 
   const witnesses = [...candidates, ...inSync];
   // Where the first segment of another replica begins says nothing: each broker removes segments by itself.
-  const stated = witnesses.filter((log) => log.startOffset > log.firstOffset);
+  const stated = witnesses.filter((log) => log.startOffset !== log.firstOffset);
   const highestStart = Math.max(startOf(best), ...stated.map(({ startOffset }) => startOffset));
   const start = Math.min(highestStart, best.endOffset); // invariant 3
   const latestStartOffset = Math.min(latestStartOf(old, witnesses), best.endOffset);
