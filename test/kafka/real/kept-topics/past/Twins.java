@@ -197,8 +197,20 @@ public class Twins {
     await(() -> admin.describeReplicaLogDirs(moves.keySet()).all().get().values().stream().allMatch(each -> each.getFutureReplicaLogDir() == null));
   }
 
+  /** A broker that is killed forgets the last minute's DeleteRecords. It may lead only one of the two topics. */
+  void alignStarts() throws Exception {
+    var starts = offsets(both, OffsetSpec.earliest());
+    for (var each : partitionsOf(both)) {
+      long latest = both.stream().mapToLong(topic -> starts.get(new TopicPartition(topic, each.partition()))).max().orElseThrow();
+      if (starts.get(each) == latest) continue;
+      System.err.println(each + " starts at " + starts.get(each) + " before the deletion, and its twin at " + latest);
+      await(() -> admin.deleteRecords(Map.of(each, RecordsToDelete.beforeOffset(latest))).all().get() == null);
+    }
+  }
+
   void delete() throws Exception {
-    offsetsAt(0); // The twins are equal.
+    offsetsAt(0); // The twins end alike.
+    alignStarts();
     if (plain != null) plain.close();
     plain = null;
     admin.deleteTopics(List.of(name)).all().get();
