@@ -317,7 +317,7 @@ describe.skipIf(CHROMIUM === null)('console', () => {
     await page.getByRole('button', { name: 'Restore it' }).click();
     await button.waitFor({ state: 'detached' });
     await page.getByText('Topic orders.archive is restored as copy.').waitFor();
-    const acceptedLacks = [expect.stringContaining('Partition 2')];
+    const acceptedLacks = ['no-log:2'];
     expect(server.changes[1]).toMatchObject({ topic: 'orders.archive', newName: 'copy', acceptedLacks, dryRun: false });
   });
 

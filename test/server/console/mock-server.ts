@@ -213,6 +213,7 @@ function restoreResult(cluster: MockCluster, change: Extract<ChangeRequest, { ki
     command: `quorate topics restore --topic ${topic} --as ${newName}`,
     message: `Topic ${topic} ${dryRun ? 'can be' : 'is'} restored as ${newName}.`,
     lacks: dryRun ? lacks : [],
+    lackCodes: dryRun ? ['no-log:2'] : [],
   };
 }
 
