@@ -71,6 +71,12 @@ interface Outcome {
   readonly unnamed: readonly string[];
 }
 
+/** Whether a broker has written down a recent DeleteRecords depends on the second. */
+function isExpected(code: string, { rounds, lastSteps }: Past): boolean {
+  const deletesRecords = [...rounds.flat(), ...lastSteps].some((step) => step.startsWith('delete-records'));
+  return code.startsWith('dropped-config:') || (code.startsWith('unknown-start:') && deletesRecords);
+}
+
 function summaryOf(outcomes: readonly Outcome[]): string {
   const kinds = outcomes.flatMap(({ gapCodes }) => [...new Set(gapCodes.map((code) => code.replace(/:.*/, '')))]);
   const counts = [...new Set(kinds)].map((kind) => `${kind} ${kinds.filter((each) => each === kind).length}`);
@@ -102,7 +108,7 @@ describe.skipIf(kafkaProblem() !== null)('topics with a past', () => {
       expect(outcomes.filter(({ unnamed }) => unnamed.length > 0)).toEqual([]);
     }
     // A command that always names a gap would pass too.
-    const doubted = outcomes.filter(({ gapCodes }) => gapCodes.some((code) => !code.startsWith('dropped-config:')));
+    const doubted = outcomes.filter(({ past, gapCodes }) => gapCodes.some((code) => !isExpected(code, past)));
     expect(doubted.length).toBeLessThan(topics / 3);
   });
 });
