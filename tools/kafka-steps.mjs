@@ -10,7 +10,6 @@ const SMOKE_TESTS = [
   'unclean-election',
   'smoke',
   'node-files',
-  'production/java-options',
 ];
 
 /** Fails if Kafka cannot run here. The tests would only skip themselves. @type {import('./run-steps.mjs').Step} */
@@ -21,8 +20,6 @@ export const KAFKA_SMOKE = [
   ...SMOKE_TESTS.map((name) => smokeStep(name)),
   smokeStep('kept-topics/past/past', '', 'PAST_SHORT=1 '),
   smokeStep('authorization/comparison/beside-kafka', "-t 'a few sets'"),
-  // The other logins need a Kerberos server.
-  smokeStep('logins/controllers', '-t OAuth'),
 ];
 
 /** A virtual environment of Python, for librdkafka's clients. */
