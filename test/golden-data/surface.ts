@@ -54,7 +54,7 @@ export async function presentSurface(): Promise<NameLists> {
 }
 
 /** The program loads only the commands that its arguments name, so it is built twice. No command runs. */
-async function wholeProgram(): Promise<CommandUnknownOpts> {
+export async function wholeProgram(): Promise<CommandUnknownOpts> {
   const context = new CliContext({} as CliIo);
   const [outline, program] = [new Command(), new Command()];
   await addCommands(outline, [], context);
@@ -113,7 +113,7 @@ function protoEntries(item: protobuf.ReflectionObject): Entry[] {
 }
 
 /** The paths in all files that declare routes, which includes those of a shadow and of `quorate dev`. */
-function routes(): string[] {
+export function routes(): string[] {
   const declaring = filesIn('src')
     .map(read)
     .filter((text) => text.includes("/http-route.ts'"));
