@@ -2,15 +2,7 @@
 import { program } from './steps.mjs';
 
 /** Files in test/kafka/real. Those that depend on most of the code come first, so that a failure shows early. */
-const SMOKE_TESTS = [
-  'short-migration',
-  'fencing',
-  'sick-broker',
-  'min-isr',
-  'unclean-election',
-  'smoke',
-  'node-files',
-];
+const SMOKE_TESTS = ['short-migration', 'fencing', 'sick-broker', 'min-isr', 'unclean-election', 'smoke', 'node-files'];
 
 /** Fails if Kafka cannot run here. The tests would only skip themselves. @type {import('./run-steps.mjs').Step} */
 export const FETCH_KAFKA = ['fetch Kafka', 'node tools/fetch-kafka.mjs'];
