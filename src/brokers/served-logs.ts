@@ -25,8 +25,8 @@ export interface ServedLogsQuery {
 }
 
 /**
- * One result for each replica. A text: why there is none, as a clause. Throws if the brokers reject the login, also if
- * no replica is asked for.
+ * Returns the log of each replica, or a clause that says why its broker has not reported it. Throws if the brokers
+ * reject the login, even if the list of replicas is empty.
  */
 export async function servedLogs(
   brokers: BrokerConnections,

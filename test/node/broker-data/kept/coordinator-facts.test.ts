@@ -19,7 +19,7 @@ describe('offsets', () => {
     return [...offsets.map(({ groupId, offset }) => `${groupId} ${offset}`), ...(areOffsetsInDoubt ? ['doubt'] : [])];
   }
 
-  test("are told apart by their topic's id, however often the name was deleted", () => {
+  test('belong to the topic with their id, however often the name was deleted', () => {
     const offsets = [deletedOffset('a', 3, NEW_ID), deletedOffset('a', 2, OLD_ID), deletedOffset('b', 1, ONE_UUID)];
     expect(summaryOf(factsAfter(FIRST, [SECOND], { ...NOTHING, offsets }))).toEqual(['a 2']);
     expect(summaryOf(factsAfter(SECOND, [FIRST], { ...NOTHING, offsets }))).toEqual(['a 3']);
