@@ -89,6 +89,7 @@ export type {
   ScramMechanism,
 } from './metadata/security/security-records.ts';
 export type { RoleName } from './raft/events.ts';
+export type { LostRecords } from './raft/identity/lost-records.ts';
 export type { VoterChange } from './raft/membership/voter-changes.ts';
 export type { Endpoint, ReplicaKey, VersionRange, Voter } from './raft/membership/voters.ts';
 export type { AuditEffects, AuditEntry, AuditFilter, AuditLogDescription, ValueChange } from './schema/audit.ts';

@@ -57,7 +57,10 @@ export const LOG_EVENTS = {
   'command-done':
     'An election, a move of replicas, or a change of quotas, features, delegation tokens or brokers was carried out.',
   'configs-altered': 'Settings were changed. The values are not logged, because they may be secret.',
+  'controller-log-shrank':
+    'A controller has restarted without records that it had flushed. It copies them again from this leader.',
   'controller-started': 'The controller has started: cluster, directory, address.',
+  'cut-records-not-saved': 'The disk had no space for a copy of the records that were cut off the log.',
   diagnostics: 'Figures of the process, on request (SIGUSR2).',
   'election-history-lost':
     'The history of elections could not be read or written. The controller continues without it.',
@@ -65,6 +68,10 @@ export const LOG_EVENTS = {
     'A move job or healing cannot ask a broker how full its disks are. Logged again only after the broker has answered.',
   'fetch-size-reduced':
     'This follower requests less with each fetch, because a fetch timed out or the link to the leader is slow. At most once a minute for each cause.',
+  'file-unreadable': 'The controller could not check that one of its files is still there.',
+  'files-gone': 'Another program has removed or emptied files of this controller. It writes their content again.',
+  'files-written-again':
+    'The content of the files that were gone is on disk again. Find the program that removed them.',
   'flush-stalled':
     'A flush took longer than `quorate.timers.flushBoundMs`. A leader then hands over leadership, if the other voters are faster.',
   'grpc-listening': 'The gRPC listener accepts connections at this address.',
@@ -138,7 +145,8 @@ export const LOG_EVENTS = {
   'log-lines-dropped': 'Log lines were dropped because their reader was too slow.',
   'log-recovered': 'The log was read at the start: batches, bytes, and whether an incomplete end was cut off.',
   'log-trimmed': 'Old log that a snapshot covers was deleted: where the log begins now.',
-  'log-truncated': 'The end of the log was removed because the leader has other records there.',
+  'log-truncated':
+    'The end of the log was removed because the leader has other records there. `copy` names the file that keeps it.',
   'logs-not-read':
     "The node cannot read some of its broker's logs, so it cannot compare them with those of a sick broker.",
   'logs-read': 'The node has read the ends of logs, to choose the successors of a sick broker: how many, and the time.',
@@ -180,6 +188,7 @@ export const LOG_EVENTS = {
     'A stream from another controller was rejected. Logged once for each address and error code, and at most ten times a second.',
   'record-not-applicable':
     'Records could not be applied or encoded because of a bug. They were discarded, and this controller gave up leadership.',
+  'records-lost': 'A leader lacks committed records. This controller is held back until an operator acts.',
   'restart-check-failed': 'The node was asked whether it could start again, and could not. It keeps running.',
   'restart-job-changed':
     'A rolling restart has begun, gone on or ended: its state, the nodes whose turn it is, and why it has failed.',

@@ -355,6 +355,7 @@ export class BrokerClient {
     const call = this.#connections.get(link)?.follow({
       position,
       followerName: `broker ${this.#options.brokerId}`,
+      brokerId: this.#options.brokerId,
       unfolded: false,
     });
     // The connection has ended, and the core will soon be notified.

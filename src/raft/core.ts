@@ -16,6 +16,7 @@ import type { Uuid } from '../base/uuid.ts';
 import { ElectionBackoff } from './elections/election-backoff.ts';
 import { IsolatedReplicas } from './elections/isolated-replicas.ts';
 import type { CorrelationId, QuorumState, ReplyTo } from './events.ts';
+import type { LostRecords } from './identity/lost-records.ts';
 import { OtherLogs } from './identity/other-logs.ts';
 import { LogView, type RestoredLog } from './log-view.ts';
 import { Locations } from './membership/locations.ts';
@@ -44,6 +45,13 @@ const IS_ANOTHER: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   'INCONSISTENT_CLUSTER_ID',
 ]);
 
+/** A loss on which a leader acts when `round` is confirmed in `epoch`. Without a round, it is proven already. */
+interface SuspectedLoss {
+  readonly lost: LostRecords;
+  readonly epoch: Epoch;
+  readonly round: number | null;
+}
+
 export class Core {
   readonly options: RaftOptions;
   readonly random: Random;
@@ -66,6 +74,11 @@ export class Core {
   leaderRespondedMs: number | null = null;
   /** The first high watermark that a leader has reported since the start. It can be far beyond this node's log. */
   firstLeaderHighWatermark: Offset | null = null;
+  /** The high watermark that a leader has reported last. It can be beyond this node's log too. */
+  reportedHighWatermark: Offset = ZERO_OFFSET;
+  /** Why this node is held back; null: it takes part in the quorum. */
+  lostRecords: LostRecords | null;
+  suspectedLoss: SuspectedLoss | null = null;
   /** When a leader last served a fetch from the end of this node's log. A flush that is pending began then. */
   fetchedMs: number = Number.NEGATIVE_INFINITY;
   /** What other voters said about their logs while this node's log was empty. */
@@ -89,6 +102,7 @@ export class Core {
     );
     this.refusals = new Streak(options.fetchTimeoutMs);
     this.log = new LogView(restored);
+    this.lostRecords = restored.lostRecords ?? null;
     this.otherLogs = new OtherLogs(nowMs);
     this.pending = new PendingRequests(random.nextUint32());
     this.fetchSize = new FetchSize(options);

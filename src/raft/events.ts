@@ -5,6 +5,7 @@
  */
 import type { Epoch, NodeId, Offset, OffsetAndEpoch } from '../base/ids.ts';
 import type { Uuid } from '../base/uuid.ts';
+import type { LostRecords } from './identity/lost-records.ts';
 import type { Endpoint, ReplicaKey } from './membership/voters.ts';
 import type { RaftRequest, RaftResponse, RequestHead, StoredBatch } from './messages.ts';
 import type { ControlRecord } from './records.ts';
@@ -46,6 +47,8 @@ export type RaftEvent =
   | { readonly kind: 'turnEnd' }
   /** A member of the cluster that uses another protocol is in this epoch. It may be stuck there. */
   | { readonly kind: 'epochSeen'; readonly epoch: Epoch }
+  /** The checksums show that this leader's log has another record at the position of this node's last one. */
+  | { readonly kind: 'logsDiffer'; readonly leaderId: NodeId }
   /** The leader must step down for this reason, such as a failed apply, a slow flush or an operator's request. */
   | { readonly kind: 'resign'; readonly reason: RoleChangeReason }
   /** Stop gracefully, after handing over leadership. The effects end with `shutdownComplete`. */
@@ -153,6 +156,15 @@ export type RaftEffect =
    * stop.
    */
   | { readonly kind: 'anotherProcess'; readonly leaderId: NodeId; readonly refusedForMs: number }
+  /** This node no longer takes part in the quorum. To be logged, and stored for its next start. */
+  | { readonly kind: 'heldBack'; readonly lost: LostRecords }
+  /** A replica has restarted with less than it had acknowledged. To be logged. */
+  | {
+      readonly kind: 'logShrank';
+      readonly id: NodeId;
+      readonly acknowledgedOffset: Offset;
+      readonly logEndOffset: Offset;
+    }
   | { readonly kind: 'shutdownComplete' };
 
 /**

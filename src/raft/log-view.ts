@@ -11,6 +11,7 @@ import { sometimes } from '../base/coverage.ts';
 import { type Epoch, type Offset, type OffsetAndEpoch, ZERO_EPOCH, ZERO_OFFSET } from '../base/ids.ts';
 import { EpochHistory, type EpochStart } from './epoch-history.ts';
 import type { BatchToAppend, QuorumState } from './events.ts';
+import type { LostRecords } from './identity/lost-records.ts';
 import { type PlacedControlRecord, VoterHistory } from './membership/voter-history.ts';
 import { type ControlRecord, MAX_FIRST_RECORDS } from './records.ts';
 
@@ -30,6 +31,10 @@ export interface RestoredLog {
    * Everything before this is known to be committed, because a snapshot holds only committed records. null: not known.
    */
   readonly committedOffset: Offset | null;
+  /** A former process has noted that everything before this is committed. */
+  readonly committedMark?: Offset;
+  /** Why a former process was held back. */
+  readonly lostRecords?: LostRecords | null;
   /**
    * KRaftVersion and Voters records of the snapshot and the log, in log order. Those of the bootstrap snapshot have
    * offset -1.
@@ -52,6 +57,8 @@ export class LogView {
   #snapshotId: OffsetAndEpoch | null;
   #epochs: EpochHistory;
   readonly history: VoterHistory;
+  /** See {@link RestoredLog.committedMark}. */
+  readonly committedMark: Offset;
 
   constructor(restored: RestoredLog) {
     const { logStartOffset: start, logEndOffset: end, latestSnapshotId: snapshot, epochs } = restored;
@@ -67,6 +74,7 @@ export class LogView {
       else this.#epochs = new EpochHistory(entry.epoch, []);
     }
     this.history = new VoterHistory(restored.controlRecords);
+    this.committedMark = restored.committedMark ?? ZERO_OFFSET;
   }
 
   get start(): Offset {
@@ -154,6 +162,23 @@ export class LogView {
   holds(snapshotId: OffsetAndEpoch): boolean {
     if (snapshotId.offset > this.#end || snapshotId.offset < this.#start) return false;
     return this.#epochs.epochBefore(snapshotId.offset) === snapshotId.epoch;
+  }
+
+  /** Whether this log is known to have no record that ends at this position. */
+  lacks({ offset, epoch }: OffsetAndEpoch): boolean {
+    if (offset === 0 || this.#epochs.endOffsetFor(epoch, this.#end) === null) return false;
+    if (offset > this.#end || epoch > this.lastEpoch) return true;
+    return offset > this.#start && this.epochBefore(offset) !== epoch;
+  }
+
+  /** The epoch of the record before `offset`; null: it is not known. */
+  epochBefore(offset: Offset): Epoch | null {
+    return this.#epochs.epochBefore(offset);
+  }
+
+  /** The end of the records of this epoch and earlier ones. */
+  endOfEpoch(epoch: Epoch): Offset {
+    return this.#epochs.endOffsetFor(epoch, this.#end)?.offset ?? this.#start;
   }
 
   /** Replaces the log by a snapshot: it is then empty, and starts where the snapshot ends. */

@@ -13,6 +13,7 @@ import {
 } from './elections/election.ts';
 import { maybeResignForIsolated } from './elections/isolated-replicas.ts';
 import { deadlineOfResigned, pollResigned, pollStop } from './handover.ts';
+import { pollSuspectedLoss } from './identity/witnesses.ts';
 import { deadlineOfLeader, pollLeader } from './leadership.ts';
 import { respondToReadOffsets } from './reads/read-offsets.ts';
 import { respondToParked } from './replication/fetch-serving.ts';
@@ -24,9 +25,10 @@ import type { Role } from './roles.ts';
 const MAX_CHANGES = 16;
 
 export function poll(core: Core): void {
+  pollSuspectedLoss(core);
   for (let changes = 0; ; changes++) {
     pollStop(core);
-    if (core.stop === 'done') return;
+    if (core.stop === 'done' || core.lostRecords !== null) return;
     if (changes >= MAX_CHANGES) broken(`polling: the role keeps changing, now ${core.role.kind}`);
     const before = core.role;
     pollRole(core);
@@ -67,7 +69,7 @@ function pollRole(core: Core): void {
 /** When `poll` has something to do, if nothing happens before. */
 export function nextDeadlineMs(core: Core): number {
   const { role } = core;
-  if (core.stop === 'done') return Number.POSITIVE_INFINITY;
+  if (core.stop === 'done' || core.lostRecords !== null) return Number.POSITIVE_INFINITY;
   return Math.min(core.pending.earliestDeadlineMs(), deadlineOfRole(core, role));
 }
 

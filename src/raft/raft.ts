@@ -19,6 +19,9 @@ import type { BatchDraft, RaftEffect, RaftEvent, ReplyTo } from './events.ts';
 import { beginStop, onEndQuorumEpochFailed, onEndQuorumEpochResponse, resign } from './handover.ts';
 import { handleLateResponse, isPlausibleEpoch, rejectIfImplausible, validateResponse } from './identity/claims.ts';
 import { noteLogOf } from './identity/first-leader.ts';
+import { holdBackFrom } from './identity/forgetting.ts';
+import type { LostRecords } from './identity/lost-records.ts';
+import { admitWitness, hasLost, type Witness, type WitnessVerdict } from './identity/witnesses.ts';
 import { type AppendResult, advanceHighWatermark, append, beginRead } from './leadership.ts';
 import type { RestoredLog } from './log-view.ts';
 import { noteVoterReached } from './membership/voter-addresses.ts';
@@ -116,7 +119,27 @@ export class Raft {
    */
   askReadOffset(nowMs: number): boolean {
     this.#advance(nowMs);
-    return askReadOffset(this.#core);
+    return this.#core.lostRecords === null && askReadOffset(this.#core);
+  }
+
+  /** Compares the position of a broker with the log. A leader that has lost it is held back. */
+  admitWitness(witness: Witness): WitnessVerdict {
+    return admitWitness(this.#core, witness);
+  }
+
+  /** Whether this node leads, and can rule out that the position belongs to its history. */
+  hasLost(position: OffsetAndEpoch): boolean {
+    return hasLost(this.#core, position);
+  }
+
+  /** Why this node is held back; null: it is not. */
+  get lostRecords(): LostRecords | null {
+    return this.#core.lostRecords;
+  }
+
+  /** The highest high watermark that this process or a former one is known to have had. */
+  get committedEndOffset(): number {
+    return Math.max(this.#core.highWatermark ?? 0, this.#core.log.committedMark);
   }
 
   /** What was committed when this node first followed a leader after its start; null: it has followed none. */
@@ -293,6 +316,9 @@ export class Raft {
       case 'epochSeen':
         if (role.kind === 'leader' && event.epoch > core.epoch && isPlausibleEpoch(core.epoch, event.epoch))
           core.isolated.note(event.epoch, core.nowMs);
+        return;
+      case 'logsDiffer':
+        holdBackFrom(core, event.leaderId, core.log.end - 1);
         return;
       case 'resign':
         if (role.kind === 'leader') resign(core, role, event.reason, core.stop !== 'no');

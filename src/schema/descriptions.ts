@@ -5,6 +5,7 @@ import type { Epoch, Offset, OffsetAndEpoch } from '../base/ids.ts';
 import type { BoundUse } from '../base/limiter.ts';
 import type { Uuid } from '../base/uuid.ts';
 import type { RoleName } from '../raft/events.ts';
+import { type LostRecords, WITNESSES } from '../raft/identity/lost-records.ts';
 import type { Endpoint } from '../raft/membership/voters.ts';
 import type { Command, Replies } from './commands/commands.ts';
 import {
@@ -98,6 +99,10 @@ export interface NodeStatus {
   readonly appliedOffset: Offset;
   /** It can neither write nor vote until there is free space. */
   readonly diskIsFull?: true;
+  /** Why it is held back: it neither votes nor copies the log until an operator acts. */
+  readonly lostRecords?: LostRecords;
+  /** Files that were removed from its directory, until it has written their content again. */
+  readonly missingFiles?: readonly string[];
   /**
    * It is a shadow or a stand-in, and no member of a quorum of Quorate's. Epoch, leader and offsets are those of
    * Kafka's controllers.
@@ -125,6 +130,15 @@ export interface ControllerDescription extends NodeStatus {
   readonly nearLimits?: readonly LimitUse[];
 }
 
+export const lostRecords = message<LostRecords>({
+  witness: [1, stringEnum(WITNESSES)],
+  witnessId: [2, nodeId],
+  leaderId: [3, nodeId],
+  startOffset: [4, uint64],
+  endOffset: [5, uint64],
+  epoch: [6, uint64],
+});
+
 export const controllerDescription = message<ControllerDescription>({
   clusterId: [1, string],
   nodeId: [2, nodeIdOrNone],
@@ -150,6 +164,8 @@ export const controllerDescription = message<ControllerDescription>({
   nearLimits: [19, limitUses],
   pluginProblem: [20, absentAs(undefined, string)],
   peerProblem: [30, absentAs(undefined, string)],
+  lostRecords: [40, absentAs(undefined, lostRecords)],
+  missingFiles: [41, absentAs(undefined, wrappedList(string))],
 });
 
 /** A change of role, epoch or known leader on a node. */
@@ -273,4 +289,6 @@ export interface FollowRequest {
   readonly position: OffsetAndEpoch | null;
   /** The name of the follower, for logs. */
   readonly followerName: string;
+  /** The follower is this broker. If the leader lacks its position, that proves that committed records are lost. */
+  readonly brokerId?: number | undefined;
 }

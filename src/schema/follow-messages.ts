@@ -12,7 +12,19 @@ import { expandBatch, expandRecord } from './bytes/expand-batch.ts';
 import { decodeRecord, encodeRecord } from './bytes/records.ts';
 import type { SnapshotPart } from './bytes/snapshot.ts';
 import type { FollowRequest, LeaderAddress } from './descriptions.ts';
-import { bool, bytesView, epoch, mapped, offset, optional, repeated, string, uint64 } from './fields.ts';
+import {
+  absentAs,
+  bool,
+  bytesView,
+  epoch,
+  mapped,
+  nodeId,
+  offset,
+  optional,
+  repeated,
+  string,
+  uint64,
+} from './fields.ts';
 import { type Fields, joined, type Message, message, type ValueCodec } from './message.ts';
 import { oneofKind } from './oneof.ts';
 import { readResponse } from './refuse.ts';
@@ -60,6 +72,7 @@ export const followRequest: Message<GrpcFollowRequest> = message<GrpcFollowReque
   position: [1, optional(position)],
   followerName: [2, string],
   unfolded: [3, bool],
+  brokerId: [4, absentAs(undefined, nodeId)],
 });
 
 const PROGRESS: Fields<FollowProgress> = { stableEndOffset: [2, offset], leader: [3, optional(leaderAddress)] };

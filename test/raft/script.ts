@@ -1,3 +1,4 @@
+import { epoch, offset } from '../../src/base/ids.ts';
 import { randomUuid, ZERO_UUID } from '../../src/base/uuid.ts';
 import type { RaftEffect } from '../../src/raft/events.ts';
 import { sameEndpoints, type Voter, type VoterSet } from '../../src/raft/membership/voters.ts';
@@ -10,6 +11,7 @@ export class Script {
   #lines: string[] = [];
   #announced = 0;
   #cut = new Set<number>();
+  readonly #snapshots = new Map<number, TestNode['disk']>();
 
   run(command: string): string[] {
     const [cluster = '', settleMs] = command.split(' settled=');
@@ -53,6 +55,16 @@ export class Script {
           batches: [],
         };
         node().directoryId = randomUuid(world.random);
+        return;
+      case 'snapshot':
+        this.#snapshots.set(node().id, { ...node().disk });
+        return;
+      case 'set-back':
+        world.crash(node().id);
+        node().disk = { ...node().disk, ...this.#snapshots.get(node().id) };
+        return;
+      case 'witness':
+        this.#witness(node(), Number(words[1]), Number(words[2]));
         return;
       case 'move':
         this.#move(words);
@@ -156,6 +168,13 @@ export class Script {
       onEffect: (node, effect) => this.#note(node, effect),
     });
     if (!words.includes('stopped')) for (const id of this.#world.nodes.keys()) this.#world.start(id);
+  }
+
+  #witness(node: TestNode, end: number, lastEpoch: number): void {
+    const position = { offset: offset(end), epoch: epoch(lastEpoch) };
+    const verdict = node.up.admitWitness({ witness: 'kafka-broker', witnessId: 101, position, isUnserved: false });
+    this.#lines.push(`${node.id} sees a broker at ${end}@${lastEpoch}: ${verdict}`);
+    this.#world.step(node, { kind: 'tick' });
   }
 
   #move(words: string[]): void {
@@ -302,6 +321,10 @@ function effectText(effect: RaftEffect): string | null {
       return `says: ${effect.why.replaceAll(/[\w-]{22}/g, '<uuid>')}`;
     case 'anotherProcess':
       return `is told by ${effect.leaderId} for ${Math.round(effect.refusedForMs)} ms that another process is served in its name`;
+    case 'heldBack':
+      return 'is held back';
+    case 'logShrank':
+      return `notices that node ${effect.id} had ${effect.acknowledgedOffset} records, and now has ${effect.logEndOffset}`;
     case 'shutdownComplete':
       return 'has stopped';
     default:

@@ -15,6 +15,10 @@ export const HEALTH_PROBLEMS = {
     what: 'The controllers were formatted with different cluster ids, so they refuse each other.',
     see: 'controllers.md#different-cluster-ids',
   },
+  'records-lost': {
+    what: 'A leader was elected without committed records, so a controller is held back.',
+    see: 'lost-records.md#a-controller-is-held-back',
+  },
   'no-leader': { what: 'No controller leads.', see: 'runbooks.md#quoratenoleader' },
   'several-leaders': { what: 'More than one controller leads.', see: 'runbooks.md#quorateactivecontrollers' },
   'plugin-failing': { what: "A controller's Java plug-in fails.", see: 'runbooks.md#quoratepluginfailing' },
@@ -38,6 +42,10 @@ export const HEALTH_PROBLEMS = {
     see: 'runbooks.md#quorateunderminisrpartitions',
   },
   // The next failure does harm.
+  'files-missing': {
+    what: 'Files of a running controller were removed, and it has not written them again yet.',
+    see: 'lost-records.md#files-were-removed',
+  },
   'configs-differ': {
     what: 'A broker does not use the configs that are stored for it.',
     see: 'topic-settings.md#a-broker-ignores-its-configs',

@@ -22,6 +22,7 @@ import { stateAlarmText } from '../../schema/state-alarm.ts';
 import { records, seconds } from './amounts.ts';
 import { differingClusterIds } from './cluster-ids.ts';
 import { adviceWithoutLeader, directoryProblem, PEER_ADVICE, severalLeaders } from './directory-problem.ts';
+import { lostRecordsMessages, missingFilesMessages } from './disks/forgotten.ts';
 import { TOO_EARLY, undoEarlyAdoption } from './early-adoption.ts';
 import { type HealthProblemCode, rankOf } from './health-problems.ts';
 import { type CausedBy, KnownCauses } from './known-causes.ts';
@@ -83,6 +84,7 @@ export function evaluateHealth(findings: HealthFindings): HealthReport {
   const causes = new KnownCauses(brokers, findings.turn?.nodeIds ?? []);
   const problems: HealthProblem[] = [
     ...clusterIdProblems(findings.controllers),
+    ...lossProblems(findings),
     ...sickProblems(brokers),
     ...listenerProblems(findings.listeners, states, new KnownCauses(brokers, [])),
     ...(typeof quorum === 'string'
@@ -108,6 +110,8 @@ function noLeader(controllers: readonly SurveyedController[], why: string): Heal
   }
   if (differingClusterIds(controllers) !== null)
     return { code: 'no-leader', message: 'no leader: only controllers with the same cluster id vote for each other' };
+  if (controllers.some(({ status }) => typeof status !== 'string' && status.lostRecords !== undefined))
+    return { code: 'no-leader', message: 'no leader: a controller that is held back neither votes nor leads' };
   const reachable = controllers.filter(({ status }) => typeof status !== 'string').length;
   const all = controllers.length;
   const sum = `${reachable} of the ${all} controllers known here ${reachable === 1 ? 'answers' : 'answer'}`;
@@ -117,6 +121,15 @@ function noLeader(controllers: readonly SurveyedController[], why: string): Heal
       ? `no leader (${why}): ${sum}, enough to elect one`
       : `no leader: ${sum}, and a majority of the voters is needed`;
   return { code: 'no-leader', message: `${what}; ${adviceWithoutLeader(controllers)}` };
+}
+
+function lossProblems({ controllers, proposal }: HealthFindings): HealthProblem[] {
+  const statuses = controllers.flatMap(({ status }) => (typeof status === 'string' ? [] : [status]));
+  const canCommit = proposal !== null && !('failed' in proposal);
+  return [
+    ...lostRecordsMessages(statuses, canCommit).map((message) => ({ code: 'records-lost' as const, message })),
+    ...missingFilesMessages(statuses).map((message) => ({ code: 'files-missing' as const, message })),
+  ];
 }
 
 function clusterIdProblems(controllers: readonly SurveyedController[]): HealthProblem[] {
@@ -192,6 +205,7 @@ function silentMessage(
   const where = `although its process answers at ${queried.address}`;
   if (queried.status.followsKafka) return `${what} ${where}: it is still a stand-in; see its log`;
   if (queried.status.clusterId !== quorum.clusterId) return `${what} ${where}: it has another cluster id`;
+  if (queried.status.lostRecords !== undefined) return `${what}: it is held back`;
   const problem = directoryProblem(voter, queried.status);
   if (problem !== null) return `${what} ${where}: ${problem}`;
   if (queried.status.diskIsFull === true)

@@ -13,7 +13,6 @@
  * 3. After `fatal` nothing is sent any more.
  */
 
-import { assertNever } from '../../base/assert.ts';
 import { type Epoch, type Offset, offset } from '../../base/ids.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import type { Lag } from '../../controller/access/client.ts';
@@ -38,6 +37,7 @@ import type { DriverContext } from './context.ts';
 import { ControllerEffects } from './controller-effects.ts';
 import { DiskHealth } from './disk-health.ts';
 import { FollowStreams } from './follow-streams.ts';
+import { LossGuard } from './forgetting/loss-guard.ts';
 import { StateWatch } from './hashes/state-watch.ts';
 import { type DriverInspection, type DriverLoad, nodeStatus } from './inspection.ts';
 import { buildMachine, type Machine } from './machine.ts';
@@ -54,6 +54,7 @@ import type {
 } from './ports.ts';
 import { QuorumService } from './quorum-service.ts';
 import { QuorumWarnings } from './quorum-warnings.ts';
+import { raftInbox } from './raft-inbox.ts';
 import { RaftResponses } from './raft-responses.ts';
 import { StateReads } from './reads/state-reads.ts';
 import { recoverNode } from './recover-node.ts';
@@ -89,6 +90,7 @@ export class Driver implements ControllerService {
   readonly #stateWatch: StateWatch;
   readonly #warnings: QuorumWarnings;
   readonly #roleChanges = new RoleChangeWatch();
+  readonly losses: LossGuard;
   readonly inbox: RaftInbox;
 
   #highWatermark: Offset | null = null;
@@ -181,16 +183,9 @@ export class Driver implements ControllerService {
     this.#snapshots = new Snapshots(context);
     this.#raftResponses = new RaftResponses(context, this.#snapshots.store);
     this.#quorum = new QuorumService(context, this.#stateWatch);
-    this.#follow = new FollowStreams(context, this.#snapshots);
-    this.inbox = this.#stateWatch.watched({
-      request: (replyTo, request) => this.#post({ kind: 'request', replyTo, request }),
-      requestCancelled: (replyTo) => this.#post({ kind: 'requestCancelled', replyTo }),
-      response: (from, correlationId, response) => this.#post({ kind: 'response', from, correlationId, response }),
-      responseArriving: (from) => this.#post({ kind: 'responseArriving', from }),
-      responseInTransit: (fetch) => this.#post({ kind: 'responseInTransit', fetch }),
-      requestFailed: (to, correlationId) => this.#post({ kind: 'requestFailed', to, correlationId }),
-      connectionLost: (to) => this.#post({ kind: 'connectionLost', to }),
-    });
+    this.losses = new LossGuard(context, this.#snapshots.store);
+    this.#follow = new FollowStreams(context, this.#snapshots, this.losses);
+    this.inbox = this.#stateWatch.watched(raftInbox((event) => this.#post(event)));
     this.#turns.request();
   }
 
@@ -280,7 +275,7 @@ export class Driver implements ControllerService {
   }
 
   status(): NodeStatus {
-    return nodeStatus(this.#context, this.#diskHealth.isFull);
+    return Object.assign(nodeStatus(this.#context, this.#diskHealth.isFull), this.losses.status());
   }
 
   finalizedFeatures(): FinalizedFeatures {
@@ -366,7 +361,7 @@ export class Driver implements ControllerService {
   #post(event: RaftEvent): void {
     this.#turns.guard(() => {
       const before = this.#highWatermark;
-      this.#raft.step(event, this.#ports.clock.monotonicMs());
+      this.#raft.step(this.losses.checked(event), this.#ports.clock.monotonicMs());
       this.#runEffects();
       this.#turns.request();
       // A follower flushes fetched records at once: its next fetch, which acknowledges them, waits only for that.
@@ -393,6 +388,7 @@ export class Driver implements ControllerService {
     if (this.#raft.nextDeadlineMs <= now) this.#raft.step({ kind: 'tick' }, now);
     this.#runEffects();
     this.#diskHealth.run();
+    this.losses.run(now);
     let more = this.#machine.active.active ? false : this.#machine.standby.applySome(now + STEP_MS);
     this.#activateIfReady();
     this.#catchUp.update(this.#machine.active.active, this.#machine.standby.appliedThrough);
@@ -420,6 +416,7 @@ export class Driver implements ControllerService {
       this.#machine.active.nextDeadlineMs,
       this.#router.nextDeadlineMs,
       this.#diskHealth.nextDeadlineMs,
+      this.losses.nextDeadlineMs,
       this.#snapshots.nextDeadlineMs,
       this.#quorum.nextDeadlineMs,
       this.#stateReads.nextDeadlineMs,
@@ -436,7 +433,7 @@ export class Driver implements ControllerService {
   }
 
   #runEffect(effect: RaftEffect): void {
-    const { observer, clock } = this.#ports;
+    const { clock } = this.#ports;
     switch (effect.kind) {
       case 'persistState':
         this.#context.quorumState.save(effect.version, effect.state);
@@ -447,7 +444,7 @@ export class Driver implements ControllerService {
         if (effect.batch.kind === 'control') this.#machine.active.passOver(effect.batch.endOffset);
         return;
       case 'truncate':
-        observer.log('info', 'log-truncated', { endOffset: effect.endOffset });
+        this.losses.cuts.save(effect.endOffset, this.#raft.status().epoch);
         this.#log.truncate(effect.endOffset, effect.generation);
         return;
       case 'request':
@@ -475,17 +472,8 @@ export class Driver implements ControllerService {
       case 'snapshotBytes':
         this.#snapshots.receiving.take(effect.snapshotId, effect.position, effect.sizeBytes, effect.bytes);
         return;
-      case 'refusedReplica':
-        this.#warnings.refused(effect, this.#context.clusterId);
-        return;
-      case 'fetchSizeReduced':
-        this.#warnings.fetchSizeReduced(effect, this.#ports.clock.monotonicMs());
-        return;
-      case 'timeoutsChanged':
-        this.#warnings.timeoutsChanged(effect);
-        return;
-      case 'standstill':
-        this.#warnings.electionStalled(effect);
+      case 'heldBack':
+        this.losses.noteHeldBack(effect.lost);
         return;
       case 'anotherProcess':
         throw anotherProcess(this.status(), effect);
@@ -493,7 +481,7 @@ export class Driver implements ControllerService {
         this.#close();
         return;
       default:
-        assertNever(effect);
+        this.#warnings.log(effect, this.#context.clusterId, clock.monotonicMs());
     }
   }
 
@@ -580,11 +568,12 @@ export class Driver implements ControllerService {
     this.#turns.stop();
     this.#turns.runCallbacks();
     this.#follow.failAll(STOPPING);
-    this.#log.close(() => {
+    const closed = (): void => {
       if (this.#ended) return;
       this.#ended = true;
       this.#ports.observer.shutdownComplete();
-    });
+    };
+    this.#log.close(() => this.losses.close(closed));
   }
 
   /** May also be called while the log is being closed: the host waits for either a clean stop or a failure. */

@@ -9,6 +9,7 @@
  * 2. At most one read is in progress for each stream, and none while its sink is full.
  * 3. Bytes with a wrong checksum are never sent: the node stops.
  * 4. A client gets no record and no snapshot beyond its permit, and its stream ends with its right.
+ * 5. A position that the leader has lost is never waited for, because the log would reach it with other records.
  */
 
 import { sometimes } from '../../base/coverage.ts';
@@ -16,10 +17,12 @@ import { type Failure, failure, isFailure, QuorateError } from '../../base/error
 import { type Offset, type OffsetAndEpoch, offset } from '../../base/ids.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import { type AppliedState, StreamPermit } from '../../controller/access/stream-permit.ts';
+import type { Raft } from '../../raft/raft.ts';
 import { readBatchHeader } from '../../schema/bytes/batch.ts';
 import type { ReadResult } from '../storage/log/log.ts';
 import type { SnapshotFile } from '../storage/snapshot-files.ts';
 import type { DriverContext } from './context.ts';
+import type { LossGuard } from './forgetting/loss-guard.ts';
 import type { Machine } from './machine.ts';
 import { FOLLOW_MESSAGE_BYTES } from './options.ts';
 import type { FollowHandle, FollowSink, LocalFollowRequest } from './ports.ts';
@@ -27,6 +30,7 @@ import type { Snapshots } from './snapshots/snapshots.ts';
 
 interface Dependencies extends Pick<DriverContext, 'fatal' | 'leader' | 'log' | 'options' | 'stableOffset' | 'wake'> {
   readonly machine: () => Pick<Machine, 'guarded' | 'state'>;
+  readonly raft: Pick<Raft, 'hasLost'>;
 }
 
 interface Stream {
@@ -44,20 +48,24 @@ interface Stream {
   /** `sent`: its bytes so far; null: the sink has not been told of it. */
   snapshot: (SnapshotFile & { sent: number | null }) | null;
   readonly minSnapshotOffset: number;
+  /** null: the follower is not a native broker. */
+  readonly brokerId: number | null;
 }
 
 export class FollowStreams {
   readonly #context: Dependencies;
   readonly #snapshots: Snapshots;
+  readonly #losses: Pick<LossGuard, 'admitNativeBroker'>;
   readonly #messageBytes: number;
   readonly #limiter: Limiter;
   readonly #streams = new Set<Stream>();
   #stableOffset: Offset | null = null;
 
-  constructor(context: Dependencies, snapshots: Snapshots) {
+  constructor(context: Dependencies, snapshots: Snapshots, losses: Pick<LossGuard, 'admitNativeBroker'>) {
     const { followMessageBytes = FOLLOW_MESSAGE_BYTES, maxFollowStreams } = context.options.limits;
     this.#context = context;
     this.#snapshots = snapshots;
+    this.#losses = losses;
     this.#messageBytes = followMessageBytes;
     this.#limiter = new Limiter('follow_streams', maxFollowStreams);
   }
@@ -82,6 +90,7 @@ export class FollowStreams {
       sentOffset: null,
       snapshot: null,
       minSnapshotOffset: request.minSnapshotOffset ?? 0,
+      brokerId: request.brokerId ?? null,
     };
     if (!this.#limiter.tryAdmit(this.size)) {
       sink.failed(
@@ -196,7 +205,12 @@ export class FollowStreams {
   /** Where the stream starts; null: not known yet, or it was refused. */
   #begin(stream: Stream, stable: Offset): Offset | null {
     const { log } = this.#context;
-    const claimed = stream.claimed;
+    const { claimed, brokerId } = stream;
+    if (claimed !== null && brokerId !== null && !this.#losses.admitNativeBroker(brokerId, claimed)) return null;
+    if (claimed !== null && claimed.offset > stable && this.#context.raft.hasLost(claimed)) {
+      this.#fail(stream, notInLog(claimed));
+      return null;
+    }
     // The epoch before the log's first record is not known here, unless the log begins at 0.
     const isBefore = claimed !== null && log.startOffset > 0 && claimed.offset <= log.startOffset;
     if (claimed === null || isBefore) {
@@ -230,9 +244,7 @@ export class FollowStreams {
       const header = batches instanceof Error || batches[0] === undefined ? null : readBatchHeader(batches[0]);
       if (header?.epoch !== claimed.epoch) {
         sometimes('driver: follower at a place that is not in the log');
-        const where = `offset ${claimed.offset}, epoch ${claimed.epoch}`;
-        const what = `the position (${where}) is not in this log; follow again without a position`;
-        this.#fail(stream, failure('POSITION_OUT_OF_RANGE', what));
+        this.#fail(stream, notInLog(claimed));
         return;
       }
       stream.position = header.endOffset === claimed.offset ? claimed.offset : header.baseOffset;
@@ -289,4 +301,12 @@ export class FollowStreams {
     this.#streams.delete(stream);
     stream.sink.failed(why);
   }
+}
+
+function notInLog(position: OffsetAndEpoch): Failure {
+  const where = `offset ${position.offset}, epoch ${position.epoch}`;
+  return failure(
+    'POSITION_OUT_OF_RANGE',
+    `the position (${where}) is not in this log; follow again without a position`,
+  );
 }

@@ -13,7 +13,8 @@ export function followedWithoutSecrets(service: Follows): Follows {
   return {
     follow(request, sink) {
       const filter = new Filter(sink);
-      filter.handle = service.follow(request, filter);
+      // A client that may only read is not a broker, whatever id it names.
+      filter.handle = service.follow({ ...request, brokerId: undefined }, filter);
       return filter.handle;
     },
   };

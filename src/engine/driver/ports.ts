@@ -86,6 +86,15 @@ export interface Sender extends Origin {
 /** The sender of what the node requests for its own purposes. */
 export const THIS_NODE: Sender = { principal: null, address: null, client: null };
 
+/** A Fetch in Kafka's protocol. */
+export interface KafkaFetch {
+  /** null: the client is not a broker, so its position proves nothing. */
+  readonly brokerId: number | null;
+  readonly position: OffsetAndEpoch;
+  /** The newest epoch of the quorum that the client knows. */
+  readonly knownEpoch: number;
+}
+
 /** What a node offers. A request without a sender is one of the node itself. */
 export interface ControllerService {
   /**

@@ -3,6 +3,7 @@
  * MAX_LOGGED of them.
  */
 
+import { assertNever } from '../../base/assert.ts';
 import type { Log } from '../../base/log.ts';
 import { ONE_CLUSTER_ID } from '../../base/text/cluster-ids.ts';
 import type { RaftEffect } from '../../raft/events.ts';
@@ -17,6 +18,11 @@ const FETCH_SIZE_CAUSES = {
   'slow-link': 'responses of the leader arrive slowly: the link to it has little bandwidth',
 } as const;
 
+type Warning = Extract<
+  RaftEffect,
+  { kind: 'refusedReplica' | 'fetchSizeReduced' | 'timeoutsChanged' | 'standstill' | 'logShrank' }
+>;
+
 export class QuorumWarnings {
   readonly #fetchSizeLoggedMs = new Map<string, number>();
   readonly #logged = new Set<string>();
@@ -24,6 +30,20 @@ export class QuorumWarnings {
 
   constructor(report: Log) {
     this.#report = report;
+  }
+
+  log(warning: Warning, ownClusterId: string, nowMs: number): void {
+    if (warning.kind === 'refusedReplica') this.refused(warning, ownClusterId);
+    else if (warning.kind === 'fetchSizeReduced') this.fetchSizeReduced(warning, nowMs);
+    else if (warning.kind === 'timeoutsChanged') this.timeoutsChanged(warning);
+    else if (warning.kind === 'standstill') this.electionStalled(warning);
+    else if (warning.kind === 'logShrank') this.#logShrank(warning);
+    else assertNever(warning);
+  }
+
+  #logShrank({ id, acknowledgedOffset, logEndOffset }: Extract<RaftEffect, { kind: 'logShrank' }>): void {
+    const message = `controller ${id} has restarted without records that it had flushed, and copies them again. Its machine may have been set back to a snapshot`;
+    this.#report('warn', 'controller-log-shrank', { controllerId: id, acknowledgedOffset, logEndOffset, message });
   }
 
   refused({ replica, clusterId, why }: Extract<RaftEffect, { kind: 'refusedReplica' }>, ownClusterId: string): void {

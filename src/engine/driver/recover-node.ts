@@ -11,11 +11,13 @@ import { NO_POLICIES } from '../../controller/topics/policies.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { type RaftOptions, resolveRaftOptions } from '../../raft/options.ts';
 import type { RestoredLog } from '../../raft/raft.ts';
+import { readCommittedMark, shortLogProblem } from '../storage/committed-mark.ts';
 import type { Disk } from '../storage/disk.ts';
 import { readFormatted } from '../storage/format.ts';
-import { snapshotPath } from '../storage/layout.ts';
+import { LOG_DIRECTORY, snapshotPath } from '../storage/layout.ts';
 import { MetadataLog } from '../storage/log/log.ts';
 import type { LogEvents } from '../storage/log/log-writer.ts';
+import { readLostRecords } from '../storage/lost-records-file.ts';
 import {
   loadQuorumState,
   type QuorumStateEvents,
@@ -35,6 +37,9 @@ export const STEP_SCAN_ROWS = 250_000;
 
 /** See {@link RaftOptions.lingerMs}. A commit takes at most this much longer when the fastest follower stalls. */
 const LINGER_MS = 5;
+
+const SHORT_LOG_ADVICE =
+  'If the other controllers have a leader, run quorate storage repair. If not, restore the metadata from the brokers or from a backup (quorate snapshot restore, docs/disaster.md)';
 
 /** A node as read from its directory. */
 export interface RecoveredNode {
@@ -80,15 +85,21 @@ export function recoverNode(
   if (quorumState === null || problem !== null) {
     throw new QuorateError('CORRUPT', `${problem}. Restore this node from the others (quorate storage repair)`);
   }
+  const committedMark = readCommittedMark(disk);
+  const lost = shortLogProblem(committedMark, recovered.logEndOffset);
+  if (lost !== null)
+    throw new QuorateError('CORRUPT', `${LOG_DIRECTORY} has lost records: ${lost}. ${SHORT_LOG_ADVICE}`);
   return {
     clusterId,
     directoryId,
     adoptedEpoch,
     log,
-    quorumState: new QuorumStateFile(disk, events),
+    quorumState: new QuorumStateFile(disk, events, quorumState),
     restored: {
       quorumState,
       ...recovered,
+      committedMark,
+      lostRecords: readLostRecords(disk),
       // While the log is complete it serves every controller, and snapshots are only for brokers.
       latestSnapshotId: recovered.logStartOffset > 0 ? latestSnapshotId : null,
       // A snapshot holds only what was committed.

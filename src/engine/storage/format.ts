@@ -26,7 +26,8 @@ import { formatQuorumState, INITIAL_QUORUM_STATE, isInitialQuorumState } from '.
 import { listSnapshots, readSnapshotFile } from './snapshot-files.ts';
 import { markUnfinished, unfinishedCommand } from './unfinished-directory.ts';
 
-const BOOTSTRAP_SNAPSHOT: string = snapshotPath({ offset: 0, epoch: 0 } as OffsetAndEpoch);
+/** Names the first voters. */
+export const BOOTSTRAP_SNAPSHOT: string = snapshotPath({ offset: 0, epoch: 0 } as OffsetAndEpoch);
 
 /** What to write into a new directory. */
 export interface FormatRequest {

@@ -16,6 +16,10 @@ export const ELECTION_HISTORY = 'election-history';
 export const QUORUM_STATE: string = `${LOG_DIRECTORY}/quorum-state`;
 /** Exists from a graceful stop to the first write after it. */
 export const CLEAN_MARKER: string = `${LOG_DIRECTORY}/clean-shutdown`;
+/** How much of the log is committed, at least. */
+export const COMMITTED_MARK: string = `${LOG_DIRECTORY}/committed-offset`;
+/** Exists while the controller is held back. */
+export const LOST_RECORDS: string = `${LOG_DIRECTORY}/lost-records.json`;
 
 /** Makes new, renamed and removed files of the log durable. */
 export const FLUSH_LOG_DIRECTORY: DiskOp = { kind: 'flushDirectory', path: LOG_DIRECTORY };
@@ -28,6 +32,7 @@ export const CORRUPT_SUFFIX = '.corrupt';
 export const TEMPORARY_SUFFIX = '.tmp';
 
 const SEGMENT_NAME = /^(\d{20})\.log$/;
+const CUT_NAME = /^(\d{20})-\d{10}\.cut$/;
 const SNAPSHOT_NAME = /^(\d{20})-(\d{10})\.checkpoint$/;
 
 /** The two files of the audit log, which take turns. Consensus does not need them. */
@@ -43,6 +48,16 @@ export function segmentPath(baseOffset: Offset): string {
 export function segmentBaseOffset(name: string): Offset | null {
   const digits = SEGMENT_NAME.exec(name)?.[1];
   return digits !== undefined && Number.isSafeInteger(Number(digits)) ? (Number(digits) as Offset) : null;
+}
+
+/** The copy of the records from `baseOffset` on, which the leader of `epoch` did not have. */
+export function cutPath(baseOffset: Offset, epoch: number): string {
+  return `${LOG_DIRECTORY}/${String(baseOffset).padStart(20, '0')}-${String(epoch).padStart(10, '0')}.cut`;
+}
+
+/** The base offset in the file name of such a copy; null: it is another file. */
+export function cutBaseOffset(name: string): Offset | null {
+  return segmentBaseOffset(`${CUT_NAME.exec(name)?.[1]}.log`);
 }
 
 export function snapshotPath(id: OffsetAndEpoch): string {

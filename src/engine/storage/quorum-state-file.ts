@@ -52,8 +52,11 @@ export class QuorumStateFile {
   #busy = false;
   #hasSpace = true;
   #waiting: { readonly version: number; readonly state: QuorumState } | null = null;
+  #newest: { readonly version: number; readonly state: QuorumState };
 
-  constructor(disk: Disk, events: QuorumStateEvents) {
+  /** `stored`: what the file contains now. */
+  constructor(disk: Disk, events: QuorumStateEvents, stored: QuorumState = INITIAL_QUORUM_STATE) {
+    this.#newest = { version: 0, state: stored };
     this.#disk = disk;
     this.#events = events;
   }
@@ -61,8 +64,18 @@ export class QuorumStateFile {
   /** Writes the state; `onSaved` follows, for this version or a later one. */
   save(version: number, state: QuorumState): void {
     assert(version > (this.#waiting?.version ?? -1), 'the version of the quorum state must increase');
-    this.#waiting = { version, state };
+    this.#newest = { version, state };
+    this.writeAgain();
+  }
+
+  /** Writes the newest state, also if it was saved before. */
+  writeAgain(): void {
+    this.#waiting = this.#newest;
     if (!this.#busy && this.#hasSpace) this.#next();
+  }
+
+  get isWriting(): boolean {
+    return this.#busy || this.#waiting !== null;
   }
 
   /** Whether the last attempt found space. */

@@ -13,7 +13,14 @@ import { type Endpoint, SUPPORTED_KRAFT_VERSIONS, type Voter } from '../../raft/
 import { replaceFileOps } from './atomic-file.ts';
 import { baseSnapshotId, writeBaseSnapshot } from './base-snapshot.ts';
 import type { Disk } from './disk.ts';
-import { CLEAN_MARKER, FLUSH_LOG_DIRECTORY, LOG_DIRECTORY, segmentBaseOffset, snapshotIdOf } from './layout.ts';
+import {
+  CLEAN_MARKER,
+  FLUSH_LOG_DIRECTORY,
+  LOG_DIRECTORY,
+  LOST_RECORDS,
+  segmentBaseOffset,
+  snapshotIdOf,
+} from './layout.ts';
 import type { ReplayedDirectory } from './replayed-directory.ts';
 
 const MARKER = CLEAN_MARKER.slice(LOG_DIRECTORY.length + 1);
@@ -75,6 +82,7 @@ export function recoverQuorum(disk: Disk, plan: RecoveryPlan, wallMs: number, tr
 }
 
 function isOfTheOldLog(name: string): boolean {
+  if (`${LOG_DIRECTORY}/${name}` === LOST_RECORDS) return true;
   return segmentBaseOffset(name) !== null || (snapshotIdOf(name)?.offset ?? 0) > 0;
 }
 

@@ -12,12 +12,14 @@ import { messageOf, QuorateError } from '../../base/error.ts';
 import type { Epoch, OffsetAndEpoch } from '../../base/ids.ts';
 import type { QuorumState } from '../../raft/events.ts';
 import { decodeBatch } from '../../schema/bytes/batch.ts';
+import { readCommittedMark, shortLogProblem } from './committed-mark.ts';
 import type { DiskReader } from './disk.ts';
 import { laterLevel } from './later-release.ts';
 import {
   BOOTSTRAP_CHECKPOINT,
   CLEAN_MARKER,
   LOG_DIRECTORY,
+  LOST_RECORDS,
   META_PROPERTIES,
   PART_SUFFIX,
   QUORUM_STATE,
@@ -33,6 +35,7 @@ import {
   walkLog,
   walkSnapshot,
 } from './log/log-inspection.ts';
+import { readLostRecords } from './lost-records-file.ts';
 import { loadMetaProperties, type MetaProperties } from './meta-properties.ts';
 import { loadQuorumState, quorumStateProblem } from './quorum-state-file.ts';
 import { listSnapshots } from './snapshot-files.ts';
@@ -113,6 +116,7 @@ class Inspection implements Verification {
     }
     this.#try(LOG_DIRECTORY, () => this.#log());
     this.#try(QUORUM_STATE, () => this.#quorumState());
+    this.#try(LOST_RECORDS, () => readLostRecords(this.#disk));
     this.#unfinished();
   }
 
@@ -155,6 +159,8 @@ class Inspection implements Verification {
     const marked = readCleanMarker(this.#disk);
     if (marked !== null) this.files.push({ kind: 'cleanStop', path: CLEAN_MARKER, endOffset: marked });
     const first = this.files.length;
+    // Read before the log, because a running node raises it.
+    const committed = readCommittedMark(this.#disk);
     this.#walk('segment', walkLog(this.#disk));
     const segment = this.files[first];
     const logStart = segment?.kind === 'segment' ? segment.startOffset : null;
@@ -165,6 +171,9 @@ class Inspection implements Verification {
       const what = `the log starts at ${logStart}, but no intact snapshot covers the earlier records`;
       this.damage.push({ path: segment?.path ?? LOG_DIRECTORY, position: 0, offset: this.#snapshotEnd, what });
     }
+    const ends = this.files.map((file) => (file.kind === 'segment' ? (file.endOffset ?? 0) : 0));
+    const problem = shortLogProblem(committed, Math.max(this.#snapshotEnd, ...ends));
+    if (problem !== null && this.damage.length === 0) this.#damaged(LOG_DIRECTORY, problem);
   }
 
   #walk(kind: 'snapshot' | 'segment', items: Iterable<WalkItem>): void {

@@ -8,7 +8,7 @@ import type { Prospective } from '../roles.ts';
 
 /** After a lost pre-vote: reports the reason if every further one will be lost too. */
 export function reportElectionStall(core: Core, role: Prospective): void {
-  const why = core.log.end === 0 ? whyEmptyOnesWait(core, role) : whyNoMajority(core);
+  const why = core.log.end === 0 ? whyEmptyOnesWait(core, role) : (whyNoMajority(core) ?? whyBehind(core, role));
   if (why !== null) core.outbox.emit({ kind: 'standstill', why });
 }
 
@@ -47,6 +47,14 @@ function whyNoMajority(core: Core): string | null {
   const formedAgain = core.foreignLeader === null ? '' : ', and they have formed a new cluster';
   const kept = `The log in this directory is kept unchanged, up to offset ${core.log.end}`;
   return `${what}${formedAgain}. ${kept}. Start them on their old directories; if those are lost, recover from this one: ${WHAT_TO_DO}`;
+}
+
+/** A majority would elect a log that lacks committed records only if one of its disks has forgotten them. */
+function whyBehind(core: Core, role: Prospective): string | null {
+  if (!role.tally.hasMajorityResponded() || core.log.end >= core.reportedHighWatermark) return null;
+  if (!isLeaderlessForLong(core)) return null;
+  const what = `records up to offset ${core.reportedHighWatermark} were committed, but this log ends at ${core.log.end}`;
+  return `${what}. Start the controllers that have them; if those are lost, see docs/disaster.md`;
 }
 
 function isLeaderlessForLong({ nowMs, otherLogs, leaderRespondedMs, options }: Core): boolean {

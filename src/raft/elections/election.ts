@@ -11,6 +11,7 @@ import { sometimes } from '../../base/coverage.ts';
 import type { NodeId } from '../../base/ids.ts';
 import type { Core } from '../core.ts';
 import { mayBegin, noteVoter } from '../identity/first-leader.ts';
+import { mustNotElect } from '../identity/forgetting.ts';
 import { noteServedAnother } from '../identity/incarnations.ts';
 import { beginLeadership } from '../leadership.ts';
 import { processResponseHead } from '../message-checks.ts';
@@ -56,7 +57,7 @@ function extraVoteMs({ backoff, options }: Core): number {
 }
 
 export function pollProspective(core: Core, role: Prospective): void {
-  if (role.tally.isWon() && mayBegin(core, role))
+  if (role.tally.isWon() && mayBegin(core, role) && !mustNotElect(core, core.log.end))
     enterCandidate(core, because('pre-vote-won', 'a majority would vote for this node'));
   else if (role.tally.isLost()) {
     sometimes('raft: pre-vote lost');

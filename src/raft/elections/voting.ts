@@ -16,6 +16,7 @@ import { compareOffsetAndEpoch, type NodeId } from '../../base/ids.ts';
 import type { Core } from '../core.ts';
 import type { ReplyTo } from '../events.ts';
 import { wouldForget } from '../identity/first-leader.ts';
+import { mustNotElect } from '../identity/forgetting.ts';
 import { rejectIfStaleOrMisdirected } from '../message-checks.ts';
 import type { VoteRequest } from '../messages.ts';
 import { because } from '../role-change-reason.ts';
@@ -129,6 +130,7 @@ function doubtsLeader(core: Core, role: Follower): boolean {
 }
 
 function isUpToDate(core: Core, request: VoteRequest): boolean {
+  if (mustNotElect(core, request.lastOffset)) return false;
   if (wouldForget(core, request)) return false;
   const theirs = { offset: request.lastOffset, epoch: request.lastOffsetEpoch };
   return compareOffsetAndEpoch(theirs, core.log.last) >= 0;

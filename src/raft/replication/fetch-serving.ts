@@ -12,6 +12,7 @@
 import { sometimes } from '../../base/coverage.ts';
 import type { Core } from '../core.ts';
 import type { ReplyTo } from '../events.ts';
+import { noteNewProcess } from '../identity/forgetting.ts';
 import { isUnheardOf, refuseAnotherLog } from '../identity/formed-apart.ts';
 import { claimIncarnation } from '../identity/incarnations.ts';
 import { advanceHighWatermark, confirmReads, maybeRecordVoter, noteVoterHeard } from '../leadership.ts';
@@ -70,10 +71,12 @@ function serveFetch(core: Core, leader: Leader, replyTo: ReplyTo, request: Fetch
     core.refuse(replyTo, request, 'OVERLOADED');
     return;
   }
+  const servedBefore = replica.incarnation;
   if (!claimIncarnation(core, replica, request)) {
     core.refuse(replyTo, request, 'DUPLICATE_INCARNATION');
     return;
   }
+  if (replica.incarnation !== servedBefore) noteNewProcess(core, replica, request);
   replica.endpoints = request.endpoints;
   if (isVoter) {
     noteVoterHeard(core, leader, id);

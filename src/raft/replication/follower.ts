@@ -19,6 +19,7 @@ import type { Core } from '../core.ts';
 import { fetchRequest } from '../elections/discovery.ts';
 import { onlyOtherCandidate } from '../elections/voting.ts';
 import { reportBadResponse } from '../identity/claims.ts';
+import { committedEnd, holdBackFrom } from '../identity/forgetting.ts';
 import { leaveForeignLeader } from '../identity/formed-apart.ts';
 import { noteServedAnother } from '../identity/incarnations.ts';
 import { processResponseHead } from '../message-checks.ts';
@@ -125,6 +126,7 @@ export function onFetchResponse(core: Core, role: Follower, fetchOffset: Offset,
     refusedByLeader(core, role, response);
     return;
   }
+  core.reportedHighWatermark = response.highWatermark ?? core.reportedHighWatermark;
   if (fetchOffset < core.log.end) {
     noteServed(core, role);
     role.readRound = response.readRound;
@@ -191,7 +193,10 @@ function takeContent(core: Core, role: Follower, response: FetchResponse): boole
     case 'diverging':
       return cutDivergence(core, role, content.endOffset);
     case 'snapshot':
-      if (content.snapshotId.offset < (core.highWatermark ?? 0)) return false;
+      if (content.snapshotId.offset < committedEnd(core)) {
+        holdBackFrom(core, role.leaderId, content.snapshotId.offset);
+        return false;
+      }
       role.receiving = { id: content.snapshotId, nextPosition: null };
       core.outbox.emit({ kind: 'receiveSnapshot', snapshotId: content.snapshotId });
       return true;
@@ -223,8 +228,8 @@ function appendBatches(core: Core, batches: readonly StoredBatch[]): boolean {
 
 function cutDivergence(core: Core, role: Follower, leaderEnd: OffsetAndEpoch): boolean {
   const cut = core.log.cutFor(leaderEnd);
-  if (cut === null || cut < Math.max(core.highWatermark ?? 0, core.log.minCommittedOffset)) {
-    leaveForeignLeader(core, role);
+  if (cut === null || cut < committedEnd(core)) {
+    holdBackFrom(core, role.leaderId, cut ?? Math.min(leaderEnd.offset, core.log.start - 1));
     return false;
   }
   if (cut >= core.log.end) return false;

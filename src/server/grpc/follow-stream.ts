@@ -85,8 +85,8 @@ class FollowStream implements FollowSink {
   }
 
   start(service: Pick<ServiceForClients, 'follow'>, client: Client | null): void {
-    const { position, followerName } = this.#request;
-    this.#handle = service.follow({ position, followerName, client }, this);
+    const { position, followerName, brokerId } = this.#request;
+    this.#handle = service.follow({ position, followerName, brokerId, client }, this);
     if (this.#closed) this.#handle.cancel();
   }
 

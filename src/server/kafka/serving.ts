@@ -6,7 +6,13 @@ import type { Role } from '../../base/roles.ts';
 import type { FetchAdmission } from '../../brokers/core/restore-guard.ts';
 import type { Address } from '../../config/address.ts';
 import type { BrokerConnection } from '../../engine/driver/broker-connection.ts';
-import { type ReplyParts, type Sender, type ServiceForClients, THIS_NODE } from '../../engine/driver/ports.ts';
+import {
+  type KafkaFetch,
+  type ReplyParts,
+  type Sender,
+  type ServiceForClients,
+  THIS_NODE,
+} from '../../engine/driver/ports.ts';
 import type { ApiName, ResponseFields } from '../../net/kafka/wire/apis.ts';
 import type { EncodedList } from '../../net/kafka/wire/coder.ts';
 import { type Request, type RequestOf, responseList } from '../../net/kafka/wire/frames.ts';
@@ -57,6 +63,8 @@ export interface Context {
   readonly admitFetch?:
     | ((brokerId: number, position: OffsetAndEpoch, quorumEpoch: number) => FetchAdmission)
     | undefined;
+  /** Compares the position of a Fetch with the log. false: the client gets nothing for now. */
+  readonly admitPosition?: ((fetch: KafkaFetch) => boolean) | undefined;
   /** Reports that a member of the cluster is in an epoch that this controller has not reached. */
   readonly noteEpoch?: ((epoch: Epoch) => void) | undefined;
   /** Reports a request of the controller of Kafka with this id. */

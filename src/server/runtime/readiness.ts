@@ -4,6 +4,7 @@
  * This holds until it loses its leader.
  */
 import type { Offset } from '../../base/ids.ts';
+import { lostRecordsText } from '../../raft/identity/lost-records.ts';
 import type { NodeStatus } from '../../schema/descriptions.ts';
 
 /** The checks in order. If one fails, the following ones are skipped. */
@@ -45,11 +46,13 @@ export class Readiness {
   }
 
   #evaluate(
-    { leader, role, active, appliedOffset }: NodeStatus,
+    { leader, role, active, appliedOffset, lostRecords }: NodeStatus,
     msSinceLeader: number | null,
     timeoutMs: number,
   ): { readonly check: Check; readonly why: string } | null {
     const [knows, hears, applied] = CHECKS;
+    if (lostRecords !== undefined)
+      return { check: knows, why: `it is held back, because ${lostRecordsText(lostRecords)}` };
     if (leader === null) {
       this.#hasCaughtUp = false;
       return { check: knows, why: this.#whyNoLeader() ?? 'no leader is known' };

@@ -245,6 +245,7 @@ export async function startHoldingController(
     log: observer.log,
     noteEpoch: (epoch) => driver.noteEpoch(epoch),
     noteFailedLogin: (host) => driver.noteFailedLogin(host),
+    admitPosition: (fetch) => driver.losses.admitKafkaFetch(fetch),
     admitFetch: brokers.restore?.admit.bind(brokers.restore),
   });
   const grpc: GrpcServer = createGrpcServer({

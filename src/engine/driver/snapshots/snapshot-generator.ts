@@ -123,7 +123,10 @@ export class SnapshotGenerator {
     const { log, clock, options } = this.#context;
     const from = this.#store.latest?.id.offset ?? log.startOffset;
     const nowMs = clock.monotonicMs();
-    if (stableOffset <= from || nowMs < this.#notBeforeMs) return false;
+    if (stableOffset < from || nowMs < this.#notBeforeMs) return false;
+    if (stableOffset === from) return this.#store.latestIsBad;
+    const { goneEndOffset } = log;
+    if (goneEndOffset !== null && from < goneEndOffset && goneEndOffset <= stableOffset) return true;
     return (
       this.#isOld ||
       this.#store.latestIsBad ||

@@ -63,6 +63,12 @@ export class SnapshotStore {
     return this.#latestIsBad;
   }
 
+  /** Another program has removed these files, of snapshots or of the log. */
+  noteGone(paths: readonly string[]): void {
+    if (this.latest !== null && paths.includes(snapshotPath(this.latest.id))) this.#latestIsBad = true;
+    this.#tidyMs = this.latest === null ? this.#tidyMs : this.#context.clock.monotonicMs();
+  }
+
   /** Adds a snapshot that is durable under its name. */
   add(file: SnapshotFile): void {
     const others = this.#files.filter(({ id }) => compareOffsetAndEpoch(id, file.id) !== 0);
@@ -134,6 +140,7 @@ export class SnapshotStore {
   #trimLog(latest: OffsetAndEpoch, neededFrom: Offset): void {
     const { log, raft, options, report } = this.#context;
     const before = log.startOffset;
+    if (!this.#latestIsBad) log.dropGone(offset(Math.min(latest.offset, neededFrom)));
     // Invariant 2: the oldest snapshot that stays.
     const lowest = offset(Math.min(this.#files[0]?.id.offset ?? latest.offset, neededFrom));
     const logStartOffset = log.removeBefore(lowest, options.log.retentionBytes);

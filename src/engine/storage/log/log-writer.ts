@@ -90,6 +90,7 @@ export class LogWriter {
   /** The segment that is being created. `wanted`: false if it is no longer needed. */
   #rolling: { readonly baseOffset: Offset; wanted: boolean } | null = null;
   #closing: (() => void) | null = null;
+  #isChangingFiles = false;
 
   constructor(disk: Disk, options: ResolvedLogOptions, events: LogEvents, start: WriterStart) {
     this.#disk = disk;
@@ -107,6 +108,11 @@ export class LogWriter {
 
   get hasSpace(): boolean {
     return this.#space.isAvailable;
+  }
+
+  /** Whether files that are no longer a part of the log may still be on disk. */
+  get isRemovingFiles(): boolean {
+    return this.#due.removals.length > 0 || this.#isChangingFiles;
   }
 
   /** The end of what was passed to the disk. */
@@ -226,9 +232,12 @@ export class LogWriter {
     const { removals } = this.#due;
     this.#due.removals = [];
     this.#due.truncation = false;
+    this.#isChangingFiles = true;
     this.#run(
       ops,
-      () => {},
+      () => {
+        this.#isChangingFiles = false;
+      },
       () => {
         this.#due.removals = [...removals, ...this.#due.removals];
         this.#due.truncation = true;
@@ -255,7 +264,7 @@ export class LogWriter {
     const { segmentBytes, preallocateBytes } = this.#options;
     const isFull = segment === undefined || (segment.size > 0 && segment.size + length > segmentBytes);
     const { mayReserve } = this.#space;
-    if (isFull) return mayReserve && this.#roll(first);
+    if (isFull || segment.isGone) return mayReserve && this.#roll(first);
     const fits = segment.size + length <= segment.allocated;
     const wanted = Math.max(
       segment.size + length,
@@ -358,7 +367,7 @@ export class LogWriter {
   /** Keeps half a step of space in reserve, so that a lack of space shows early. */
   #reserveAhead(): void {
     const segment = this.segments.at(-1);
-    if (segment === undefined || !this.#space.mayReserve) return;
+    if (segment === undefined || segment.isGone || !this.#space.mayReserve) return;
     const { segmentBytes, preallocateBytes } = this.#options;
     const wanted = Math.min(segment.size + Math.ceil(preallocateBytes / 2), segmentBytes);
     if (segment.allocated < wanted) this.#reserve(segment, wanted);

@@ -16,6 +16,7 @@ import { QuorateError } from '../../../base/error.ts';
 import type { Epoch, Offset, OffsetAndEpoch } from '../../../base/ids.ts';
 import type { BatchToAppend } from '../../../raft/events.ts';
 import type { RestoredLog } from '../../../raft/log-view.ts';
+import type { StoredBatch } from '../../../raft/messages.ts';
 import {
   type BatchHeader,
   chains,
@@ -29,6 +30,7 @@ import { type LogOptions, type ResolvedLogOptions, resolveLogOptions } from './l
 import { locateEnd, type ReadResult, readBatches } from './log-reader.ts';
 import { type LogEvents, LogWriter } from './log-writer.ts';
 import { type RecoveredLog, type RecoveryReport, recoverLog } from './recovery.ts';
+import type { Segment } from './segment.ts';
 import type { TailCache } from './tail-cache.ts';
 
 export type { ReadResult } from './log-reader.ts';
@@ -189,6 +191,53 @@ export class MetadataLog {
       this.#writer.removeOldest(count);
     }
     return this.#startOffset;
+  }
+
+  /** The files that have durable records, and are not known to be gone. */
+  durablePaths(): readonly string[] {
+    const { segments, durableEnd } = this.#writer;
+    return segments.filter(({ baseOffset, isGone }) => baseOffset < durableEnd && !isGone).map(({ path }) => path);
+  }
+
+  /** Another program has removed these files. If the last segment is among them, the next batch begins a new one. */
+  noteGone(paths: readonly string[]): void {
+    for (const segment of this.#writer.segments) segment.isGone ||= segment.size > 0 && paths.includes(segment.path);
+  }
+
+  /** The end of the last segment that is gone; null: none is. */
+  get goneEndOffset(): Offset | null {
+    return this.#writer.segments.findLast(({ isGone }) => isGone)?.endOffset ?? null;
+  }
+
+  /** Lets the log start after the segments that are gone, if they end at or before `offset`, as in `removeBefore`. */
+  dropGone(offset: Offset): void {
+    const { goneEndOffset } = this;
+    if (goneEndOffset === null || goneEndOffset > offset) return;
+    this.#startOffset = goneEndOffset;
+    this.#writer.removeOldest(this.#writer.segments.findLastIndex(({ isGone }) => isGone) + 1);
+  }
+
+  get isRemovingFiles(): boolean {
+    return this.#writer.isRemovingFiles;
+  }
+
+  /** Whether this batch begins at the end of the log, but follows another batch than the last one here. */
+  isContradictedBy({ baseOffset, bytes }: StoredBatch): boolean {
+    return baseOffset === this.#endOffset && !chains(this.#lastBodyCrc, readBatchHeader(bytes));
+  }
+
+  /** The stored bytes from `fromOffset`, the end of a batch, on. It blocks while it reads those that are not cached. */
+  readToEndSync(fromOffset: Offset): Uint8Array[] {
+    const cachedFrom = Math.max(fromOffset, this.#cache.startOffset ?? this.#endOffset) as Offset;
+    const positionIn = (segment: Segment, at: Offset): number => {
+      if (at <= segment.baseOffset) return 0;
+      return at >= segment.endOffset ? segment.size : locateEnd(this.#disk, segment, this.#cache, at).position;
+    };
+    const stored = this.#writer.segments.flatMap((segment) => {
+      const [from, to] = [positionIn(segment, fromOffset), positionIn(segment, cachedFrom)];
+      return from < to ? [this.#disk.readSync(segment.path, from, to - from)] : [];
+    });
+    return [...stored, ...(this.readCached(cachedFrom, this.#endOffset, Number.POSITIVE_INFINITY) ?? [])];
   }
 
   /** About how many bytes of the log on disk are at or after `offset`. */

@@ -26,6 +26,8 @@ export class Segment {
   #size = 0;
   /** Size of the file, including reserved zeros. Writes must stay below it. */
   allocated: number;
+  /** Another program has removed or emptied the file. Nothing more is written to it. */
+  isGone = false;
   /** The approximate number of bytes between two entries of the index. */
   readonly indexInterval: number;
   #offsets: number[] = [];

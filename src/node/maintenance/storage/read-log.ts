@@ -7,6 +7,7 @@ import { QuorateError, systemCodeOf } from '../../../base/error.ts';
 import type { DiskReader } from '../../../engine/storage/disk.ts';
 import {
   BOOTSTRAP_CHECKPOINT,
+  cutBaseOffset,
   LOG_DIRECTORY,
   META_PROPERTIES,
   segmentBaseOffset,
@@ -59,7 +60,7 @@ export function walkNewestSnapshot(dir: string): Iterable<WalkItem> {
 export function walkFile(path: string): Iterable<WalkItem> {
   if (statIfThere(path)?.isFile() !== true) throw usageError(`${path} is not a file`);
   const [disk, name] = [new NodeDisk(dirname(path)), basename(path)];
-  const baseOffset = segmentBaseOffset(name);
+  const baseOffset = segmentBaseOffset(name) ?? cutBaseOffset(name);
   if (baseOffset !== null) return walkSegmentFile(disk, name, baseOffset);
   if (/\.checkpoint(\.part)?$/.test(name)) return walkSnapshot(disk, name, snapshotIdOf(name));
   throw usageError(`${path} is neither a segment (20 digits and .log) nor a snapshot (….checkpoint)`);

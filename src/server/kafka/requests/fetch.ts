@@ -9,6 +9,7 @@
  * 4. A response names an epoch without a leader only if its connection has learned of a leader before. A node that was
  *    just adopted is far above the epoch of Kafka's quorum, which may still work. A broker that took this epoch would
  *    ignore Kafka's leader.
+ * 5. A broker whose position the leader lacks gets no records from it, because they belong to another history.
  */
 
 import { concatenated } from '../../../base/bytes.ts';
@@ -112,6 +113,11 @@ interface PendingFetch {
 
 function serve(context: Context, fetch: PendingFetch): void {
   if (context.isOver()) return;
+  if (!admitPosition(context, fetch)) {
+    if (context.turns.nowMs() >= fetch.untilMs) fetch.disconnect();
+    else context.turns.after(HELD_RETRY_MS, () => serve(context, fetch));
+    return;
+  }
   const status = context.service.status();
   if (!leadsFor(fetch, status)) {
     sendToLeader(context, fetch, status);
@@ -151,6 +157,13 @@ function serve(context: Context, fetch: PendingFetch): void {
   follower.client = senderIn(context).client;
   if (admission?.kind === 'snapshot') follower.replaceNow(offset(admission.minOffset), maxBytes, take);
   else follower.next(position, maxBytes, take);
+}
+
+/** A client that may only read is not a broker, whatever id it names. */
+function admitPosition(context: Context, { replicaId, partition }: PendingFetch): boolean {
+  const brokerId = replicaId >= 0 && context.caller?.canReadSecrets !== false ? replicaId : null;
+  const position = { offset: offset(partition.fetchOffset), epoch: epoch(partition.lastFetchedEpoch) };
+  return context.admitPosition?.({ brokerId, position, knownEpoch: partition.currentLeaderEpoch }) ?? true;
 }
 
 /**

@@ -379,3 +379,11 @@ function splitAll(content: readonly string[]): number[] {
     return end;
   });
 }
+
+it('reads the end of the log from several segments and from memory, for a copy before a cut', () => {
+  const { h, content } = filled(newDisk(), 30);
+  const unflushed = common(h.append(1, 8));
+  const copy = splitBatches(Buffer.concat(h.log.readToEndSync(at(3))));
+  expect(h.log.readCached(at(3), h.log.endOffset, 1)).toBeNull();
+  expect(copy.map(({ bytes }) => common(bytes))).toEqual([...content.slice(2), unflushed]);
+});

@@ -211,7 +211,11 @@ type DescribeClusterResponse struct {
 	// Which of its Java plug-ins fail, and why. Left out if none does.
 	PluginProblem *string `protobuf:"bytes,20,opt,name=plugin_problem,json=pluginProblem,proto3,oneof" json:"plugin_problem,omitempty"`
 	// The limits of its machine that the node is near. Left out: none is known.
-	NearLimits    *LimitUses `protobuf:"bytes,19,opt,name=near_limits,json=nearLimits,proto3" json:"near_limits,omitempty"`
+	NearLimits *LimitUses `protobuf:"bytes,19,opt,name=near_limits,json=nearLimits,proto3" json:"near_limits,omitempty"`
+	// Why it is held back: it neither votes nor copies the log until an operator acts.
+	LostRecords *DescribeClusterResponse_LostRecords `protobuf:"bytes,40,opt,name=lost_records,json=lostRecords,proto3" json:"lost_records,omitempty"`
+	// Files that were removed from its directory, until it has written their content again.
+	MissingFiles  *DescribeClusterResponse_MissingFiles `protobuf:"bytes,41,opt,name=missing_files,json=missingFiles,proto3" json:"missing_files,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -393,6 +397,153 @@ func (x *DescribeClusterResponse) GetNearLimits() *LimitUses {
 	return nil
 }
 
+func (x *DescribeClusterResponse) GetLostRecords() *DescribeClusterResponse_LostRecords {
+	if x != nil {
+		return x.LostRecords
+	}
+	return nil
+}
+
+func (x *DescribeClusterResponse) GetMissingFiles() *DescribeClusterResponse_MissingFiles {
+	if x != nil {
+		return x.MissingFiles
+	}
+	return nil
+}
+
+// A broker or a controller, the witness, has committed records that a leader lacks.
+type DescribeClusterResponse_LostRecords struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// "kafka-broker", "native-broker" or "controller".
+	Witness   string `protobuf:"bytes,1,opt,name=witness,proto3" json:"witness,omitempty"`
+	WitnessId int32  `protobuf:"varint,2,opt,name=witness_id,json=witnessId,proto3" json:"witness_id,omitempty"`
+	LeaderId  int32  `protobuf:"varint,3,opt,name=leader_id,json=leaderId,proto3" json:"leader_id,omitempty"`
+	// The records from this offset on are missing at the leader, and perhaps earlier ones too.
+	StartOffset uint64 `protobuf:"varint,4,opt,name=start_offset,json=startOffset,proto3" json:"start_offset,omitempty"`
+	// The end of the records that the witness has, and the epoch of the last one.
+	EndOffset     uint64 `protobuf:"varint,5,opt,name=end_offset,json=endOffset,proto3" json:"end_offset,omitempty"`
+	Epoch         uint64 `protobuf:"varint,6,opt,name=epoch,proto3" json:"epoch,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DescribeClusterResponse_LostRecords) Reset() {
+	*x = DescribeClusterResponse_LostRecords{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DescribeClusterResponse_LostRecords) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DescribeClusterResponse_LostRecords) ProtoMessage() {}
+
+func (x *DescribeClusterResponse_LostRecords) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DescribeClusterResponse_LostRecords.ProtoReflect.Descriptor instead.
+func (*DescribeClusterResponse_LostRecords) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{3, 0}
+}
+
+func (x *DescribeClusterResponse_LostRecords) GetWitness() string {
+	if x != nil {
+		return x.Witness
+	}
+	return ""
+}
+
+func (x *DescribeClusterResponse_LostRecords) GetWitnessId() int32 {
+	if x != nil {
+		return x.WitnessId
+	}
+	return 0
+}
+
+func (x *DescribeClusterResponse_LostRecords) GetLeaderId() int32 {
+	if x != nil {
+		return x.LeaderId
+	}
+	return 0
+}
+
+func (x *DescribeClusterResponse_LostRecords) GetStartOffset() uint64 {
+	if x != nil {
+		return x.StartOffset
+	}
+	return 0
+}
+
+func (x *DescribeClusterResponse_LostRecords) GetEndOffset() uint64 {
+	if x != nil {
+		return x.EndOffset
+	}
+	return 0
+}
+
+func (x *DescribeClusterResponse_LostRecords) GetEpoch() uint64 {
+	if x != nil {
+		return x.Epoch
+	}
+	return 0
+}
+
+// Paths within the directory of a controller.
+type DescribeClusterResponse_MissingFiles struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Paths         []string               `protobuf:"bytes,1,rep,name=paths,proto3" json:"paths,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DescribeClusterResponse_MissingFiles) Reset() {
+	*x = DescribeClusterResponse_MissingFiles{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[5]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DescribeClusterResponse_MissingFiles) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DescribeClusterResponse_MissingFiles) ProtoMessage() {}
+
+func (x *DescribeClusterResponse_MissingFiles) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[5]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DescribeClusterResponse_MissingFiles.ProtoReflect.Descriptor instead.
+func (*DescribeClusterResponse_MissingFiles) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{3, 1}
+}
+
+func (x *DescribeClusterResponse_MissingFiles) GetPaths() []string {
+	if x != nil {
+		return x.Paths
+	}
+	return nil
+}
+
 // A bound of the answering controller on what it takes on at once. docs/settings.md lists the names.
 type DescribeClusterResponse_Bound struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -407,7 +558,7 @@ type DescribeClusterResponse_Bound struct {
 
 func (x *DescribeClusterResponse_Bound) Reset() {
 	*x = DescribeClusterResponse_Bound{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[4]
+	mi := &file_quorate_v1_admin_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -419,7 +570,7 @@ func (x *DescribeClusterResponse_Bound) String() string {
 func (*DescribeClusterResponse_Bound) ProtoMessage() {}
 
 func (x *DescribeClusterResponse_Bound) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[4]
+	mi := &file_quorate_v1_admin_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -432,7 +583,7 @@ func (x *DescribeClusterResponse_Bound) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClusterResponse_Bound.ProtoReflect.Descriptor instead.
 func (*DescribeClusterResponse_Bound) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{3, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{3, 2}
 }
 
 func (x *DescribeClusterResponse_Bound) GetName() string {
@@ -476,7 +627,7 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\tLimitUses\x12(\n" +
 	"\x04uses\x18\x01 \x03(\v2\x14.quorate.v1.LimitUseR\x04uses\"N\n" +
 	"\x16DescribeClusterRequest\x124\n" +
-	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\xad\b\n" +
+	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\xbc\v\n" +
 	"\x17DescribeClusterResponse\x12\x1d\n" +
 	"\n" +
 	"cluster_id\x18\x01 \x01(\tR\tclusterId\x12\x17\n" +
@@ -503,7 +654,20 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\fpeer_problem\x18\x1e \x01(\tH\x04R\vpeerProblem\x88\x01\x01\x12*\n" +
 	"\x0eplugin_problem\x18\x14 \x01(\tH\x05R\rpluginProblem\x88\x01\x01\x126\n" +
 	"\vnear_limits\x18\x13 \x01(\v2\x15.quorate.v1.LimitUsesR\n" +
-	"nearLimits\x1ab\n" +
+	"nearLimits\x12R\n" +
+	"\flost_records\x18( \x01(\v2/.quorate.v1.DescribeClusterResponse.LostRecordsR\vlostRecords\x12U\n" +
+	"\rmissing_files\x18) \x01(\v20.quorate.v1.DescribeClusterResponse.MissingFilesR\fmissingFiles\x1a\xbb\x01\n" +
+	"\vLostRecords\x12\x18\n" +
+	"\awitness\x18\x01 \x01(\tR\awitness\x12\x1d\n" +
+	"\n" +
+	"witness_id\x18\x02 \x01(\x05R\twitnessId\x12\x1b\n" +
+	"\tleader_id\x18\x03 \x01(\x05R\bleaderId\x12!\n" +
+	"\fstart_offset\x18\x04 \x01(\x04R\vstartOffset\x12\x1d\n" +
+	"\n" +
+	"end_offset\x18\x05 \x01(\x04R\tendOffset\x12\x14\n" +
+	"\x05epoch\x18\x06 \x01(\x04R\x05epoch\x1a$\n" +
+	"\fMissingFiles\x12\x14\n" +
+	"\x05paths\x18\x01 \x03(\tR\x05paths\x1ab\n" +
 	"\x05Bound\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x15\n" +
 	"\x06in_use\x18\x02 \x01(\x04R\x05inUse\x12\x14\n" +
@@ -534,29 +698,33 @@ func file_quorate_v1_admin_proto_rawDescGZIP() []byte {
 	return file_quorate_v1_admin_proto_rawDescData
 }
 
-var file_quorate_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 5)
+var file_quorate_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 7)
 var file_quorate_v1_admin_proto_goTypes = []any{
-	(*LimitUse)(nil),                      // 0: quorate.v1.LimitUse
-	(*LimitUses)(nil),                     // 1: quorate.v1.LimitUses
-	(*DescribeClusterRequest)(nil),        // 2: quorate.v1.DescribeClusterRequest
-	(*DescribeClusterResponse)(nil),       // 3: quorate.v1.DescribeClusterResponse
-	(*DescribeClusterResponse_Bound)(nil), // 4: quorate.v1.DescribeClusterResponse.Bound
-	(*RequestContext)(nil),                // 5: quorate.v1.RequestContext
-	(*LeaderAddress)(nil),                 // 6: quorate.v1.LeaderAddress
+	(*LimitUse)(nil),                             // 0: quorate.v1.LimitUse
+	(*LimitUses)(nil),                            // 1: quorate.v1.LimitUses
+	(*DescribeClusterRequest)(nil),               // 2: quorate.v1.DescribeClusterRequest
+	(*DescribeClusterResponse)(nil),              // 3: quorate.v1.DescribeClusterResponse
+	(*DescribeClusterResponse_LostRecords)(nil),  // 4: quorate.v1.DescribeClusterResponse.LostRecords
+	(*DescribeClusterResponse_MissingFiles)(nil), // 5: quorate.v1.DescribeClusterResponse.MissingFiles
+	(*DescribeClusterResponse_Bound)(nil),        // 6: quorate.v1.DescribeClusterResponse.Bound
+	(*RequestContext)(nil),                       // 7: quorate.v1.RequestContext
+	(*LeaderAddress)(nil),                        // 8: quorate.v1.LeaderAddress
 }
 var file_quorate_v1_admin_proto_depIdxs = []int32{
 	0, // 0: quorate.v1.LimitUses.uses:type_name -> quorate.v1.LimitUse
-	5, // 1: quorate.v1.DescribeClusterRequest.context:type_name -> quorate.v1.RequestContext
-	6, // 2: quorate.v1.DescribeClusterResponse.leader:type_name -> quorate.v1.LeaderAddress
-	4, // 3: quorate.v1.DescribeClusterResponse.bounds:type_name -> quorate.v1.DescribeClusterResponse.Bound
+	7, // 1: quorate.v1.DescribeClusterRequest.context:type_name -> quorate.v1.RequestContext
+	8, // 2: quorate.v1.DescribeClusterResponse.leader:type_name -> quorate.v1.LeaderAddress
+	6, // 3: quorate.v1.DescribeClusterResponse.bounds:type_name -> quorate.v1.DescribeClusterResponse.Bound
 	1, // 4: quorate.v1.DescribeClusterResponse.near_limits:type_name -> quorate.v1.LimitUses
-	2, // 5: quorate.v1.AdminService.DescribeCluster:input_type -> quorate.v1.DescribeClusterRequest
-	3, // 6: quorate.v1.AdminService.DescribeCluster:output_type -> quorate.v1.DescribeClusterResponse
-	6, // [6:7] is the sub-list for method output_type
-	5, // [5:6] is the sub-list for method input_type
-	5, // [5:5] is the sub-list for extension type_name
-	5, // [5:5] is the sub-list for extension extendee
-	0, // [0:5] is the sub-list for field type_name
+	4, // 5: quorate.v1.DescribeClusterResponse.lost_records:type_name -> quorate.v1.DescribeClusterResponse.LostRecords
+	5, // 6: quorate.v1.DescribeClusterResponse.missing_files:type_name -> quorate.v1.DescribeClusterResponse.MissingFiles
+	2, // 7: quorate.v1.AdminService.DescribeCluster:input_type -> quorate.v1.DescribeClusterRequest
+	3, // 8: quorate.v1.AdminService.DescribeCluster:output_type -> quorate.v1.DescribeClusterResponse
+	8, // [8:9] is the sub-list for method output_type
+	7, // [7:8] is the sub-list for method input_type
+	7, // [7:7] is the sub-list for extension type_name
+	7, // [7:7] is the sub-list for extension extendee
+	0, // [0:7] is the sub-list for field type_name
 }
 
 func init() { file_quorate_v1_admin_proto_init() }
@@ -572,7 +740,7 @@ func file_quorate_v1_admin_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_quorate_v1_admin_proto_rawDesc), len(file_quorate_v1_admin_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   5,
+			NumMessages:   7,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

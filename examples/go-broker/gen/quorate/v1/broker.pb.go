@@ -1340,7 +1340,10 @@ type FollowRequest struct {
 	// Who asks, for logs. May be empty.
 	FollowerName string `protobuf:"bytes,2,opt,name=follower_name,json=followerName,proto3" json:"follower_name,omitempty"`
 	// Send single records as typed messages (`records`, `snapshot_records`) instead of stored bytes.
-	Unfolded      bool            `protobuf:"varint,3,opt,name=unfolded,proto3" json:"unfolded,omitempty"`
+	Unfolded bool `protobuf:"varint,3,opt,name=unfolded,proto3" json:"unfolded,omitempty"`
+	// The id of the broker that follows. Give it only with a position that a controller of this cluster has sent:
+	// a leader that lacks the position takes that as proof that it has lost committed records, and stops leading.
+	BrokerId      *int32          `protobuf:"varint,4,opt,name=broker_id,json=brokerId,proto3,oneof" json:"broker_id,omitempty"`
 	Context       *RequestContext `protobuf:"bytes,15,opt,name=context,proto3" json:"context,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1395,6 +1398,13 @@ func (x *FollowRequest) GetUnfolded() bool {
 		return x.Unfolded
 	}
 	return false
+}
+
+func (x *FollowRequest) GetBrokerId() int32 {
+	if x != nil && x.BrokerId != nil {
+		return *x.BrokerId
+	}
+	return 0
 }
 
 func (x *FollowRequest) GetContext() *RequestContext {
@@ -2742,13 +2752,16 @@ const file_quorate_v1_broker_proto_rawDesc = "" +
 	"partitions\x1aR\n" +
 	"\tPartition\x12\x1c\n" +
 	"\tpartition\x18\x01 \x01(\x05R\tpartition\x12'\n" +
-	"\x05error\x18\x02 \x01(\v2\x11.quorate.v1.ErrorR\x05error\"\xcd\x01\n" +
+	"\x05error\x18\x02 \x01(\v2\x11.quorate.v1.ErrorR\x05error\"\xfd\x01\n" +
 	"\rFollowRequest\x128\n" +
 	"\bposition\x18\x01 \x01(\v2\x17.quorate.v1.LogPositionH\x00R\bposition\x88\x01\x01\x12#\n" +
 	"\rfollower_name\x18\x02 \x01(\tR\ffollowerName\x12\x1a\n" +
-	"\bunfolded\x18\x03 \x01(\bR\bunfolded\x124\n" +
+	"\bunfolded\x18\x03 \x01(\bR\bunfolded\x12 \n" +
+	"\tbroker_id\x18\x04 \x01(\x05H\x01R\bbrokerId\x88\x01\x01\x124\n" +
 	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontextB\v\n" +
-	"\t_position\"\xde\b\n" +
+	"\t_positionB\f\n" +
+	"\n" +
+	"_broker_id\"\xde\b\n" +
 	"\x0eFollowResponse\x12Q\n" +
 	"\x0esnapshot_begin\x18\x01 \x01(\v2(.quorate.v1.FollowResponse.SnapshotBeginH\x00R\rsnapshotBegin\x12Q\n" +
 	"\x0esnapshot_chunk\x18\x02 \x01(\v2(.quorate.v1.FollowResponse.SnapshotChunkH\x00R\rsnapshotChunk\x12W\n" +

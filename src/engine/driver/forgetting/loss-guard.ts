@@ -1,0 +1,96 @@
+/**
+ * The driver's part in the defence against disks that forget. It brings consensus the evidence that only the driver
+ * has, and keeps the files that hold such evidence. `raft/identity/forgetting.ts` and `witnesses.ts` decide.
+ */
+import type { Epoch, OffsetAndEpoch } from '../../../base/ids.ts';
+import type { RaftEvent } from '../../../raft/events.ts';
+import { LOST_RECORDS_PAGE, type LostRecords, lostRecordsText } from '../../../raft/identity/lost-records.ts';
+import type { Witness } from '../../../raft/identity/witnesses.ts';
+import type { Raft } from '../../../raft/raft.ts';
+import type { NodeStatus } from '../../../schema/descriptions.ts';
+import type { DriverContext } from '../context.ts';
+import type { KafkaFetch } from '../ports.ts';
+import type { SnapshotStore } from '../snapshots/snapshot-store.ts';
+import { CutRecords } from './cut-records.ts';
+import { FileWatch, type FileWatchDependencies } from './file-watch.ts';
+import { SmallFiles, type SmallFilesDependencies } from './small-files.ts';
+
+interface OwnDependencies extends Pick<DriverContext, 'adoptedEpoch'> {
+  readonly raft: Pick<Raft, 'admitWitness' | 'ledEpoch' | 'status'>;
+}
+
+type Dependencies = OwnDependencies & FileWatchDependencies & SmallFilesDependencies;
+
+export class LossGuard {
+  readonly cuts: CutRecords;
+  readonly #context: Dependencies;
+  readonly #small: SmallFiles;
+  readonly #files: FileWatch;
+  /** The last epoch in which this process has led, and has served a fetch in Kafka's protocol. */
+  #servedEpoch: Epoch | null = null;
+
+  constructor(context: Dependencies, snapshots: SnapshotStore) {
+    this.#context = context;
+    this.cuts = new CutRecords(context);
+    this.#small = new SmallFiles(context);
+    this.#files = new FileWatch(context, this.#small, snapshots);
+    if (context.raft.lostRecords !== null) this.noteHeldBack(context.raft.lostRecords);
+  }
+
+  get nextDeadlineMs(): number {
+    return Math.min(this.#small.nextDeadlineMs, this.#files.nextDeadlineMs);
+  }
+
+  run(nowMs: number): void {
+    this.#small.run(nowMs);
+    this.#files.run(nowMs);
+  }
+
+  close(done: () => void): void {
+    this.#small.close(done);
+  }
+
+  status(): Pick<NodeStatus, 'lostRecords' | 'missingFiles'> {
+    const [{ lostRecords }, { missing }] = [this.#context.raft, this.#files];
+    return { ...(lostRecords !== null && { lostRecords }), ...(missing.length > 0 && { missingFiles: missing }) };
+  }
+
+  noteHeldBack(lost: LostRecords): void {
+    const message = `${lostRecordsText(lost)}. This controller is held back: run quorate cluster health, and see ${LOST_RECORDS_PAGE}`;
+    this.#context.report('error', 'records-lost', { message });
+    this.#small.writeSoon();
+  }
+
+  admitKafkaFetch({ brokerId, position, knownEpoch }: KafkaFetch): boolean {
+    const { ledEpoch } = this.#context.raft;
+    // Other controllers send no records in this protocol. They only name the leader.
+    if (ledEpoch === null) return true;
+    const isUnserved = knownEpoch === ledEpoch && this.#servedEpoch !== ledEpoch;
+    if (brokerId !== null && !this.#admit({ witness: 'kafka-broker', witnessId: brokerId, position, isUnserved }))
+      return false;
+    if (knownEpoch === ledEpoch) this.#servedEpoch = ledEpoch;
+    return true;
+  }
+
+  admitNativeBroker(brokerId: number, position: OffsetAndEpoch): boolean {
+    return this.#admit({ witness: 'native-broker', witnessId: brokerId, position, isUnserved: false });
+  }
+
+  /** Replaces a response by `logsDiffer` if the checksums show that the leader has other records in the same epoch. */
+  checked(event: RaftEvent): RaftEvent {
+    if (event.kind !== 'response' || event.response.kind !== 'Fetch') return event;
+    const { content, epoch } = event.response;
+    const first = content.kind === 'batches' ? content.batches[0] : undefined;
+    if (first === undefined || !this.#context.log.isContradictedBy(first)) return event;
+    return epoch === this.#context.raft.status().epoch ? { kind: 'logsDiffer', leaderId: event.from } : event;
+  }
+
+  #admit(witness: Witness): boolean {
+    const { adoptedEpoch, raft, wake } = this.#context;
+    // Kafka's controllers have numbered their records in another way, and have also sent uncommitted ones.
+    if (witness.position.epoch <= adoptedEpoch) return true;
+    const verdict = raft.admitWitness(witness);
+    if (verdict === 'raises-suspicion') wake();
+    return verdict === 'admitted';
+  }
+}

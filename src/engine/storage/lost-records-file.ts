@@ -1,0 +1,25 @@
+/** The file that keeps a controller held back after a restart, when the witness of a loss may be gone. */
+import { QuorateError } from '../../base/error.ts';
+import { LOST_RECORDS_PAGE, type LostRecords } from '../../raft/identity/lost-records.ts';
+import { lostRecords } from '../../schema/descriptions.ts';
+import { replaceFileOps } from './atomic-file.ts';
+import type { DiskOp, DiskReader } from './disk.ts';
+import { LOST_RECORDS } from './layout.ts';
+
+export function lostRecordsOps(lost: LostRecords): DiskOp[] {
+  return replaceFileOps(LOST_RECORDS, `${JSON.stringify(lost)}\n`);
+}
+
+/** null: the controller is not held back. Throws CORRUPT. */
+export function readLostRecords(disk: DiskReader): LostRecords | null {
+  const size = disk.size(LOST_RECORDS);
+  if (size === null) return null;
+  const text = new TextDecoder().decode(disk.readSync(LOST_RECORDS, 0, size));
+  try {
+    // The codec checks every field.
+    return lostRecords.decode(lostRecords.encode(JSON.parse(text) as LostRecords));
+  } catch (cause) {
+    const what = `this controller was held back, because committed records were lost. See ${LOST_RECORDS_PAGE}`;
+    throw new QuorateError('CORRUPT', `${LOST_RECORDS} cannot be read: ${what}`, { cause });
+  }
+}
