@@ -14,7 +14,7 @@
  *
  * Two faults are not generated, because a node that forgets its vote can vote twice: an older state of a whole disk (a
  * backup, or a flush that was reported but not done), and a wiped voter that is formatted again before its old
- * directory id is recorded. The second has its own simulation, `formation/`.
+ * directory id is recorded. Each has its own simulation: `forgetting/` and `formation/`.
  */
 import { QuorateError } from '../../src/base/error.ts';
 import type { NodeId } from '../../src/base/ids.ts';

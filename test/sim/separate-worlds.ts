@@ -6,6 +6,8 @@ import type { SeparateProfile } from './cli/profiles.ts';
 import { drawPlan as drawComparison } from './comparison/plan.ts';
 import { runComparison } from './comparison/run-comparison.ts';
 import type { Counters } from './counters.ts';
+import { drawPlan as drawForgetting } from './forgetting/plan.ts';
+import { runForgetting } from './forgetting/run-forgetting.ts';
 import { drawPlan as drawFormation } from './formation/plan.ts';
 import { runFormation } from './formation/run-formation.ts';
 import { drawPlan as drawKept } from './kept/plan.ts';
@@ -66,6 +68,13 @@ export const SEPARATE_WORLDS: Readonly<Record<SeparateProfile, SeparateWorld>> =
     const plan = { ...drawn, emptied: drawn.emptied.filter((node) => keep({ kind: 'lostDisk', node })) };
     tracing?.write(JSON.stringify(plan));
     const world = runFormation(plan);
+    return runOf(seed, `${plan.voters} voters`, world, world.violation);
+  },
+  async forgetting(seed, keep, tracing) {
+    const drawn = drawForgetting(seed);
+    const plan = { ...drawn, faults: drawn.faults.filter(keep) };
+    tracing?.write(JSON.stringify(plan));
+    const world = runForgetting(plan, tracing?.write);
     return runOf(seed, `${plan.voters} voters`, world, world.violation);
   },
   async kept(seed, keep, tracing) {

@@ -11,6 +11,7 @@ export const ALL_PROFILES = [
   'formation',
   'access',
   'kept',
+  'forgetting',
 ] as const;
 
 export type AnyProfile = (typeof ALL_PROFILES)[number];

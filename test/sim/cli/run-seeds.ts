@@ -29,6 +29,7 @@ const BATCH: Readonly<Record<AnyProfile, number>> = {
   'rolling-migration': 10,
   'hand-back': 10,
   formation: 50,
+  forgetting: 50,
   access: 5,
   kept: 20,
 };

@@ -25,6 +25,7 @@ export const CHECKED_FROM_SEEDS: Readonly<Record<AnyProfile, number | null>> = {
   formation: 100,
   access: 100,
   kept: 300,
+  forgetting: 300,
 };
 
 const SUBJECT_SEEDS = 100;

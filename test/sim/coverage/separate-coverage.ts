@@ -99,6 +99,19 @@ export const SEPARATE_COVERAGE: Readonly<Record<SeparateProfile, SeparateCoverag
       'restored.withGap': 20,
     },
   },
+  forgetting: {
+    seeds: 200,
+    counts: {
+      'end.whole': 50,
+      'end.heldBack.kafka-broker': 5,
+      'end.heldBack.native-broker': 2,
+      'end.heldBack.controller': 1,
+      'files.startRefused': 10,
+      'logged.controller-log-shrank': 2,
+      'logged.files-written-again': 20,
+      'logged.log-truncated': 5,
+    },
+  },
   formation: {
     seeds: 100,
     counts: {

@@ -50,6 +50,10 @@ export class KafkaImage {
     return this.#isInTransaction;
   }
 
+  get brokerIds(): readonly number[] {
+    return [...this.#brokers.keys()];
+  }
+
   apply(record: KafkaRecord): void {
     switch (record.name) {
       case 'FeatureLevelRecord': {

@@ -40,6 +40,7 @@ import type { Context } from '../../../src/server/kafka/serving.ts';
 import { ServedConnection } from '../../server/kafka/served-connection.ts';
 import { driverOptions } from '../world/driver-options.ts';
 import { simEndpoint } from '../world/network.ts';
+import { LOSS_EVENTS } from '../world/node.ts';
 import { heavyTail, uniform } from '../world/random-streams.ts';
 import { SimScheduler } from '../world/scheduler.ts';
 import { CLUSTER_ID, LISTENER, REQUEST_TIMEOUT_MS } from './kafka/node.ts';
@@ -246,6 +247,7 @@ export class QuorateServer {
         observer: {
           log: (_level, event, detail) => {
             world.note(id, `${event} ${JSON.stringify(detail)}`);
+            if (LOSS_EVENTS.has(event)) world.fail(id, new Error(`false alarm: ${event}`));
             if (event !== 'active-controller') return;
             beginSessions();
             turnsOf(this.#running).after(0, () => this.#noteActive(driver));
@@ -263,7 +265,10 @@ export class QuorateServer {
     this.#driver = driver;
     [this.#follower, this.#standIn] = [null, null];
     world.peers.listen(process, driver.inbox);
-    this.#listen('quorate', driver, () => ({ noteEpoch: (epoch) => driver.noteEpoch(epoch) }));
+    this.#listen('quorate', driver, () => ({
+      noteEpoch: (epoch) => driver.noteEpoch(epoch),
+      admitPosition: (fetch) => driver.losses.admitKafkaFetch(fetch),
+    }));
   }
 
   #noteActive(driver: Driver): void {

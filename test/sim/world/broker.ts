@@ -171,7 +171,8 @@ export class SimBroker extends Actor {
       case 'follow': {
         const connection = this.#links.get(effect.link);
         if (connection === undefined) break;
-        const stop = connection.follow(effect.position, `broker ${this.process.nodeId}`, this.#sink(effect.stream));
+        const { nodeId } = this.process;
+        const stop = connection.follow(effect.position, `broker ${nodeId}`, this.#sink(effect.stream), nodeId);
         this.#streams.set(effect.stream, stop);
         break;
       }

@@ -64,10 +64,14 @@ export interface NodeHost {
   failed(node: SimNode, error: unknown): void;
   stopped(node: SimNode): void;
   powerLost(node: SimNode, mode: CrashMode): void;
+  /** Whether a fault explains that this node reports a disk that forgets. Left out: this world has no such faults. */
+  mayForget?(node: SimNode, event: string): boolean;
   log(node: SimNode, level: string, event: string, detail: Readonly<Record<string, unknown>>): void;
 }
 
 const SEGMENT_ENDING = '.log';
+/** The events by which a controller reports a disk that forgets. */
+export const LOSS_EVENTS: ReadonlySet<string> = new Set(['records-lost', 'controller-log-shrank', 'files-gone']);
 
 /** Longer than any scenario. */
 const FOREVER_MS = 1e9;
@@ -167,6 +171,8 @@ export class SimNode {
           observer: {
             log: (level, event, detail) => {
               if (event === 'active-controller') noteActive();
+              if (LOSS_EVENTS.has(event) && host.mayForget?.(this, event) !== true)
+                host.failed(this, new Error(`false alarm: ${event} ${JSON.stringify(detail)}`));
               host.log(this, level, event, detail);
             },
             roleChanged: () => {},

@@ -24,6 +24,12 @@ export class Operator extends Actor implements NodeHost {
     return this.world.tolerance.atStart(node.id) !== 'never';
   }
 
+  /** A copy of a directory has a shorter log than the original, and damage may empty the start of a file. */
+  mayForget(node: SimNode, event: string): boolean {
+    if (event === 'controller-log-shrank') return this.world.counters.get('copy.started') > 0;
+    return event === 'files-gone' && this.world.tolerance.isDamaged(node.id);
+  }
+
   started(node: SimNode): void {
     const { tolerance, oracles } = this.world;
     if (tolerance.atStart(node.id) === 'must stop') oracles.report(unnoticed(node.id));

@@ -9,6 +9,7 @@ import { type ErrorCode, isFailure } from '../../../src/base/error.ts';
 import type { NodeId, OffsetAndEpoch } from '../../../src/base/ids.ts';
 import type { BrokerEvidence, FetchEvidence } from '../../../src/controller/brokers/broker-evidence.ts';
 import { BrokerConnection } from '../../../src/engine/driver/broker-connection.ts';
+import { Driver } from '../../../src/engine/driver/driver.ts';
 import type {
   ControllerService,
   FollowHandle,
@@ -295,12 +296,12 @@ export class RpcConnection {
   }
 
   /** Ends with the connection, or when the returned function is called. */
-  follow(position: OffsetAndEpoch | null, followerName: string, sink: FollowSink): () => void {
+  follow(position: OffsetAndEpoch | null, followerName: string, sink: FollowSink, brokerId?: number): () => void {
     let handle: FollowHandle | null = null;
     let stopped = false;
     this.#hasAskedToFollow = true;
     const observed = this.#tap.followed(this.#client.nodeId, position, sink);
-    const asked = { position, followerName, unfolded: false };
+    const asked = { position, followerName, unfolded: false, ...(brokerId !== undefined && { brokerId }) };
     const request = followRequest.encode(asked);
     this.#send('rpc.follow', request, (service) => {
       if (stopped) return;
@@ -420,5 +421,6 @@ export function kafkaConnection(timeline: Timeline, { process, service }: Served
       };
     },
   };
-  return new ServedConnection(service, turns, release, undefined, CACHE_BYTES);
+  const admitPosition = service instanceof Driver ? service.losses.admitKafkaFetch.bind(service.losses) : undefined;
+  return new ServedConnection(service, turns, release, undefined, CACHE_BYTES, { admitPosition });
 }
