@@ -302,7 +302,7 @@ export type {
 export type { ConfigCheck, ConfigCheckState } from './schema/commands/configs.ts';
 export type { DirectorySpace, DiskSpace } from './schema/commands/disk-space.ts';
 export type { RestoredPartition, UncheckedTopic } from './schema/commands/kept-topics.ts';
-export type { CheckTerms, NodeRun, OutdatedNode, StartCheck } from './schema/commands/node-run.ts';
+export type { CheckTerms, FailedStart, NodeRun, OutdatedNode, StartCheck } from './schema/commands/node-run.ts';
 export type { RackRemedy, RackRisk } from './schema/commands/rack-risk.ts';
 export type {
   CoordinatorFacts,

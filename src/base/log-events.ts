@@ -84,6 +84,12 @@ export const LOG_EVENTS = {
   'http-listening': 'The console, metrics and probes are served at this address.',
   'kafka-broker-addition-missing':
     "The Kafka broker of this node runs without the TLS plug-in or an agent of Quorate's, usually because of its start script. The line says what to change.",
+  'kafka-broker-copy-replaced':
+    "The Kafka broker's copy of the metadata was damaged: the file, and where the node has moved the copy. The broker fetches a new one.",
+  'kafka-broker-copy-unchecked':
+    "The node could not read its Kafka broker's copy of the metadata, and starts the broker all the same.",
+  'kafka-broker-not-started':
+    "The Kafka broker's copy of the metadata is damaged, and cannot be replaced now: why, and what to do.",
   'kafka-broker-config-suspected':
     'The Kafka broker has failed to start with an error that quotes a stored config: the command that deletes it.',
   'kafka-broker-configs-corrected':

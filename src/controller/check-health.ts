@@ -29,6 +29,7 @@ export function checkHealth(decision: Decision): Outcome {
   const racks = new RackRisks(decision.state, knownDefaults(decision));
   const counts: Counts = { underReplicated: 0, underMinIsr: 0, failed: new FailedDirectories(), racks };
   const outdatedNodes = decision.runs.outdated(decision.now.monotonicMs);
+  const failedStarts = decision.runs.failedStarts(decision.now.monotonicMs);
   return unit(
     'health check',
     countAndProbe(decision, counts),
@@ -41,6 +42,7 @@ export function checkHealth(decision: Decision): Outcome {
       failedDirectories: counts.failed.list(),
       ...racks.result(),
       ...(outdatedNodes.length > 0 && { outdatedNodes }),
+      ...(failedStarts.length > 0 && { failedStarts }),
     }),
   );
 }

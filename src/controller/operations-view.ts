@@ -9,7 +9,7 @@ import type { PartitionRecord } from '../metadata/records.ts';
 import type { Topic } from '../metadata/topics.ts';
 import type { DiskTotals } from '../planner/broker-space.ts';
 import type { ReportNodeCommand, Sickness } from '../schema/commands/commands.ts';
-import type { OutdatedNode } from '../schema/commands/node-run.ts';
+import type { FailedStart, OutdatedNode } from '../schema/commands/node-run.ts';
 import type { LimitUse } from '../schema/machine-limits.ts';
 
 /** The brokers that run, but do not work. */
@@ -68,6 +68,7 @@ export interface MachinesView {
 export interface RunsView {
   /** The nodes whose files or release have changed since their start. */
   outdated(nowMs: number): readonly OutdatedNode[];
+  failedStarts(nowMs: number): readonly FailedStart[];
 }
 
 /** The deleted topics whose files the nodes keep. */

@@ -19,6 +19,7 @@ const PURE = [
   'src/net/kafka/log',
   'src/migration/follower/core',
   'src/node/maintenance/backup/choose-copy.ts',
+  'src/node/maintenance/broker-copy/copy-verdict.ts',
   'src/node/watch/delay-meter.ts',
   'src/node/watch/disconnections.ts',
   'src/node/watch/overload-meter.ts',

@@ -72,8 +72,9 @@ function healthData(
   const {
     kind: _,
     outdatedNodes,
+    failedStarts,
     ...partitions
-  } = isCommitted ? proposal.counts : { kind: null, outdatedNodes: undefined };
+  } = isCommitted ? proposal.counts : { kind: null, outdatedNodes: undefined, failedStarts: undefined };
   return {
     healthy: report.healthy,
     problems: report.problems,
@@ -90,6 +91,7 @@ function healthData(
     partitions: isCommitted ? partitions : null,
     ...(knownListeners(listeners).length > 0 && { listeners }),
     ...(outdatedNodes && { outdatedNodes }),
+    ...(failedStarts && { failedStarts }),
   };
 }
 

@@ -6,6 +6,7 @@
 import { usageError } from '../../base/common-errors.ts';
 import { caught, QuorateError } from '../../base/error.ts';
 import type { Damage, WalkedBatch, WalkItem } from '../../engine/storage/log/log-inspection.ts';
+import { verifyCopyBeside } from '../../node/maintenance/broker-copy/verify-copy.ts';
 import {
   NEIGHBOURS,
   selectRange,
@@ -74,11 +75,14 @@ function walkRequested(context: CliContext, options: DumpOptions): Iterable<Walk
   return options.snapshot === true ? walkNewestSnapshot(dir) : walkDirectory(dir, options);
 }
 
-function verify(context: CliContext, options: DirectoryOptions): void {
+async function verify(context: CliContext, options: DirectoryOptions): Promise<void> {
   const dir = metadataDirectory(context, options);
   const found = verifyFiles(dir);
-  const isSound = found.damage.length === 0;
+  const brokerCopy = await verifyCopyBeside(dir);
+  const isSound = found.damage.length === 0 && brokerCopy === null;
   const { files, damage, tail } = found;
-  context.print({ dir, sound: isSound, files, damage, tail }, () => verificationLines(found));
+  context.print({ dir, sound: isSound, files, damage, tail, ...(brokerCopy && { brokerCopy }) }, () =>
+    verificationLines(found, brokerCopy),
+  );
   if (!isSound) context.exitWith(EXIT_CODES.failed);
 }

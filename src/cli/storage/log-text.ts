@@ -6,6 +6,7 @@ import { timeText } from '../../base/text/time-text.ts';
 import type { Damage, TornTail, WalkedBatch } from '../../engine/storage/log/log-inspection.ts';
 import type { BatchesFound, FileFound, Verification } from '../../engine/storage/verify-directory.ts';
 import { offsetSpan, type RecordBatch } from '../../metadata/records.ts';
+import type { CopyProblem } from '../../node/maintenance/broker-copy/verify-copy.ts';
 import { decodeBatch } from '../../schema/bytes/batch.ts';
 import { expandBatch } from '../../schema/bytes/expand-batch.ts';
 import { fieldsText, plain, recordData } from '../../schema/bytes/record-text.ts';
@@ -84,7 +85,7 @@ export function tailText({ path, position, offset, sizeBytes, what }: TornTail):
 }
 
 /** Formats the findings of `quorate log verify` as text. */
-export function verificationLines({ files, damage, tail }: Verification): string[] {
+export function verificationLines({ files, damage, tail }: Verification, brokerCopy: CopyProblem | null): string[] {
   const count = damage.length === 1 ? '1 problem' : `${damage.length} problems`;
   const verdict =
     damage.length === 0
@@ -94,7 +95,7 @@ export function verificationLines({ files, damage, tail }: Verification): string
     ...textTable(files, { FILE: (file) => file.path, CONTENT: content }),
     ...(tail === null ? [] : [tailText(tail)]),
     ...damage.map(damageText),
-    verdict,
+    ...(brokerCopy === null ? [verdict] : [`the controller's files: ${verdict}`, `CORRUPT: ${brokerCopy.message}`]),
   ];
 }
 

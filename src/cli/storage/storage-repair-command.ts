@@ -28,9 +28,16 @@ export async function repair({ io, print }: CliContext, options: RepairOptions):
     throw usageError('give --dry-run to see what would be done, or --yes to do it');
   const bootstrap = options.bootstrapServer ?? options.bootstrapController;
   const timeoutMs = options.timeout === undefined ? undefined : options.timeout * 1000;
-  const { node, hasBroker, plan, quorum, found } = await repairNode(io, { ...options, bootstrap, timeoutMs });
-  print(dataOf(node, plan, quorum, found, does), () => [
+  const { node, hasBroker, plan, quorum, found, brokerCopy } = await repairNode(io, {
+    ...options,
+    bootstrap,
+    timeoutMs,
+  });
+  print({ ...dataOf(node, plan, quorum, found, does), ...(brokerCopy !== null && { brokerCopy }) }, () => [
     ...foundText(node, plan, found),
+    ...(brokerCopy === null
+      ? []
+      : ["The broker's copy of the metadata, which this command does not repair:", `  ${brokerCopy}`]),
     ...leaderText(plan, quorum),
     ...(does ? doneText(plan) : planText(plan)),
     ...nextText(node, plan, quorum, hasBroker),

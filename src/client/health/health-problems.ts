@@ -68,6 +68,10 @@ export const HEALTH_PROBLEMS = {
     what: 'Partitions have replicas that are out of sync.',
     see: 'runbooks.md#quorateunderreplicatedpartitions',
   },
+  'broker-not-starting': {
+    what: 'A node runs, but its broker fails to start, or keeps crashing.',
+    see: 'kafka.md#a-broker-that-cannot-start',
+  },
   'broker-fenced': { what: 'A broker is not in use.', see: 'runbooks.md#quoratebrokersfenced' },
   // Others.
   'proposal-slow': { what: 'The commit took over 1 s.', see: 'runbooks.md#quoratecommitslow' },

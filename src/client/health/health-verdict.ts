@@ -94,6 +94,7 @@ export function evaluateHealth(findings: HealthFindings): HealthReport {
     ...findings.controllers.flatMap(pluginProblems),
     ...proposalProblems(findings.proposal, typeof quorum !== 'string' && quorum.ledByKafka === true),
     ...brokerProblems(findings.brokers ?? [], causes),
+    ...startProblems(findings.proposal),
     ...configProblems(brokers),
     ...partitionProblems(findings.proposal, causes),
   ];
@@ -298,6 +299,16 @@ function configProblems(brokers: readonly BrokerDescription[]): HealthProblem[] 
       ? [{ code: 'configs-differ', message: differingConfigsText(brokerId, configCheck.names) }]
       : [],
   );
+}
+
+/** Such a broker may never have registered, so only its node knows of it. */
+function startProblems(proposal: Proposal): HealthProblem[] {
+  if (proposal === null || 'failed' in proposal) return [];
+  const todo = 'The node keeps trying. If the cause is in its file or its variables, correct that and restart the node';
+  return (proposal.counts.failedStarts ?? []).map(({ nodeId, problem }) => ({
+    code: 'broker-not-starting',
+    message: `on node ${nodeId}, ${problem}. ${todo}`,
+  }));
 }
 
 function partitionProblems(proposal: Proposal, causes: KnownCauses): HealthProblem[] {

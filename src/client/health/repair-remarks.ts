@@ -14,7 +14,9 @@ export function repairRemarks(
   controllers: readonly SurveyedController[],
 ): readonly string[] {
   const areAllInSync = counts.offlinePartitions + counts.underReplicatedPartitions === 0;
-  const advice = brokers.filter(isAway).map(({ brokerId, fencedReason }) => {
+  // A broker that fails to start has a problem of its own, with advice.
+  const others = brokers.filter(({ brokerId }) => !counts.failedStarts?.some(({ nodeId }) => nodeId === brokerId));
+  const advice = others.filter(isAway).map(({ brokerId, fencedReason }) => {
     if (fencedReason?.includes(LOGIN_MAY_FAIL))
       return `broker ${brokerId} may run with a wrong password: see authentication-failed in the log of the leader, correct the broker's file, and restart it`;
     // Until a JVM that starts has contacted the leader, only its node knows of it.

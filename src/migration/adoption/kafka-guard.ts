@@ -10,6 +10,7 @@
  */
 import { join } from 'node:path';
 import { stateError } from '../../base/common-errors.ts';
+import { caught, QuorateError } from '../../base/error.ts';
 import type { Random } from '../../base/random.ts';
 import { shellWord } from '../../base/text/shell-word.ts';
 import { ENVIRONMENT } from '../../config/environment/environment-source.ts';
@@ -132,8 +133,10 @@ export function withOwnCopy(
   const folder = brokerCopyOf(layout);
   remove(files, kafkaLogOf(layout));
   makeFolder(files, folder);
-  const found = loadMetaProperties(subReader(files, folder));
-  if (found?.clusterId !== clusterId || found.nodeId !== nodeId) {
+  const found = caught(() => loadMetaProperties(subReader(files, folder)));
+  if (found instanceof QuorateError && found.code === 'KAFKA_STORAGE_ERROR') throw found;
+  // A damaged file is written again. Nothing depends on its directory id, because this folder has no partitions.
+  if (found instanceof QuorateError || found?.clusterId !== clusterId || found.nodeId !== nodeId) {
     const properties = kafkaMetaProperties({ clusterId, nodeId, directoryId: newDirectoryId(random) });
     writeFile(files, join(folder, META_PROPERTIES), properties);
   }

@@ -4,8 +4,10 @@
  */
 
 import { caught, QuorateError } from '../../base/error.ts';
+import { withConnection } from '../../client/admin.ts';
 import { type CredentialOptions, clientCredentials } from '../../client/credentials.ts';
 import { orWhy } from '../../client/health/survey.ts';
+import { addressText } from '../../config/address.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
 import { askOtherVoters } from '../../migration/adoption/adopted-target.ts';
@@ -13,6 +15,7 @@ import { adoptCommand } from '../../migration/adoption/kafka-guard.ts';
 import { earlyAdoptionProblem } from '../../migration/adoption/kafka-quorum.ts';
 import type { NodeLayout } from '../../migration/adoption/node-layout.ts';
 import { standInIdentity } from '../../migration/adoption/stand-in-files.ts';
+import type { QuorumDescription } from '../../schema/descriptions.ts';
 import type { LimitUse } from '../../schema/machine-limits.ts';
 import {
   type ConfigOptions,
@@ -22,6 +25,7 @@ import {
   type NodeBroker,
   nodeOf,
 } from '../configured-node.ts';
+import { copyDirectoryOf, verifyCopy } from '../maintenance/broker-copy/verify-copy.ts';
 import type { NodeHost } from '../node-host.ts';
 import { readBrokerStatus } from '../supervisor/broker/broker-status.ts';
 import { chooseSocketShutdown } from '../supervisor/broker/socket-shutdown.ts';
@@ -53,6 +57,7 @@ export async function examineNode(
     ok('config', `${node.file} is valid, and has ${rolesOf(node)} ${node.nodeId}`),
     ...node.warnings.map((line) => warning('config', line)),
     ...(await (broker === null ? examineStart() : withNodeVariables(broker, examineStart))),
+    ...(broker === null ? [] : await examineCopy(io, broker, timeoutMs)),
     ...(controller === null
       ? await examineControllers(broker.controllers, timeoutMs)
       : [
@@ -77,6 +82,20 @@ function examineBroker(broker: NodeBroker): readonly Finding[] {
     if (status === null) return [];
     return [status.problem === null ? ok('broker', 'the broker is ready') : problem('broker', status.problem)];
   });
+}
+
+/** Returns nothing if the broker's copy of the metadata is sound. Other checks report silent controllers. */
+async function examineCopy(io: NodeHost, broker: NodeBroker, timeoutMs: number): Promise<readonly Finding[]> {
+  const askLeader = async (): Promise<QuorumDescription | null> => {
+    const bootstrap = broker.controllers.map(addressText);
+    const quorum = await orWhy(async () =>
+      withConnection(io, { bootstrap, timeoutMs, ...broker.controllerLogin() }, (admin) => admin.describeQuorum()),
+    );
+    return typeof quorum === 'string' ? null : quorum;
+  };
+  const found = await orWhy(() => verifyCopy(copyDirectoryOf(broker), askLeader));
+  if (typeof found === 'string') return [warning('broker', `its copy of the metadata was not checked: ${found}`)];
+  return found === null ? [] : [problem('broker', found.message)];
 }
 
 /** The result holds for the limits of this process. A service may have others, so its log names the means too. */

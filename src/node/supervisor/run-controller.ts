@@ -46,8 +46,6 @@ import { finishHandBackToStandIn, handBackStepsOf } from './rolling-hand-back.ts
 export interface LocalBroker {
   /** Why it is not ready, as a clause; null: it is ready. */
   problem(): string | null;
-  /** Resolves with the reason if it cannot start. That ends the node. */
-  readonly failed: Promise<QuorateError>;
   /** Resolves when another program stops it. That ends the node too. */
   readonly stoppedFromOutside: Promise<void>;
   stop(): Promise<void>;
@@ -230,11 +228,6 @@ async function runWithLogger(
     manager.stopping();
     stopNode(reason);
   };
-  const failures: QuorateError[] = [];
-  void broker?.failed.then((failure) => {
-    failures.push(failure);
-    stop('its broker cannot start');
-  });
   void broker?.stoppedFromOutside.then(() => stop('another program has stopped its broker'));
   const onMarkerSignal = (): void => stop('a signal to the process kafka.Kafka');
   const endMarker = options.hasStopMarker === true ? startStopMarker(config.file, onMarkerSignal, log) : null;
@@ -259,8 +252,7 @@ async function runWithLogger(
   // go on serving them with old metadata.
   await (failedAsLeader === true ? broker?.kill() : broker?.stop());
   await sharedJvm().stop();
-  const error = problem ?? failures[0];
-  if (error !== undefined) throw error;
+  if (problem) throw problem;
   return exitCode;
 }
 

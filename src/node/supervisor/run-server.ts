@@ -4,14 +4,13 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { must } from '../../base/assert.ts';
 import { stateError } from '../../base/common-errors.ts';
-import { messageOf, QuorateError } from '../../base/error.ts';
+import { messageOf } from '../../base/error.ts';
 import type { Admin } from '../../client/admin.ts';
 import { hostedReplicas } from '../../client/partitions/hosted-replicas.ts';
 import { addressText } from '../../config/address.ts';
 import type { NodeConfig } from '../../config/config.ts';
-import { configFlag } from '../../config/environment/environment-source.ts';
 import { brokerHolder } from '../../directories/broker-directories.ts';
-import { remove } from '../../directories/file-tree.ts';
+import { LocalFiles, remove } from '../../directories/file-tree.ts';
 import { readIdentity } from '../../directories/format-node.ts';
 import { QUORUM_STATE } from '../../engine/storage/layout.ts';
 import { sharedJvm } from '../../jvm/plugin-jvm.ts';
@@ -25,6 +24,8 @@ import { ServiceManager } from '../../server/runtime/service-manager.ts';
 import { writeStandardFilesInBackground } from '../../server/runtime/standard-stream.ts';
 import { findOrphan, killOrphan, type Orphan } from '../children/child-guard.ts';
 import type { ConfiguredNode, NodeBroker } from '../configured-node.ts';
+import { replaceDamagedCopy } from '../maintenance/broker-copy/replace-copy.ts';
+import { copyDirectoryOf } from '../maintenance/broker-copy/verify-copy.ts';
 import { holdBrokerStores } from '../maintenance/certificates/hold-broker-stores.ts';
 import type { NodeHost, RunningController } from '../node-host.ts';
 import { watchBroker } from '../reports/start-watch.ts';
@@ -107,7 +108,6 @@ async function runBoth(
   // Kafka must be locked out before the controller can commit anything. A stand-in has its guard already.
   const guarded = standIn === null ? prepareGuardedBroker(layout, broker, owner, random) : null;
   const { nodeId: brokerId, registrationTimeoutMs } = broker;
-  const alone = `To run only its controller until then, use \`quorate controller${configFlag(config.file)}\``;
   const relay = await RelayProcess.start(relayOptions(config));
   // During a migration, the broker reaches the leader only through this process. As an orphan it could not hand over
   // its partitions, and would go on serving them with old metadata.
@@ -135,7 +135,7 @@ async function runBoth(
       const supervisor = new BrokerSupervisor({
         ...{ broker: started, ...program, logger, registrationTimeoutMs, onChange },
         registration: () => registrationAt(controller, brokerId, whyNoLeader()),
-        rescueStart: startRescue(io, broker, brokerCopyOf(layout), logger),
+        ...copyRepairs(io, broker, logger),
         hasReplicas: () => hasReplicas(io, broker),
         leaderless: {
           // By then, a majority that is out of reach has fenced the broker.
@@ -155,9 +155,6 @@ async function runBoth(
         peerError: () => supervisor.peerError,
         watched: supervisor,
         stoppedFromOutside: supervisor.stoppedFromOutside,
-        failed: supervisor.failed.then(
-          ({ code, message }) => new QuorateError(code, `${message}\nCorrect that, and start the node again. ${alone}`),
-        ),
       };
     },
   }).finally(() => relay.stop());
@@ -178,11 +175,18 @@ async function hasReplicas(io: NodeHost, broker: NodeBroker): Promise<boolean | 
   }
 }
 
-/** `dir` has the broker's copy of the metadata. */
-function startRescue(io: NodeHost, broker: NodeBroker, dir: string, logger: SupervisorOptions['logger']) {
+/** What the node does to the broker's copy of the metadata, so that the broker can start. */
+function copyRepairs(
+  io: NodeHost,
+  broker: NodeBroker,
+  logger: SupervisorOptions['logger'],
+): Pick<SupervisorOptions, 'prepareStart' | 'rescueStart'> {
   const log: typeof logger.log = (level, event, detail) => logger.log(level, event, detail);
-  return (failure: string): Promise<string | null> =>
-    rescueStart({ brokerId: broker.nodeId, dir, log, openAdmin: () => openAdmin(io, broker) }, failure);
+  const shared = { dir: copyDirectoryOf(broker), log, openAdmin: () => openAdmin(io, broker) };
+  return {
+    prepareStart: () => replaceDamagedCopy({ ...shared, broker, files: new LocalFiles() }),
+    rescueStart: (failure) => rescueStart({ ...shared, brokerId: broker.nodeId }, failure),
+  };
 }
 
 /** A broker that has stopped without a leader has stored an epoch that the quorum never had (`leaderless-stop.ts`). */
@@ -222,7 +226,7 @@ async function runBroker(
   supervisor = new BrokerSupervisor({
     ...{ broker, ...program, logger, registrationTimeoutMs },
     registration: () => watch.registration,
-    rescueStart: startRescue(io, broker, broker.dirs[0], logger),
+    ...copyRepairs(io, broker, logger),
     hasReplicas: () => hasReplicas(io, broker),
     onGone: () => undefined,
     onChange: (changed) => manager.update(changed),

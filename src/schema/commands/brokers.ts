@@ -28,7 +28,7 @@ import { type ConfigCheck, configCheck } from './configs.ts';
 import { change, done, ofBroker, query } from './declared.ts';
 import { type DiskSpace, diskSpace } from './disk-space.ts';
 import { onCluster } from './needs.ts';
-import { type OutdatedNode, outdatedNode } from './node-run.ts';
+import { type FailedStart, failedStart, type OutdatedNode, outdatedNode } from './node-run.ts';
 import { consistency, type Query, type QueryReply, readFrom } from './query.ts';
 import { type RackRisk, rackRisk } from './rack-risk.ts';
 import { type SavedTails, savedTails } from './reports/saved-tails.ts';
@@ -226,6 +226,8 @@ export interface CheckHealthReply {
   readonly rackRisks?: readonly RackRisk[];
   /** Left out: none is known. */
   readonly outdatedNodes?: readonly OutdatedNode[];
+  /** Left out: no node reports that its broker fails to start. */
+  readonly failedStarts?: readonly FailedStart[];
 }
 
 export const checkHealth = change<CheckHealthCommand, CheckHealthReply>('CheckHealth', {
@@ -239,6 +241,7 @@ export const checkHealth = change<CheckHealthCommand, CheckHealthReply>('CheckHe
     failedDirectories: [6, repeated(failedDirectory)],
     rackRisks: [7, absentAs(undefined, wrappedList(rackRisk))],
     outdatedNodes: [8, absentAs(undefined, wrappedList(outdatedNode))],
+    failedStarts: [12, absentAs(undefined, wrappedList(failedStart))],
   },
   needs: () => [onCluster('ALTER')],
   // Another no-op record does no harm.

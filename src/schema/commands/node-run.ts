@@ -49,6 +49,13 @@ export interface OutdatedNode {
   readonly changes: readonly string[];
 }
 
+/** A running node whose broker fails to start, or keeps crashing. */
+export interface FailedStart {
+  readonly nodeId: number;
+  /** A clause with the broker's error. */
+  readonly problem: string;
+}
+
 const MAX_TEXT_LENGTH = 2_000;
 const MAX_LINES = 50;
 
@@ -96,3 +103,5 @@ export const nodeRun = message<NodeRun>({
 });
 
 export const outdatedNode = message<OutdatedNode>({ nodeId: [1, nodeId], changes: [2, repeated(string)] });
+
+export const failedStart = message<FailedStart>({ nodeId: [1, nodeId], problem: [2, string] });

@@ -115,11 +115,15 @@ describe.skipIf(kafkaProblem() !== null)('the readiness of nodes with real broke
     expect(existsSync(node.data)).toBe(false);
   });
 
-  test("the node exits with the broker's error if the broker fails at every start", async () => {
+  test("the controller stays, and health has the broker's error, if the broker fails at every start", async () => {
     const node = await writeNode(3, null);
     const server = start(node, ['--standalone', '--override', 'kafka.metrics.reporters=no.such.Reporter']);
-    expect((await server.ended).code).toBe(1);
-    expect(server.stderr).toMatch(/failed to start 3 times.*ClassNotFoundException: no\.such\.Reporter/);
+    await until(() => server.stdout.split('"kafka-broker-started"').length > 4, 'the fourth start', START_MS);
+    expect(await run(['cluster', 'health', '--json', '-c', node.file])).toMatchObject({
+      code: 10,
+      stdout: expect.stringMatching(/broker-not-starting.*ClassNotFoundException: no\.such\.Reporter/s),
+    });
+    await server.crash();
     expect(isNotified(node)).toBe(false);
   });
 

@@ -10,6 +10,7 @@ import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
 import type { ReportNodeReply } from '../../../schema/commands/node-reports.ts';
 import {
   type CheckTerms,
+  type FailedStart,
   limitedCheck,
   limitedText,
   type NodeRun,
@@ -79,6 +80,12 @@ export class NodeRuns {
 
   outdated(nowMs: number): readonly OutdatedNode[] {
     return this.current(nowMs).flatMap(({ nodeId, changes }) => (changes.length === 0 ? [] : [{ nodeId, changes }]));
+  }
+
+  failedStarts(nowMs: number): readonly FailedStart[] {
+    return this.current(nowMs).flatMap(({ nodeId, hasFailedStart, isStopping, problem }) =>
+      hasFailedStart && !isStopping && problem !== null ? [{ nodeId, problem }] : [],
+    );
   }
 
   forgetCheck(nodeId: number): void {

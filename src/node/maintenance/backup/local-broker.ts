@@ -106,7 +106,7 @@ function* replicasIn(state: MetadataState, brokerId: number): Generator<KnownPar
 }
 
 /** The partitions that have a folder in the broker's directories. */
-function* storedReplicas({ dirs }: KafkaBroker): Generator<KnownPartition> {
+export function* storedReplicas({ dirs }: KafkaBroker): Generator<KnownPartition> {
   for (const dir of dirs.filter(isDirectory)) {
     for (const folder of readdirSync(dir)) {
       const [, topicName, partition] = /^(.+)-(\d{1,10})$/.exec(folder) ?? [];

@@ -9,6 +9,7 @@ import type { Host } from '../../../base/host.ts';
 import { randomUuid, type Uuid } from '../../../base/uuid.ts';
 import { type AdminAccess, withConnection } from '../../../client/admin.ts';
 import { type CredentialOptions, clientCredentials } from '../../../client/credentials.ts';
+import { orWhy } from '../../../client/health/survey.ts';
 import type { NodeConfig } from '../../../config/config.ts';
 import { loadKafkaBroker } from '../../../config/kafka/kafka-broker.ts';
 import { DEFAULT_METADATA_VERSION } from '../../../config/metadata-versions.ts';
@@ -27,6 +28,7 @@ import type { VoterSet } from '../../../raft/membership/voters.ts';
 import type { QuorumDescription } from '../../../schema/descriptions.ts';
 import type { ConfigOptions } from '../../configured-node.ts';
 import { readNode } from '../../read-config.ts';
+import { verifyCopyBeside } from '../broker-copy/verify-copy.ts';
 import { refuseChangedDirectories } from './changed-directories.ts';
 
 /** How long to wait for the leader. */
@@ -46,6 +48,8 @@ export interface Repair {
   readonly quorum: QuorumDescription;
   /** The directory as it was before. */
   readonly found: Verification;
+  /** What is wrong with the broker's copy of the metadata, which the repair does not change. */
+  readonly brokerCopy: string | null;
 }
 
 export async function repairNode(io: Host & AdminAccess, options: RepairRequest): Promise<Repair> {
@@ -63,9 +67,12 @@ export async function repairNode(io: Host & AdminAccess, options: RepairRequest)
     const refusal = repairRefusal(plan.identity, quorum, () => ownVoters(disk));
     if (refusal !== null) throw stateError(`${refusal}. Nothing was changed`);
     const found = verifyDirectory(disk);
+    // A copy that cannot be read must not keep the controller from being repaired.
+    const copy = await orWhy(() => verifyCopyBeside(node.dir, () => askLeader(io, node, options)));
+    const brokerCopy = typeof copy === 'string' ? `it could not be checked: ${copy}` : (copy?.message ?? null);
     if (options.dryRun !== true)
       repairDirectory(disk, plan, { wallMs: io.wallMs(), metadataVersion: DEFAULT_METADATA_VERSION });
-    return { node, hasBroker: broker !== null, plan, quorum, found };
+    return { node, hasBroker: broker !== null, plan, quorum, found, brokerCopy };
   } finally {
     lock.release();
   }

@@ -6,11 +6,12 @@
  * 2. After repeated crashes it must first stay up for a while.
  * 3. A broker that has served is always started again: the quorum still needs the controller beside it.
  * 4. A broker that has never served is given up after a few starts. A start that timed out while the controllers had no
- *    leader does not count, or the first nodes of a cluster would be gone before the last one comes. After a
- *    rolling restart it is never given up: the node must stay in the quorum, and take the order for the next restart.
+ *    leader does not count, or the first nodes of a cluster would be gone before the last one comes. It is never
+ *    given up beside a controller, which the quorum needs. Nor is it after a rolling restart, because the node must
+ *    take the order for the next one.
  * 5. A process that was killed because it hung is no failed start. The pause after it grows with each further hang.
- * 6. A broker that a stored config may keep from starting is never given up: the node's controller may be needed to
- *    delete the config.
+ * 6. A broker that a stored config may keep from starting is never given up, and neither is one whose start the node
+ *    holds back. Both start by themselves when the cause is gone.
  * 7. A restart that the node has chosen itself is neither a crash nor a failed start.
  */
 import { backoffMs, NO_SETBACKS, probationMs, withSetback } from '../../../base/backoff.ts';
@@ -57,6 +58,7 @@ export class BrokerProcessState {
   #lastEnd: string | null = null;
   /** What to do about a stored config that the last failed start has quoted. */
   #configAdvice: string | null = null;
+  #isHeldBack = false;
   #hasServed = false;
   #failedStarts = 0;
   #crashes = NO_SETBACKS;
@@ -69,9 +71,9 @@ export class BrokerProcessState {
   #unavailableSinceMs: number | null = null;
   #needCheckDueMs = 0;
 
-  /** `registrationTimeoutMs`: how long the broker waits for the controllers before it ends. */
-  constructor(registrationTimeoutMs: number, isRestarted = false) {
-    this.#maxFailedStarts = isRestarted ? Number.POSITIVE_INFINITY : MAX_FAILED_STARTS;
+  /** `registrationTimeoutMs`: how long the broker waits for the controllers before it ends. `mustStay`: invariant 4. */
+  constructor(registrationTimeoutMs: number, mustStay = false) {
+    this.#maxFailedStarts = mustStay ? Number.POSITIVE_INFINITY : MAX_FAILED_STARTS;
     this.#registrationTimeoutMs = registrationTimeoutMs;
   }
 
@@ -85,8 +87,9 @@ export class BrokerProcessState {
     return this.#phase.kind === 'restarting';
   }
 
-  /** A start has failed, and none has succeeded. Or the broker is down after one of several crashes. */
+  /** A start has failed, and none has succeeded. Or the broker is held back, or down after one of several crashes. */
   get hasFailedStart(): boolean {
+    if (this.#isHeldBack) return true;
     return this.#hasServed ? this.#crashes.count > 1 && this.#phase.kind === 'ended' : this.#failedStarts > 0;
   }
 
@@ -104,7 +107,16 @@ export class BrokerProcessState {
     this.#configAdvice = advice;
   }
 
+  /** Notes why the node does not start the broker now (invariant 6). Returns the pause before the next attempt. */
+  noteHeldBack(obstacle: string): number {
+    this.#isHeldBack = true;
+    this.#lastEnd = `is not started: ${obstacle}`;
+    return this.#takePause(0);
+  }
+
   noteStart(registration: Registration, nowMs: number): void {
+    if (this.#isHeldBack) this.#lastEnd = null;
+    this.#isHeldBack = false;
     this.#runningEpoch = null;
     const formerEpoch = registration.kind === 'registered' ? registration.brokerEpoch : null;
     this.#phase = { kind: 'starting', startedMs: nowMs, formerEpoch };
@@ -166,6 +178,10 @@ export class BrokerProcessState {
     const hasWaited = hasNoLeader && ranMs >= this.#registrationTimeoutMs;
     const isUsedUp = !this.#hasServed && !hasWaited && ++this.#failedStarts >= this.#maxFailedStarts;
     if (isUsedUp && this.#configAdvice === null) return null;
+    return this.#takePause(ranMs);
+  }
+
+  #takePause(ranMs: number): number {
     const pauseMs = ranMs >= SETTLED_MS ? FIRST_PAUSE_MS : this.#pauseMs;
     this.#pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS);
     return pauseMs;

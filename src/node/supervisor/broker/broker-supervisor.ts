@@ -57,6 +57,8 @@ export interface SupervisorOptions {
     /** Called when the broker has ended in this way. */
     onStopped(): void;
   };
+  /** Called before each start (`replace-copy.ts`). Resolves to why the broker must not start now, or null. */
+  prepareStart?(): Promise<string | null>;
   /** Called between a failed start and the next one (`start-rescue.ts`). Resolves to advice about a stored config. */
   rescueStart?(failure: string): Promise<string | null>;
   /** Whether the controllers have replicas assigned to the broker; a text: why that is not known. Never rejects. */
@@ -100,7 +102,8 @@ export class BrokerSupervisor {
   /** Starts the broker. */
   constructor(options: SupervisorOptions) {
     this.#options = options;
-    this.#state = new BrokerProcessState(options.registrationTimeoutMs, options.isRestarted);
+    const mustStay = options.broker.hasController || options.isRestarted;
+    this.#state = new BrokerProcessState(options.registrationTimeoutMs, mustStay);
     this.#status = new BrokerStatusFile(options.broker, (thrown) =>
       options.logger.log('warn', 'kafka-broker-status-failed', { error: messageOf(thrown) }),
     );
@@ -267,6 +270,9 @@ export class BrokerSupervisor {
     let file: string;
     let args: readonly string[];
     try {
+      const obstacle = (await this.#options.prepareStart?.()) ?? null;
+      if (this.#isStopping) return;
+      if (obstacle !== null) return this.#holdBack(obstacle);
       file = await writeBrokerFile(broker);
       if (this.#isStopping) return;
       args = await command(file);
@@ -288,6 +294,13 @@ export class BrokerSupervisor {
     if (this.#mayOutliveNode) this.#child.setOrphanTimeout(broker.stopTimeoutMs);
     logger.log('info', 'kafka-broker-started', { pid: this.#child.pid, file, socketShutdown: sockets.means });
     this.#publish();
+  }
+
+  #holdBack(problem: string): void {
+    const pauseMs = this.#state.noteHeldBack(problem);
+    this.#options.logger.log('error', 'kafka-broker-not-started', { problem, triesAgainInMs: pauseMs });
+    this.#publish();
+    this.#restart = setTimeout(() => this.#onceDisksRespond(() => this.#start()), pauseMs);
   }
 
   #onceDisksRespond(work: () => Promise<void> | void): void {

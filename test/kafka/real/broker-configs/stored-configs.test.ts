@@ -48,8 +48,7 @@ describe.skipIf(kafkaProblem() !== null)('a real broker', { timeout: 300_000 }, 
     const part = `${snapshot}.part`;
     writeFileSync(part, 'half a snapshot');
     node.start();
-    // Without a suspect, the node would end after the third start.
-    await node.untilLogged('kafka-broker-config-suspected', 3);
+    await node.untilLogged('kafka-broker-config-suspected');
     const [, command = ''] = /run: quorate (configs alter [\w .-]+)/.exec(node.log) ?? [];
     expect(command).toBe(DELETE_REPORTERS);
     expect((await node.quorate(command)).exitCode).toBe(0);

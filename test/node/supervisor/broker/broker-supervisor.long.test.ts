@@ -13,6 +13,7 @@ import { BrokerSupervisor, type SupervisorOptions } from '../../../../src/node/s
 import { noShutdown } from '../../../../src/node/supervisor/broker/socket-shutdown.ts';
 import { run } from '../../../cli/run-in-process.ts';
 import { freePorts } from '../../../e2e/cluster.ts';
+import { Program } from '../../../e2e/program.ts';
 import { until } from '../../../e2e/until.ts';
 import { scratchForEachTest } from '../../../fixtures/scratch.ts';
 import { useFakeRelease } from './fake-release.ts';
@@ -191,5 +192,38 @@ test("stops the server with the broker's error if the broker never starts", asyn
   expect(await run(['server', file])).toMatchObject({
     exitCode: 1,
     err: 'error: the Kafka broker failed to start 3 times. The last time it ended with exit code 1 (ERROR no way)\n',
+  });
+});
+
+test('does not start a broker that is held back, and starts it when the obstacle is gone', async () => {
+  let obstacle: string | null = 'its copy is damaged';
+  const prepareStart = async (): Promise<string | null> => obstacle;
+  const { supervisor } = supervise('exec sleep 600', () => ({ kind: 'unregistered' }), { prepareStart });
+  await until(() => supervisor.hasFailedStart, 'the obstacle');
+  expect([supervisor.pid, supervisor.problem]).toEqual([null, 'the broker is not started: its copy is damaged']);
+  obstacle = null;
+  await until(() => supervisor.pid !== null, 'the process');
+  expect([supervisor.hasFailedStart, supervisor.problem]).toEqual([false, 'the broker is starting']);
+});
+
+test("keeps the controller of a node whose broker never starts, and health has the broker's error", async () => {
+  useFakeRelease(join(dir, 'release'), 'echo "[main] ERROR no way"; exit 1');
+  const [controller] = await freePorts(1);
+  const lines = [
+    ...['process.roles=broker,controller', 'node.id=1', `log.dirs=${join(dir, 'combined')}`],
+    ...['controller.listener.names=CONTROLLER', `controller.quorum.voters=1@127.0.0.1:${controller}`],
+    `listeners=PLAINTEXT://127.0.0.1:${port},CONTROLLER://127.0.0.1:${controller}`,
+  ];
+  writeFileSync(file, lines.join('\n'));
+  const server = Program.quorate(['server', file, '--format-if-empty', `-t=${CLUSTER}`]);
+  onTestFinished(async () => void (await server.stop()));
+  await server.prints(/"startsAgainInMs":4000/);
+  const health = (): ReturnType<typeof run> => run(['cluster', 'health', '--json', '-c', file]);
+  await until(async () => (await health()).exitCode === 10, 'the report of the node');
+  expect(JSON.parse((await health()).out)).toMatchObject({
+    proposal: { committed: true },
+    problems: expect.arrayContaining([
+      { code: 'broker-not-starting', message: expect.stringContaining('ERROR no way') },
+    ]),
   });
 });
