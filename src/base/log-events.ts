@@ -91,7 +91,7 @@ export const LOG_EVENTS = {
   'kafka-broker-not-started':
     "The Kafka broker's copy of the metadata is damaged, and cannot be replaced now: why, and what to do.",
   'kafka-broker-config-suspected':
-    'The Kafka broker has failed to start with an error that quotes a stored config: the command that deletes it.',
+    'The Kafka broker has failed to start with an error that points to a stored config: the command that deletes it.',
   'kafka-broker-configs-corrected':
     "After a failed start, the node has put the present values of these configs into its Kafka broker's snapshot.",
   'kafka-broker-configs-unchecked':

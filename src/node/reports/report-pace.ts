@@ -26,6 +26,7 @@ export function paceOf(report: ReportNodeCommand): Pace {
 export function hasNews(sent: ReportNodeCommand, current: ReportNodeCommand): boolean {
   if (sent.isOverloaded !== current.isOverloaded || sent.listeners !== current.listeners) return true;
   if (sent.run?.check !== current.run?.check || sent.run?.isStopping !== current.run?.isStopping) return true;
+  if (sent.run?.hasFailedStart !== current.run?.hasFailedStart) return true;
   const [sentBrokers, brokers] = [sightingsOf(sent), sightingsOf(current)];
   if (sent.disks.length !== current.disks.length || sentBrokers.length !== brokers.length) return true;
   return (

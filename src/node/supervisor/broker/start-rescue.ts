@@ -16,6 +16,8 @@ import { type BrokerConfig, type BrokerSnapshot, correctSnapshot, readSnapshotCo
 
 /** A shorter value, such as a number, may be in any error by chance. */
 const MIN_QUOTED_LENGTH = 8;
+/** Kafka allocates these buffers at its start, but accepts any size while it runs. Java's error names no config. */
+const BUFFER_SIZES: readonly string[] = ['log.cleaner.dedupe.buffer.size', 'log.cleaner.io.buffer.size'];
 
 export interface StartRescueOptions {
   readonly brokerId: number;
@@ -27,7 +29,7 @@ export interface StartRescueOptions {
 
 /**
  * Call it between a failed start and the next one. `failure`: the broker's error. Returns what the operator must do if
- * the error quotes a config that is still stored, and otherwise null. Never rejects.
+ * the error points to a config that is still stored, and otherwise null. Never rejects.
  */
 export async function rescueStart(options: StartRescueOptions, failure: string): Promise<string | null> {
   const { dir, brokerId, log } = options;
@@ -35,7 +37,7 @@ export async function rescueStart(options: StartRescueOptions, failure: string):
   try {
     const snapshot = await readSnapshotConfigs(dir, brokerId);
     if (snapshot === null || snapshot.configs.length === 0) return null;
-    suspects = snapshot.configs.filter((config) => isQuoted(config, failure));
+    suspects = snapshot.configs.filter((config) => isSuspect(config, failure));
     const corrections = await correctionsOf(options, snapshot);
     if (corrections.length > 0) {
       await correctSnapshot(snapshot, corrections);
@@ -51,7 +53,8 @@ export async function rescueStart(options: StartRescueOptions, failure: string):
   return advice;
 }
 
-function isQuoted({ name, value }: BrokerConfig, failure: string): boolean {
+function isSuspect({ name, value }: BrokerConfig, failure: string): boolean {
+  if (BUFFER_SIZES.includes(name) && failure.includes('OutOfMemoryError')) return true;
   const items = (value ?? '').split(',').map((item) => item.trim());
   return failure.includes(name) || items.some((item) => item.length >= MIN_QUOTED_LENGTH && failure.includes(item));
 }

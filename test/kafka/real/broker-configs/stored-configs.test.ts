@@ -57,6 +57,20 @@ describe.skipIf(kafkaProblem() !== null)('a real broker', { timeout: 300_000 }, 
     await expectUsesItsConfigs(node);
   });
 
+  test("whose cleaner's buffer is larger than its heap comes back by the command that health prints", async () => {
+    const node = await SingleNode.create(KAFKA_VERSION, ['metadata.log.max.snapshot.interval.ms=1000']);
+    const name = 'log.cleaner.dedupe.buffer.size';
+    expect((await node.quorate(`${ALTER} --add-config ${RETENTION},${name}=1000000000`)).exitCode).toBe(0);
+    await stopAfterSnapshotWith(node, name);
+    node.start();
+    await node.untilLogged('kafka-broker-config-suspected');
+    const command = `${ALTER} --delete-config ${name}`;
+    await until(async () => (await node.quorate('cluster health --json')).out.includes(command), 'the command');
+    expect((await node.quorate(command)).exitCode).toBe(0);
+    await node.untilLogged('kafka-broker-ready');
+    await expectUsesItsConfigs(node);
+  });
+
   // This release reads no configs from its snapshot before it has started.
   test('of Kafka 3.9 starts with such a config, and is reported until the same command has run', async () => {
     const { node } = await stoppedWithMissingClass('3.9.2');
@@ -76,16 +90,21 @@ async function stoppedWithMissingClass(version: string): Promise<{ node: SingleN
     `${ALTER} --add-config ${RETENTION},metric.reporters=${MISSING} --skip-broker-check`,
   );
   expect(stored.exitCode).toBe(0);
+  return { node, snapshot: await stopAfterSnapshotWith(node, MISSING) };
+}
+
+/** Returns the file of the newest snapshot that has this text. */
+async function stopAfterSnapshotWith(node: SingleNode, text: string): Promise<string> {
   const copy = join(node.dir, 'data', '__cluster_metadata-3', '__cluster_metadata-0');
   const hasIt = (name: string): boolean =>
-    name.endsWith('.checkpoint') && readFileSync(join(copy, name)).includes(MISSING);
+    name.endsWith('.checkpoint') && readFileSync(join(copy, name)).includes(text);
   await until(() => readdirSync(copy).some(hasIt), 'a snapshot with the config');
   await node.stop();
-  return { node, snapshot: join(copy, `${readdirSync(copy).filter(hasIt).sort().at(-1)}`) };
+  return join(copy, `${readdirSync(copy).filter(hasIt).sort().at(-1)}`);
 }
 
 async function expectUsesItsConfigs(node: SingleNode): Promise<void> {
-  expect(await node.quorate('cluster health')).toMatchObject({ exitCode: 0 });
+  await until(async () => (await node.quorate('cluster health')).exitCode === 0, 'a healthy cluster');
   expect(await node.quorate('configs describe --broker 1 --all')).toMatchObject({
     out: expect.stringContaining(RETENTION),
     err: '',

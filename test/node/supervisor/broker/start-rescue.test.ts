@@ -2,12 +2,13 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
+import { must } from '../../../../src/base/assert.ts';
 import { concatenated } from '../../../../src/base/bytes.ts';
 import { BatchWriter } from '../../../../src/net/kafka/log/batch.ts';
 import { readBatches } from '../../../../src/net/kafka/log/read-batches.ts';
 import { recordWriter } from '../../../../src/net/kafka/wire/records.ts';
 import { BrokerProcessState, MAX_FAILED_STARTS } from '../../../../src/node/supervisor/broker/broker-process-state.ts';
-import { readSnapshotConfigs } from '../../../../src/node/supervisor/broker/snapshot-configs.ts';
+import { correctSnapshot, readSnapshotConfigs } from '../../../../src/node/supervisor/broker/snapshot-configs.ts';
 import { rescueStart, type StartRescueOptions } from '../../../../src/node/supervisor/broker/start-rescue.ts';
 import { changeSettings, worldOf } from '../../../controller/requests.ts';
 import { scratchForEachTest } from '../../../fixtures/scratch.ts';
@@ -50,6 +51,16 @@ test('names the command that deletes a config which the error quotes, and keeps 
   );
   expect(await rescue(OLD)).toEqual({ advice, configs: OLD });
   expect((await rescue(OLD, {}, 'Address already in use: port 16')).advice).toBeNull();
+});
+
+test("suspects a stored size of the cleaner's buffer only if the broker has run out of memory", async () => {
+  const [name, value] = ['log.cleaner.dedupe.buffer.size', '1000000000'];
+  await correctSnapshot(must(await readSnapshotConfigs(dir, 1), 'there is one'), [{ resourceName: '', name, value }]);
+  const stored = { ...OLD, [name]: value };
+  expect((await rescue(stored, {}, 'java.lang.OutOfMemoryError: Java heap space')).advice).toBe(
+    `a stored config may be the cause; run: quorate configs alter --broker-defaults --delete-config ${name}`,
+  );
+  expect((await rescue(stored, {}, 'Address already in use')).advice).toBeNull();
 });
 
 test('puts deletions and new values into the snapshot, which stays well-formed', async () => {
