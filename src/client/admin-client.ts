@@ -11,7 +11,6 @@ import { type NodeId, type Offset, offset } from '../base/ids.ts';
 import type { BoundUse } from '../base/limiter.ts';
 import type { Acl, ScramMechanism } from '../metadata/security/security-records.ts';
 import { prepareLogin } from '../net/sasl/prepare-login.ts';
-import { newCredential } from '../net/sasl/scram-keys.ts';
 import type { VoterChange } from '../raft/membership/voter-changes.ts';
 import type { AuditFilter, AuditLogDescription } from '../schema/audit.ts';
 import {
@@ -56,6 +55,7 @@ import {
   type Replies,
   type TopicSelector,
 } from '../schema/commands/commands.ts';
+import type { AlterUserScramCredentialsCommand } from '../schema/commands/users.ts';
 import type {
   ControllerDescription,
   ElectionHistory,
@@ -71,6 +71,7 @@ import type { AdminCoreOptions } from './core/admin-options.ts';
 import { encodedOrFailure } from './encoded.ts';
 import type { FollowedRecord, FollowOptions } from './follow-records.ts';
 import type { MetadataSnapshot } from './metadata-snapshot.ts';
+import { sendPassword } from './send-password.ts';
 import {
   auditLogCall,
   DESCRIBE_CLUSTER,
@@ -343,12 +344,10 @@ export class AdminClient {
     options: ExecuteOptions & { readonly mechanism?: ScramMechanism } = {},
   ): Promise<void> {
     const who = { name: user, mechanism: options.mechanism ?? 'SCRAM-SHA-512' };
-    const alteration =
-      password === null
-        ? { deletions: [who], upsertions: [] }
-        : { deletions: [], upsertions: [await newCredential(who, password)] };
-    const { results } = await this.execute({ kind: 'AlterUserScramCredentials', ...alteration }, options);
-    throwFailure(results[0]?.failure);
+    const send = async (change: AlterUserScramCredentialsCommand): Promise<void> =>
+      throwFailure((await this.execute(change, options)).results[0]?.failure);
+    if (password === null) await send({ kind: 'AlterUserScramCredentials', deletions: [who], upsertions: [] });
+    else await sendPassword({ execute: (preview) => this.execute(preview, options) }, { ...who, password }, send);
   }
 
   /** Users with a password, and their mechanisms; null: all. */

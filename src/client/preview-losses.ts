@@ -6,7 +6,7 @@ import { possibleLosses } from '../schema/loss-text.ts';
 
 export type Preview = Omit<PreviewChangeReply, 'kind'>;
 
-interface Previewer {
+export interface Previewer {
   execute(command: PreviewChangeCommand): Promise<PreviewChangeReply>;
 }
 

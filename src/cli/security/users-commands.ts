@@ -9,9 +9,9 @@ import { isFailure, QuorateError, throwFailure } from '../../base/error.ts';
 import { textTable } from '../../base/text/text-table.ts';
 import type { Admin } from '../../client/admin.ts';
 import { previewAsDryRun } from '../../client/preview-losses.ts';
+import { sendPassword } from '../../client/send-password.ts';
 import { fileText } from '../../config/file-text.ts';
 import { SCRAM_MECHANISMS, type ScramMechanism } from '../../metadata/security/security-records.ts';
-import { newCredential } from '../../net/sasl/scram-keys.ts';
 import { possibleLosses } from '../../schema/loss-text.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, group, type OptionsOf } from '../command.ts';
@@ -68,19 +68,21 @@ async function list({ io, print }: CliContext, options: ReadOptions): Promise<vo
 
 async function add({ io, print }: CliContext, options: OptionsOf<typeof ADD>, user: string): Promise<void> {
   const { mechanism, iterations } = options;
-  const credential = await newCredential({ name: user, mechanism }, readPassword(options.passwordFile), iterations);
-  const change = { kind: 'AlterUserScramCredentials', deletions: [], upsertions: [credential] } as const;
+  const wanted = { name: user, mechanism, iterations, password: readPassword(options.passwordFile) };
   if (options.dryRun === true) {
     const has = await withAdmin(io, options, async (admin) => {
-      throwFailure((await previewAsDryRun(admin, change)).refusals[0]);
+      await sendPassword(admin, wanted, async (change) =>
+        throwFailure((await previewAsDryRun(admin, change)).refusals[0]),
+      );
       return hasPassword(admin, user, mechanism);
     });
     const text = `User ${user} can be given a password for ${mechanism}${has ? ', replacing the old one' : ''}.`;
     print({ user, mechanism, iterations, replaces: has, dryRun: true }, () => [text]);
     return;
   }
-  const { results } = await execute(io, options, change);
-  throwFailure(results[0]?.failure);
+  await withAdmin(io, options, (admin) =>
+    sendPassword(admin, wanted, async (change) => throwFailure((await admin.execute(change)).results[0]?.failure)),
+  );
   print({ user, mechanism, iterations }, () => [`User ${user} can log in with ${mechanism}.`]);
 }
 

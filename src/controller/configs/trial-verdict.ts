@@ -4,8 +4,7 @@
  *
  * Invariants:
  * 1. A change that any broker rejects is not stored.
- * 2. A change that no broker has tried is stored only if it deletes configs, which may be what keeps the brokers from
- *    starting, or if the controller has no login with which it could ever ask them.
+ * 2. A broker that cannot be asked prevents no change. The change may be what it needs to start.
  * 3. The client learns which brokers have not tried a change that is stored.
  * 4. No message shows a secret.
  */
@@ -21,7 +20,6 @@ import type { AlteredResource, ConfigEntry, ConfigOperation, ConfigResource } fr
 const MAX_NAMED_BROKERS = 10;
 /** Replacing a shorter value would garble the message. */
 const MIN_SECRET_LENGTH = 4;
-const SKIP = '--skip-broker-check (skipBrokerCheck in the library)';
 
 type State = Pick<StateView, 'brokers' | 'configs'>;
 
@@ -73,12 +71,7 @@ export function trialVerdict(state: State, change: ResourceChange, results: read
   const who = brokersText(untried.map(({ brokerId }) => brokerId));
   const why = untried.length === 1 ? example.reason : `broker ${example.brokerId}: ${example.reason}`;
   const what = `${who} could not be asked to try the change (${why})`;
-  const onlyDeletes = change.configs.length > 0 && change.configs.every(({ operation }) => operation === 'DELETE');
   const lacksLogin = untried.some(({ isPermanent }) => isPermanent);
-  if (untried.length === results.length && !onlyDeletes && !lacksLogin) {
-    const ways = `Try again when a broker runs, or store it unchecked with ${SKIP}`;
-    return { ...resource, failure: failure('BROKER_NOT_AVAILABLE', `${what}, so it was not stored. ${ways}`) };
-  }
   const advice = lacksLogin
     ? 'give the controllers a login (docs/security.md, "How the brokers are asked"), or use kafka-configs'
     : 'quorate cluster health reports a broker that does not apply it';

@@ -73,7 +73,12 @@ function* previewOf(
       const { results } = reply as Replies[typeof command.kind];
       const changed = new Set(results.flatMap(({ user, failure }) => (failure === null ? user : [])));
       const removed = command.deletions.filter(({ name }) => changed.has(name));
-      return previewWith(removed.map(removedPassword), results);
+      const [first] = command.upsertions;
+      const isLockOut = results.some(
+        ({ user, failure }) => user === first?.name && failure?.code === 'POLICY_VIOLATION',
+      );
+      const stored = first !== undefined && isLockOut ? state.scramCredentials.of(first.name, first.mechanism) : null;
+      return { ...previewWith(removed.map(removedPassword), results), ...(stored && { storedSalt: stored.salt }) };
     }
     case 'CreatePartitions': {
       const { topics } = reply as Replies[typeof command.kind];

@@ -3,7 +3,7 @@
 import { assertNever } from '../../base/assert.ts';
 import type { Failure } from '../../base/error.ts';
 import { failed } from '../failures.ts';
-import { bool, repeated, string } from '../fields.ts';
+import { absentAs, bool, bytes, repeated, string } from '../fields.ts';
 import { type Message, message, type ValueCodec } from '../message.ts';
 import { oneofKind } from '../oneof.ts';
 import { type DeleteAclsCommand, deleteAcls } from './acls.ts';
@@ -57,6 +57,11 @@ export interface PreviewChangeReply {
   readonly losses: readonly Loss[];
   /** Why named topics would not be deleted, or users not be changed. Other commands say that with `validateOnly`. */
   readonly refusals: readonly Failure[];
+  /**
+   * If the command's first password is refused because a broker uses the stored one: the salt of that one. With this
+   * salt, the same password is accepted. SCRAM also sends it to every client that begins a login.
+   */
+  readonly storedSalt?: Uint8Array | undefined;
 }
 
 const loss = message<Loss>({ text: [1, string], topics: [2, repeated(string)], hasMoreTopics: [3, bool] });
@@ -74,7 +79,7 @@ export const previewChange = change<PreviewChangeCommand, PreviewChangeReply>('P
       UpdateFeatures: [7, asCase(updateFeatures.request)],
     }),
   },
-  reply: { losses: [1, repeated(loss)], refusals: [2, repeated(failed)] },
+  reply: { losses: [1, repeated(loss)], refusals: [2, repeated(failed)], storedSalt: [3, absentAs(undefined, bytes)] },
   needs: ({ change: command }, topics) => needsOf(command, topics),
   isRepeatable: true,
   changes: null,

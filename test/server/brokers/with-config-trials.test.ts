@@ -74,12 +74,10 @@ test('names a broker that could not try a change that another has accepted', asy
   expect([asked(), stored()]).toEqual([[1], '16']);
 });
 
-test('refuses a change that no broker can try, unless it is told to skip them or only deletes', async () => {
+test('stores a valid change with a warning while all brokers are down', async () => {
   const { send, stored } = triedBy(() => Promise.reject(DOWN));
-  const message = expect.stringMatching(/brokers 1, 2 could not be asked .*ECONNREFUSED.*--skip-broker-check/);
-  expect((await send(change('', THREADS, '16')))?.failure).toEqual({ code: 'BROKER_NOT_AVAILABLE', message });
-  expect(stored()).toBeNull();
-  await send({ ...change('', THREADS, '16'), skipBrokerCheck: true });
+  const warning = expect.stringMatching(/brokers 1, 2 could not be asked .*ECONNREFUSED.*cluster health/);
+  expect(await send(change('', THREADS, '16'))).toMatchObject({ failure: null, warning });
   expect(stored()).toBe('16');
   await send(change('', THREADS, null));
   expect(stored()).toBeNull();

@@ -97,6 +97,21 @@ test('a broker with a wrong password reports a failed login, not an outage', asy
   expect(problem).toMatch(/^CLUSTER_AUTHORIZATION_FAILED controller at 127\.0\.0\.1:\d+: login refused: the user or/);
 });
 
+test('accepts the password that a broker already logs in with, and still refuses another', async () => {
+  const port = await start('plaintext');
+  const bootstrap = [`127.0.0.1:${port}`];
+  const sasl: SaslUser = { mechanism: 'SCRAM-SHA-512', name: 'broker', password: 'first' };
+  const listeners = [{ name: 'PLAINTEXT', host: 'localhost', port: 1, securityProtocol: 'PLAINTEXT' }] as const;
+  const admin = AdminClient.connect({ bootstrap, sasl: ALICE });
+  const broker = new BrokerClient({ brokerId: 1, bootstrap, listeners, sasl });
+  onTestFinished(async () => void (await Promise.all([admin.close(), broker.close()])));
+  await admin.setPassword('broker', 'first');
+  await broker.start();
+  await admin.setPassword('broker', 'first');
+  await expect(admin.setPassword('broker', 'second')).rejects.toThrow('would be fenced at the next fail-over');
+  expect(await comesIn(port, { sasl })).toBe(true);
+});
+
 test("keeps the connections of a broker's user after a new password, until the broker has logged in with it", async () => {
   const port = await start('plaintext');
   const bootstrap = [`127.0.0.1:${port}`];
