@@ -40,6 +40,7 @@ import { CrashDetector } from './brokers/crash-detector.ts';
 import { describeBrokers } from './brokers/describe-brokers.ts';
 import { describeSpace } from './brokers/describe-space.ts';
 import { registerBroker } from './brokers/register-broker.ts';
+import { SLOW_COMMIT_SHARE } from './brokers/slow-controller.ts';
 import { unregisterBroker } from './brokers/unregister-broker.ts';
 import { checkHealth } from './check-health.ts';
 import { alterConfigs } from './configs/alter-configs.ts';
@@ -348,6 +349,12 @@ export class ControllerCore {
   noteFetch(brokerId: number, nowMs: number): void {
     const { state, sessions } = this.#context;
     if (this.#term !== null && state.brokers.get(brokerId) !== undefined) sessions.noteFetch(brokerId, nowMs);
+  }
+
+  /** Notes that records have waited for their commit from `sinceMs` until now. */
+  noteCommitWait(sinceMs: number, nowMs: number): void {
+    const { sessions, options } = this.#context;
+    if (nowMs - sinceMs >= SLOW_COMMIT_SHARE * options.brokerSessionTimeoutMs) sessions.slowCommitMs = nowMs;
   }
 
   /** Notes that this controller cannot check a login, which may be a broker's. */

@@ -95,7 +95,7 @@ export const SEPARATE_WORLDS: Readonly<Record<SeparateProfile, SeparateWorld>> =
 
 /** The first topic stays. So does the fault that makes a story, because the story's invariants assume it. */
 function reduced<P extends Plan>(plan: P, keep: KeepPart): P {
-  const isSeries = ['hiccups', 'pause', 'chaos'].includes(plan.story);
+  const isSeries = ['hiccups', 'pause', 'chaos', 'slowControllers'].includes(plan.story);
   return {
     ...plan,
     faults: plan.faults.filter((fault, at) => (at === 0 && !isSeries) || keep(fault)),

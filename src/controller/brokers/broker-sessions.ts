@@ -63,6 +63,8 @@ const RETRY_MS = 1000;
 export class BrokerSessions {
   /** When this controller last could not check a login. */
   loginOutageMs: number = Number.NEGATIVE_INFINITY;
+  /** When this controller last saw that a commit was slow. */
+  slowCommitMs: number = Number.NEGATIVE_INFINITY;
   readonly failedLogins = new FailedLogins();
   readonly #sessions = new Map<number, BrokerSession>();
   /** When each registered broker last asked for metadata. That does not keep its session alive. */

@@ -13,6 +13,8 @@
  * 7. No wait lasts beyond the third session.
  * 8. A broker also gets up to a second session while it responds to other nodes. It may be too starved to find this
  *    controller, and still acknowledge messages.
+ * 9. So does a broker whose node reports a busy disk. Kafka flushes a file before it turns to another controller, and
+ *    the same disk keeps the node's controller from fetching. A disk that hangs moves no data, so it is not busy.
  */
 import { sometimes } from '../../base/coverage.ts';
 import type { RegisterBrokerCommand } from '../../schema/commands/commands.ts';
@@ -22,7 +24,7 @@ import { areMostAway } from './common-faults.ts';
 const MAX_SESSIONS = 3;
 /** A controller is in contact if it has fetched within this part of a session. */
 const CONTACT_SHARE = 1 / 3;
-/** A broker responds if a probe has waited for less than this part of a session. */
+/** A broker responds if a probe has waited for less than this part of a session. A report counts as long. */
 const RESPONSE_SHARE = 2 / 3;
 /** A second session is given in parts of this size, so that it ends soon after its reason. */
 const STEP_SHARE = 1 / 9;
@@ -40,6 +42,8 @@ interface Awaited {
   /** The controller of its node was in contact soon after the fail-over, so the node has not restarted. */
   wasNodeInContact: boolean;
   hasRival: boolean;
+  /** When its node last reported a busy disk. */
+  busyDiskMs: number;
   /** Why its session was last extended; null: it never was. */
   reason: string | null;
 }
@@ -61,7 +65,8 @@ export class FailoverGrace {
     this.#context = context;
     this.#startMs = nowMs;
     for (const { brokerId, fenced } of state.brokers.all())
-      if (!fenced) this.#awaited.set(brokerId, { wasNodeInContact: false, hasRival: false, reason: null });
+      if (!fenced)
+        this.#awaited.set(brokerId, { wasNodeInContact: false, hasRival: false, busyDiskMs: -NEVER, reason: null });
     const hasNodes = [...this.#awaited.keys()].some((brokerId) => this.#hasController(brokerId));
     this.#dueMs = hasNodes ? nowMs + CONTACT_SHARE * options.brokerSessionTimeoutMs : NEVER;
   }
@@ -84,6 +89,11 @@ export class FailoverGrace {
     const awaited = this.#awaited.get(brokerId);
     if (awaited === undefined || clusterId !== options.clusterId) return;
     awaited.hasRival ||= state.brokers.get(brokerId)?.incarnationId !== incarnationId;
+  }
+
+  noteBusyDisk(brokerId: number, nowMs: number): void {
+    const awaited = this.#awaited.get(brokerId);
+    if (awaited !== undefined) awaited.busyDiskMs = nowMs;
   }
 
   /** Extends a session that has expired, if there is a reason. Returns false if the broker must be fenced. */
@@ -115,7 +125,7 @@ export class FailoverGrace {
     }
     const untilMs = Math.min(nowMs + STEP_SHARE * sessionMs, this.#startMs + 2 * sessionMs);
     const reason =
-      untilMs > nowMs ? (this.#whySecondSession(brokerId, awaited) ?? this.#whyAlive(brokerId, nowMs)) : null;
+      untilMs > nowMs ? (this.#whySecondSession(brokerId, awaited) ?? this.#whyAlive(brokerId, awaited, nowMs)) : null;
     return reason === null ? null : { untilMs, reason };
   }
 
@@ -131,11 +141,13 @@ export class FailoverGrace {
     return areMostSilent ? 'most brokers have not reached this controller' : null;
   }
 
-  /** Invariant 8. One whose disk hangs responds too, but is only waited for while its tails may still be saved. */
-  #whyAlive(brokerId: number, nowMs: number): string | null {
+  /** Invariants 8 and 9. One whose disk hangs responds too, but is only awaited while its tails may still be saved. */
+  #whyAlive(brokerId: number, { busyDiskMs }: Awaited, nowMs: number): string | null {
     const { sickness, options } = this.#context;
-    const responds = sickness.reports.hasResponded(brokerId, RESPONSE_SHARE * options.brokerSessionTimeoutMs, nowMs);
-    return responds && !sickness.hasHungDisk(brokerId) ? 'it responds to other nodes' : null;
+    if (sickness.hasHungDisk(brokerId)) return null;
+    const withinMs = RESPONSE_SHARE * options.brokerSessionTimeoutMs;
+    if (sickness.reports.hasResponded(brokerId, withinMs, nowMs)) return 'it responds to other nodes';
+    return nowMs - busyDiskMs < withinMs ? 'its disk is busy' : null;
   }
 
   #isHeard(brokerId: number): boolean {

@@ -96,6 +96,8 @@ export class PeriodicWork implements Task<Decision> {
     if (command.kind === 'AlterPartition') this.#context.returns.noteReplicaChange(nowMs);
     if (command.kind === 'DemoteBrokers' && !command.validateOnly) this.#handOver.restart(nowMs);
     if (command.kind === 'RegisterBroker') this.failover.noteRegistration(command);
+    if (command.kind === 'ReportNode' && command.hasBusyDisk === true)
+      this.failover.noteBusyDisk(command.nodeId, nowMs);
   }
 
   noteAppend(nowMs: number): void {

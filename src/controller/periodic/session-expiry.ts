@@ -1,8 +1,9 @@
-/** Fences the brokers whose sessions have expired, unless a fail-over or an outage of logins explains that. */
+/** Fences the brokers whose sessions have expired, unless a fail-over, slow commits or failing logins explain that. */
 
 import { sometimes } from '../../base/coverage.ts';
 import { fenceSilent } from '../brokers/broker-fencing.ts';
 import type { FailoverGrace } from '../brokers/failover-grace.ts';
+import { SlowController } from '../brokers/slow-controller.ts';
 import type { ControllerContext, Decision } from '../context.ts';
 import type { TickOutcome } from '../outcome.ts';
 import { NEVER, type Task } from './task.ts';
@@ -14,11 +15,13 @@ const LOGIN_WAIT_STEP_MS = 1_000;
 export class SessionExpiry implements Task {
   readonly #context: ControllerContext;
   readonly #grace: FailoverGrace;
+  readonly #slowness: SlowController;
   readonly #isUnfenced = (brokerId: number): boolean => this.#context.state.brokers.get(brokerId)?.fenced === false;
 
   constructor(context: ControllerContext, grace: FailoverGrace) {
     this.#context = context;
     this.#grace = grace;
+    this.#slowness = new SlowController(context);
   }
 
   get dueMs(): number {
@@ -35,6 +38,7 @@ export class SessionExpiry implements Task {
       if (broker === undefined) return null;
       if (this.#grace.tryExtend(broker.brokerId, now.monotonicMs)) continue;
       if (this.#tryExtendForLogin(broker.brokerId, now.monotonicMs)) continue;
+      if (this.#slowness.tryExtend(broker.brokerId, now.monotonicMs)) continue;
       sometimes('controller: silent broker fenced');
       return fenceSilent(decision, broker);
     }

@@ -94,6 +94,8 @@ export class ActiveController {
   /** This node still leads until the turn ends, but decides nothing more. */
   #resigned = false;
   #stableOffset: Offset;
+  /** The end of the log whose commit is being timed; null: none. */
+  #timedCommit: { readonly endOffset: Offset; readonly sinceMs: number } | null = null;
 
   constructor(
     context: ActiveControllerDependencies,
@@ -197,6 +199,7 @@ export class ActiveController {
     assert(!this.#active, 'the controller is active already');
     this.#active = true;
     this.#resigned = false;
+    this.#timedCommit = null;
     this.#stableOffset = stableOffset;
     if (openTransaction) this.#units.note('begin', stableOffset, stableOffset);
     this.#state.enableUndo();
@@ -273,6 +276,16 @@ export class ActiveController {
     this.#queries.expire(nowMs);
     this.#heartbeats.expire(nowMs);
     this.#heldHeartbeats.expire(nowMs);
+    if (this.#active) this.#timeCommit(nowMs);
+  }
+
+  /** Replies to heartbeats wait for commits, so slow ones can cost a broker its session (`slow-controller.ts`). */
+  #timeCommit(nowMs: number): void {
+    const timed = this.#timedCommit;
+    if (timed !== null) this.#controller.noteCommitWait(timed.sinceMs, nowMs);
+    if (timed !== null && timed.endOffset > this.#stableOffset) return;
+    const endOffset = this.#context.raft.logEndOffset;
+    this.#timedCommit = endOffset > this.#stableOffset ? { endOffset, sinceMs: nowMs } : null;
   }
 
   /** Works until `untilMs`, at least one step. Returns whether there is more to do at once. */

@@ -26,6 +26,7 @@ import { TailStore } from '../broker-data/tails/tail-store.ts';
 import type { ReportedRun } from '../supervisor/restart/own-run.ts';
 import type { BrokerProbeContext } from '../watch/broker-probe.ts';
 import { BrokerProbes } from '../watch/broker-probes.ts';
+import { BusyDisk } from '../watch/busy-disk.ts';
 import { DelayLog } from '../watch/delay-log.ts';
 import type { DelayMeter } from '../watch/delay-meter.ts';
 import { DiskProbe } from '../watch/disk-probe.ts';
@@ -97,6 +98,8 @@ export class NodeWatch {
   readonly #tails: TailStore;
   /** null: the node has no broker. */
   readonly #keeper: TopicKeeper | null;
+  /** null: the node has no broker. */
+  readonly #busyDisk: BusyDisk | null;
   readonly #stopTicks: () => void;
   #disks: readonly DiskProbe[] = [];
   #watched: readonly WatchedBroker[] = [];
@@ -129,6 +132,7 @@ export class NodeWatch {
     this.#removal =
       broker && new RemovalOrders(removalMeansOf({ ...parts, broker, log, reportNow, nowMs: () => clock.nowMs() }));
     this.#keeper = broker && new TopicKeeper({ dirs: broker.dirs, log, reportNow });
+    this.#busyDisk = broker?.dirs[0] === undefined ? null : new BusyDisk(broker.dirs[0], log);
     this.#stopTicks = onTick(() => this.#afterReading(() => this.#tick()));
   }
 
@@ -159,6 +163,7 @@ export class NodeWatch {
     }
     this.#lastEpoch = this.#options.broker?.runningEpoch() ?? this.#lastEpoch;
     this.#listeners?.tick();
+    this.#busyDisk?.tick(nowMs);
     const report = this.#report();
     if (this.#options.mayReport()) {
       this.#reporter.step(paceOf(report), this.#sent === null || hasNews(this.#sent, report));
@@ -217,6 +222,7 @@ export class NodeWatch {
       nodeId: this.#options.nodeId,
       hasBroker: this.#options.broker !== null,
       isOverloaded: this.#isEnabled && this.#overload.isOverloaded,
+      ...(this.#busyDisk?.isBusy && this.#options.broker?.runningEpoch() !== null && { hasBusyDisk: true }),
       ...(this.#strays.found && { strayPartitions: this.#strays.found }),
       ...(this.#tails.found && { savedTails: this.#tails.found }),
       ...(this.#options.limits.near && { nearLimits: this.#options.limits.near }),

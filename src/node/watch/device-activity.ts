@@ -27,7 +27,13 @@ export class DeviceActivity {
 
   /** Call this at each tick, with the delay of the probe. */
   sample({ waitingMs, slowForMs }: Delay, nowMs: number): void {
-    const sectors = waitingMs > 0 || slowForMs > 0 ? this.#count() : null;
+    if (waitingMs > 0 || slowForMs > 0) this.measure(nowMs);
+    else this.#samples = [];
+  }
+
+  /** Without a probe, call this at least once a second. */
+  measure(nowMs: number): void {
+    const sectors = this.#count();
     const recent = this.#samples.filter(({ atMs }) => nowMs - atMs <= BUSY.withinMs);
     this.#samples = sectors === null ? [] : [...recent, { sectors, atMs: nowMs }];
   }

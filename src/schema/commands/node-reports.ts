@@ -90,6 +90,8 @@ export interface ReportNodeCommand {
   readonly hasBroker: boolean;
   /** Whether far more work waits for the node's processors than they can do. */
   readonly isOverloaded: boolean;
+  /** True: its broker runs, and the device with that broker's copy of the metadata is moving data. */
+  readonly hasBusyDisk?: boolean | undefined;
   readonly disks: readonly DiskSighting[];
   /** At the listener for replicas. */
   readonly brokers: readonly BrokerSighting[];
@@ -238,6 +240,7 @@ export const reportNode = change<ReportNodeCommand, ReportNodeReply>('ReportNode
     nodeId: [1, nodeId],
     hasBroker: [2, bool],
     isOverloaded: [3, bool],
+    hasBusyDisk: [52, absentAs(undefined, bool)],
     disks: [4, repeated(diskSighting)],
     brokers: [5, repeated(brokerSighting)],
     strayPartitions: [10, absentAs(undefined, strayPartitions)],

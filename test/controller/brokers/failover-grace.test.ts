@@ -156,12 +156,7 @@ describe('a new active controller with brokers on machines of their own', () => 
 
 describe('a controller that cannot check logins', () => {
   const outageUntil = (endMs: number): Story['at'] & object =>
-    Object.fromEntries(
-      Array.from({ length: endMs / 1_000 }, (_, index) => [
-        1_000 * (index + 1),
-        (world: World) => world.controller.noteLoginOutage(world.nowMs),
-      ]),
-    );
+    eachSecondUntil(endMs, (world) => world.controller.noteLoginOutage(world.nowMs));
   const silent = { brokers: [1], heartbeats: { 1: [0, 0] } } as const;
 
   test('gives a silent broker a whole session after the outage', () => {
@@ -170,5 +165,60 @@ describe('a controller that cannot check logins', () => {
 
   test('fences it after a minute if no node has had a response from it', () => {
     expect(play({ ...silent, at: outageUntil(60_000) }).fencedMs).toEqual({ 1: 60_000 });
+  });
+});
+
+/** Calls `act` once a second, up to `endMs`. */
+function eachSecondUntil(endMs: number, act: (world: World) => void): Story['at'] & object {
+  return Object.fromEntries(Array.from({ length: endMs / 1_000 }, (_, index) => [1_000 * (index + 1), act]));
+}
+
+describe('a broker whose disk stalls during a fail-over, with the controller of its node', () => {
+  const stalled = { brokers: [1, 2], self: 2, controllers: { 1: null }, heartbeats: { 2: [0] } } as const;
+  const report = {
+    kind: 'ReportNode',
+    nodeId: 1,
+    hasBroker: true,
+    isOverloaded: false,
+    disks: [],
+    brokers: [],
+  } as const;
+
+  test.each([
+    ['gets a second session while its node reports that the disk is busy', true, 60_000, 2 * SESSION_MS],
+    ['gets none if the disk moves no data', false, 60_000, SESSION_MS],
+    ['gets none if the reports have ended', true, 3_000, SESSION_MS],
+  ])('%s', (_, hasBusyDisk, endMs, atMs) => {
+    const at = eachSecondUntil(endMs, (world) => void world.run({ ...report, hasBusyDisk }));
+    expect(play({ ...stalled, at }).fencedMs).toEqual({ 1: atMs });
+  });
+});
+
+describe('a controller whose commits are slow', () => {
+  const commitsTake = (tookMs: number, endMs = 60_000): Story['at'] & object =>
+    eachSecondUntil(endMs, ({ controller, nowMs }) => controller.noteCommitWait(nowMs - tookMs, nowMs));
+  const oneLate = { brokers: [1, 2, 3], heartbeats: { 1: [0], 2: [0], 3: [0, 0] }, at: commitsTake(2_000) } as const;
+  const twoLate = { ...oneLate, heartbeats: { ...oneLate.heartbeats, 2: [0, 0] } } as const;
+
+  test('fences a single broker that has failed after one session', () => {
+    expect(play({ ...oneLate, fetches: { 3: [0, 4_000] } }).fencedMs).toEqual({ 3: SESSION_MS });
+  });
+
+  test('waits three sessions for a broker that still fetches', () => {
+    expect(play({ ...oneLate, fetches: { 3: [0] } }).fencedMs).toEqual({ 3: 3 * SESSION_MS });
+  });
+
+  test('waits three sessions while most brokers are late', () => {
+    expect(play(twoLate).fencedMs).toEqual({ 2: 3 * SESSION_MS, 3: 3 * SESSION_MS });
+  });
+
+  test('gives the last broker half a session after the others are back', () => {
+    const at = { ...twoLate.at, 10500: (world: World) => void world.run(heartbeat(world, 2)) };
+    expect(play({ ...twoLate, at }).fencedMs[3]).toBe(15_000);
+  });
+
+  test('waits only until a session after its last slow commit', () => {
+    expect(play({ ...twoLate, at: commitsTake(2_000, 3_000) }).fencedMs).toEqual({ 2: 12_000, 3: 12_000 });
+    expect(play({ ...twoLate, at: commitsTake(400) }).fencedMs).toEqual({ 2: SESSION_MS, 3: SESSION_MS });
   });
 });

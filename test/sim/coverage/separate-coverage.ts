@@ -19,6 +19,7 @@ export const SEPARATE_COVERAGE: Readonly<Record<SeparateProfile, SeparateCoverag
       ...faults([...SICKNESSES, 'overload', 'pausedMachine', 'crashedNode'], 5),
       ...faults(['resetNetwork'], 2),
       ...faults(LOADS, 3),
+      ...faults(['writeback'], 1),
       'log.broker-sick': 30,
       'log.broker-recovering': 15,
       'log.broker-well': 15,

@@ -31,6 +31,6 @@ export class Channel {
     };
     const timer = this.#world.timeline.after(TIMEOUT_MS, 'timeout', process.nodeId, () => process.run(() => end(null)));
     this.isBusy = true;
-    link.send(() => command, end);
+    if (!this.#world.truth.isCongested(process.nodeId, to)) link.send(() => command, end);
   }
 }

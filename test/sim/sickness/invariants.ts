@@ -34,6 +34,7 @@ const INVARIANTS = {
   W14: 'a working broker has its clients back within 3 s of the last reply to its node',
   W15: 'a fenced broker leads only until its session ends',
   W16: 'a single fault tears no transaction, unless it takes the only replica away for a session',
+  W17: "no broker loses its session because the controllers' disks or their leader's link are slow, or that leader changes",
 } as const;
 
 /** What the controllers know of the truth may be this old. */
@@ -119,6 +120,7 @@ export class Invariants {
     const { trace } = this.#world;
     for (const [id, { fenced, brokerEpoch }] of after.brokers) {
       const old = before.brokers.get(id);
+      if (fenced && old?.fenced === false && this.#world.plan.story === 'slowControllers') this.#checkSlowFencing(id);
       if (fenced && old?.fenced === false && old.brokerEpoch === brokerEpoch && !this.#isGone(id, before))
         this.#noteAction(`broker ${id} was fenced`);
     }
@@ -166,6 +168,11 @@ export class Invariants {
     for (const partition of committed.view.partitions.values())
       if (view.partitions.get(partition.name)?.leader === id && partition.leader >= 0 && partition.leader !== id)
         this.fail('W13', `broker ${id} still leads ${describePartition(partition)}`);
+  }
+
+  /** If the leader has left a congested node, that node's broker really is cut off. */
+  #checkSlowFencing(id: number): void {
+    if (id !== this.#world.truth.congestedNode) this.fail('W17', `broker ${id} was fenced`);
   }
 
   #hasWorked(partition: PartitionView): boolean {

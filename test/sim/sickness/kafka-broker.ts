@@ -173,6 +173,9 @@ export class KafkaBroker {
     const { truth, committed, active } = this.#world;
     if (active === null || !truth.areLinked(this.id, active.id)) return;
     if (truth.has(this.id, 'hungDisks') || truth.isDeviceHung(this.id)) return;
+    // Kafka flushes its quorum-state before it turns to another leader.
+    if (this.#controller !== active.id && truth.has(this.id, 'writeback')) return;
+    if (truth.isCongested(this.id, active.id)) return;
     this.#controller = active.id;
     if (this.hasOpened && this.epoch !== null) this.#connect(active, this.epoch);
     if (nowMs < this.#nextFetchMs && this.view === committed.view) return;

@@ -15,6 +15,8 @@ const RECOVERY_MS = [500, 6_000] as const;
 const COLLECTION_MS = [2_000, 5_000] as const;
 /** A message on a slow link takes from 0.1 to 1 s. */
 const SLOW_LINK_FACTOR = 500;
+/** A congested link becomes this much slower at each step. The controllers' timeouts can grow as fast. */
+const CONGESTION = { growth: 1.4, stepMs: 400 };
 
 export class Machines {
   readonly #world: SicknessWorld;
@@ -113,6 +115,10 @@ export class Machines {
       case 'longCollections':
         this.#collectGarbage();
         return null;
+      case 'congestion':
+        this.#congest(world.active?.id ?? node, 1);
+        return null;
+      case 'writeback':
       case 'hungDisks':
       case 'hungExt4':
       case 'hungXfs':
@@ -172,6 +178,20 @@ export class Machines {
       default:
         return assertNever(kind);
     }
+  }
+
+  #congest(node: number, factor: number): void {
+    const { truth, links, plan, timeline } = this.#world;
+    const isOver = !truth.isPresent('congestion');
+    truth.congestedNode = !isOver && factor === SLOW_LINK_FACTOR ? node : null;
+    this.setSpeeds();
+    if (isOver) return;
+    for (const other of plan.nodes.filter((id) => id !== node)) {
+      links.slow(node, other, factor);
+      links.slow(other, node, factor);
+    }
+    const next = Math.min(factor * CONGESTION.growth, SLOW_LINK_FACTOR);
+    timeline.after(CONGESTION.stepMs, 'congestion', node, () => this.#congest(node, next));
   }
 
   #collectGarbage(): void {

@@ -44,6 +44,10 @@ export type FaultKind =
   | (typeof SICKNESSES | typeof STALLS | typeof LOADS | typeof CRASHES | typeof OPERATIONS)[number]
   | (typeof HUNG_DEVICES)[number]
   | 'blockedClientPort'
+  /** The device writes a large cache back. Appends work, but no flush of the controller or the broker ends. */
+  | 'writeback'
+  /** The queue of the active controller's link grows, until the other brokers' requests time out while they connect. */
+  | 'congestion'
   /** In order, as by SIGTERM. */
   | 'stoppedNode'
   /** Of all nodes. */
@@ -71,7 +75,7 @@ export interface PlannedTopic {
 }
 
 /** What happens in a run. Each story has invariants of its own (`invariants.ts`). */
-export type Story = 'hiccups' | 'overload' | 'load' | 'pause' | 'oneSick' | 'chaos';
+export type Story = 'hiccups' | 'overload' | 'load' | 'pause' | 'oneSick' | 'chaos' | 'slowControllers';
 
 /** Where a cluster runs. It also fixes what would otherwise be left to chance, so that two runs can be compared. */
 export interface Site {
@@ -131,7 +135,7 @@ const UNCLEAN_TOPIC: PlannedTopic = { ...topicOf('idempotent', SHAPES[3]), name:
 
 export function drawPlan(seed: number): Plan {
   const random = new SeededRandom(seed, 'sickness');
-  const story = pick<Story>(random, [
+  const drawn = pick<Story>(random, [
     'hiccups',
     'overload',
     'load',
@@ -143,6 +147,7 @@ export function drawPlan(seed: number): Plan {
     'chaos',
     'chaos',
   ]);
+  const story = seed % 25 === 14 ? 'slowControllers' : drawn;
   const nodes = Array.from({ length: pick(random, [3, 3, 3, 4, 6, 12]) }, (_, index) => index + 1);
   const isOdd = chance(random, 0.5);
   const shapes = SHAPES.filter((_, index) => index === 0 || (isOdd && chance(random, 0.4)));
@@ -168,6 +173,7 @@ export function drawPlan(seed: number): Plan {
     faults: drawFaults(story, nodes, random),
     busyTopics: [],
   };
+  if (story === 'slowControllers') return { ...plan, mode: pick(random, ['on', 'off'] as const), silentNodes: [] };
   // The other stories have time limits that leave no room for a head start.
   if (story !== 'chaos' || !chance(random, 0.3)) return plan;
   const more = [1, 2, 3].map((number) => ({ ...topicOf('idempotent', SHAPES[0]), name: `more-${number}` }));
@@ -237,6 +243,15 @@ function drawFaults(story: Story, nodes: readonly number[], random: Random): rea
       const one = fault(pick(random, SICKNESSES), random.nextInt(2_000), between(random, 20_000, 50_000));
       return [one.kind === 'hungDisks' ? { ...one, kind: pick(random, [one.kind, ...HUNG_DEVICES]) } : one];
     }
+    case 'slowControllers':
+      if (chance(random, 0.3)) return [fault('congestion', 0, between(random, 15_000, 25_000))];
+      return [0, 30_000].flatMap((roundMs) => [
+        ...VOTERS.filter(() => chance(random, 0.7)).map((node) => ({
+          ...fault('writeback', roundMs + random.nextInt(8_000), between(random, 3_000, 15_000)),
+          node,
+        })),
+        fault('handOver', roundMs + random.nextInt(8_000), 0),
+      ]);
     case 'chaos':
       return series(between(random, 2, 10), () => {
         const kinds = pick<readonly FaultKind[]>(random, [SICKNESSES, SICKNESSES, STALLS, CRASHES, OPERATIONS]);

@@ -3,6 +3,8 @@ import type { Timeline } from '../world/timeline.ts';
 import { type Fault, type FaultKind, HUNG_DEVICES } from './plan.ts';
 
 export class Truth {
+  /** The node whose link a `congestion` has filled; null: none. */
+  congestedNode: number | null = null;
   readonly #timeline: Timeline;
   readonly #faults: readonly Fault[];
   #present: readonly Fault[] = [];
@@ -54,7 +56,12 @@ export class Truth {
     return from === to || (this.areLinked(from, to) && !this.has(to, 'blockedPort'));
   }
 
+  isCongested(one: number, other: number): boolean {
+    return one !== other && (this.congestedNode === one || this.congestedNode === other);
+  }
+
   isLinkSlow(one: number, other: number): boolean {
+    if (this.isCongested(one, other)) return true;
     return one !== other && (this.has(one, 'slowLink') || this.has(other, 'slowLink'));
   }
 

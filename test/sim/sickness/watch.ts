@@ -164,6 +164,7 @@ export class Watch {
       nodeId: this.#process.nodeId,
       hasBroker: true,
       isOverloaded: this.#world.truth.isPresent('overload'),
+      ...(this.#world.truth.has(this.#process.nodeId, 'busyDisk', 'writeback') && { hasBusyDisk: true }),
       disks: this.#disks.map(({ operation, probe }) => ({
         path: '/data',
         operation,
@@ -201,7 +202,7 @@ export class Watch {
     const { nodeId } = this.#process;
     if (operation === 'APPEND' && truth.has(nodeId, 'hungXfs')) return this.#isThrottled(nodeId) ? 'slow' : 'prompt';
     if (truth.isDiskHung(nodeId)) return 'blocked';
-    if (truth.has(nodeId, 'busyDisk')) return 'queued';
+    if (truth.has(nodeId, 'busyDisk') || (operation === 'FLUSH' && truth.has(nodeId, 'writeback'))) return 'queued';
     return truth.has(nodeId, 'slowDisk') ? 'slow' : 'prompt';
   }
 

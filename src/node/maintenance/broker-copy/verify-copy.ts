@@ -1,4 +1,4 @@
-/** Checks a broker's copy of the metadata for `doctor`, `log verify` and `storage repair`. The broker may be running. */
+/** Checks a broker's copy of the metadata for `doctor`, `log verify` and `storage repair`. The broker may run. */
 import { basename, dirname, join, resolve } from 'node:path';
 import type { KafkaBroker } from '../../../config/kafka/kafka-broker.ts';
 import { FOLDER_BESIDE_BROKER } from '../../../config/kafka/kafka-directories.ts';

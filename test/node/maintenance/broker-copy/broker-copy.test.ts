@@ -41,7 +41,7 @@ const SEGMENT = '00000000000000000000.log';
 const LOG = [LEVEL, topic('a'), topic('b'), topic('c')].map((record) => ({ epoch: 3, record }));
 const LEADER: Leader = { clusterId: 'the-cluster', leaderEpoch: epoch(3), highWatermark: offset(4) };
 const world = worldOf('kafka');
-createTopics(world, [newTopic('orders', { partitions: 1, replicationFactor: 2 })]);
+createTopics(world, [newTopic('orders', { partitions: 1, replicationFactor: 1 })]);
 
 beforeEach(async () => {
   const lines = [

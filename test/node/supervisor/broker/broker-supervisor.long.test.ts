@@ -13,7 +13,7 @@ import { BrokerSupervisor, type SupervisorOptions } from '../../../../src/node/s
 import { noShutdown } from '../../../../src/node/supervisor/broker/socket-shutdown.ts';
 import { run } from '../../../cli/run-in-process.ts';
 import { freePorts } from '../../../e2e/cluster.ts';
-import { Program } from '../../../e2e/program.ts';
+import { type Outcome, Program, run as runProgram } from '../../../e2e/program.ts';
 import { until } from '../../../e2e/until.ts';
 import { scratchForEachTest } from '../../../fixtures/scratch.ts';
 import { useFakeRelease } from './fake-release.ts';
@@ -218,9 +218,9 @@ test("keeps the controller of a node whose broker never starts, and health has t
   const server = Program.quorate(['server', file, '--format-if-empty', `-t=${CLUSTER}`]);
   onTestFinished(async () => void (await server.stop()));
   await server.prints(/"startsAgainInMs":4000/);
-  const health = (): ReturnType<typeof run> => run(['cluster', 'health', '--json', '-c', file]);
-  await until(async () => (await health()).exitCode === 10, 'the report of the node');
-  expect(JSON.parse((await health()).out)).toMatchObject({
+  const health = (): Promise<Outcome> => runProgram(['cluster', 'health', '--json', '-c', file]);
+  await until(async () => (await health()).code === 10, 'the report of the node');
+  expect(JSON.parse((await health()).stdout)).toMatchObject({
     proposal: { committed: true },
     problems: expect.arrayContaining([
       { code: 'broker-not-starting', message: expect.stringContaining('ERROR no way') },
