@@ -21,7 +21,7 @@ export function deleteTopics(decision: Decision, command: DeleteTopicsCommand): 
   const results: Deletion[] = [];
   const allowance = allowanceOf(decision, command);
   const found = command.topics.map((selector) => findTopic(decision.state, selector));
-  const existing = found.flatMap((topic) => (isFailure(topic) ? [] : topic));
+  const existing = found.filter((topic): topic is Topic => !isFailure(topic));
   const keptForMs = decision.kept.keptForMs(existing, decision.now.monotonicMs);
   return unit('deletion of topics', steps(decision, command, found, results, allowance), () => ({
     kind: 'DeleteTopics',

@@ -64,6 +64,7 @@ export class AclIndex {
 
   /** The ACLs of all principals that apply to this resource, in sets. */
   on(resourceType: AclResourceType, name: string): readonly ReadonlySet<StoredAcl>[] {
+    if (this.#byResource.size === 0) return [];
     const prefixes = [...this.#prefixLengths.keys()].filter((length) => length <= name.length);
     const keys = [
       ...[...new Set([name, ACL_WILDCARD])].map((text) => keyOf(resourceType, 'LITERAL', text)),

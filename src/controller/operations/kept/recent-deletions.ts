@@ -6,7 +6,6 @@ import type { Uuid } from '../../../base/uuid.ts';
 import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
 import type { Topic } from '../../../metadata/topics.ts';
 import type { DeletedPartition, DeletedTopic } from '../../../schema/commands/reports/kept-reports.ts';
-import { partitionAt } from '../../lookups.ts';
 import type { Now } from '../../outcome.ts';
 import { areTooMany, keepMs, MAX_PARTITIONS } from './kept-limits.ts';
 import { readersOf } from './topic-readers.ts';
@@ -52,10 +51,10 @@ export class RecentDeletions {
     if (topic === undefined || keepMs(state) === 0 || state.brokers.clusterKind() !== 'kafka') return;
     this.#forget(topicId);
     if (topic.partitionCount > MAX_PARTITIONS.ofOneTopic) return;
-    for (const [oldId, { appliedMs }] of this.#deletions) {
+    for (const { topic: oldest, appliedMs } of this.#deletions.values()) {
       const isFull = areTooMany(state, this.#deletions.size + 1, this.#partitions + topic.partitionCount);
       if (!isFull && monotonicMs - appliedMs < REMEMBERED_MS) break;
-      this.#forget(oldId);
+      this.#forget(oldest.topicId);
     }
     const readers = readersOf(state, topic.name);
     const deleted: DeletedTopic = {
@@ -77,10 +76,19 @@ export class RecentDeletions {
   }
 }
 
-function partitionsOf(state: ReadonlyState, topic: Topic): readonly DeletedPartition[] {
-  return Array.from({ length: topic.partitionCount }, (_, at) => {
-    const { replicas, isr, elr, leader, leaderEpoch, addingReplicas } = partitionAt(state, topic, topic.rowOf(at));
-    const partition = { replicas, inSync: [...isr, ...elr], leader, leaderEpoch };
-    return addingReplicas.length === 0 ? partition : { ...partition, adding: addingReplicas };
-  });
+/** The response to a deletion waits for this, so it reads only the columns that it needs. */
+function partitionsOf({ partitions }: ReadonlyState, topic: Topic): readonly DeletedPartition[] {
+  const found: DeletedPartition[] = [];
+  for (let at = 0; at < topic.partitionCount; at++) {
+    const row = topic.rowOf(at);
+    const partition = {
+      replicas: partitions.replicasOf(row),
+      inSync: partitions.isrOf(row).concat(partitions.elrOf(row)),
+      leader: partitions.leaderOf(row),
+      leaderEpoch: partitions.leaderEpochOf(row),
+    };
+    const adding = partitions.addingOf(row);
+    found.push(adding.length === 0 ? partition : { ...partition, adding });
+  }
+  return found;
 }
