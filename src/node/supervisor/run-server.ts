@@ -183,8 +183,9 @@ function copyRepairs(
 ): Pick<SupervisorOptions, 'prepareStart' | 'rescueStart'> {
   const log: typeof logger.log = (level, event, detail) => logger.log(level, event, detail);
   const shared = { dir: copyDirectoryOf(broker), log, openAdmin: () => openAdmin(io, broker) };
+  const foundAhead = new Map<number, string>();
   return {
-    prepareStart: () => replaceDamagedCopy({ ...shared, broker, files: new LocalFiles() }),
+    prepareStart: () => replaceDamagedCopy({ ...shared, broker, foundAhead, files: new LocalFiles() }),
     rescueStart: (failure) => rescueStart({ ...shared, brokerId: broker.nodeId }, failure),
   };
 }

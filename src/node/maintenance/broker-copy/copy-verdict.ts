@@ -41,7 +41,7 @@ export function whyCopyMustStay(
 /** Invariant 2. null: the copy is not known to be ahead. */
 export function describeAhead(end: OffsetAndEpoch, { highWatermark, leaderEpoch }: Leader): string | null {
   if (highWatermark === null || (end.offset <= highWatermark && end.epoch <= leaderEpoch)) return null;
-  return `it ends at offset ${end.offset} in epoch ${end.epoch}, but the controllers are at offset ${highWatermark} in epoch ${leaderEpoch}`;
+  return `it ends at offset ${end.offset} in epoch ${end.epoch}, but the controllers were at offset ${highWatermark} in epoch ${leaderEpoch}`;
 }
 
 /** Invariant 3. */

@@ -5,6 +5,7 @@
  * 1. Nothing is deleted. The copy moves in one rename, so after a kill it is whole in one of the two places.
  * 2. A broker does not start on a damaged copy. With a part of a snapshot, it would give up the other partitions.
  * 3. A sound copy stays, whatever its position. The active controller decides about it when the broker fetches.
+ * 4. A copy that this process has found ahead of the leader also stays when the leader's log has grown past it.
  */
 import { join } from 'node:path';
 import { messageOf } from '../../../base/error.ts';
@@ -19,7 +20,7 @@ import { LOG_DIRECTORY } from '../../../engine/storage/layout.ts';
 import { subReader } from '../../../engine/storage/sub-disk.ts';
 import { storedReplicas } from '../backup/local-broker.ts';
 import { copyEnd, startDamage } from './copy-files.ts';
-import { whyCopyMustStay } from './copy-verdict.ts';
+import { describeAhead, whyCopyMustStay } from './copy-verdict.ts';
 
 /** In the broker's first directory. Kafka fails at a folder there unless it is named like a partition. */
 const ASIDE_FOLDER = '__cluster_metadata-4';
@@ -32,6 +33,8 @@ export interface ReplaceCopyOptions {
   readonly dir: string;
   readonly files: FileTree;
   openAdmin(): Promise<Pick<Admin, 'execute' | 'describeQuorum' | 'close'>>;
+  /** What earlier attempts have found, by the end offset of the copy (invariant 4). */
+  readonly foundAhead: Map<number, string>;
   readonly log: Log;
 }
 
@@ -60,7 +63,7 @@ export async function replaceDamagedCopy(options: ReplaceCopyOptions): Promise<s
   return null;
 }
 
-async function findObstacle({ broker, dir, files, openAdmin }: ReplaceCopyOptions): Promise<string | null> {
+async function findObstacle({ broker, dir, files, openAdmin, foundAhead }: ReplaceCopyOptions): Promise<string | null> {
   const disk = subReader(files, dir);
   const own = {
     brokerId: broker.nodeId,
@@ -68,6 +71,8 @@ async function findObstacle({ broker, dir, files, openAdmin }: ReplaceCopyOption
     end: await copyEnd(disk),
     replicas: [...storedReplicas(broker)],
   };
+  const earlier = foundAhead.get(own.end.offset);
+  if (earlier !== undefined) return earlier;
   const found = await orWhy(async () => {
     const admin = await openAdmin();
     try {
@@ -78,6 +83,10 @@ async function findObstacle({ broker, dir, files, openAdmin }: ReplaceCopyOption
     }
   });
   if (typeof found === 'string') return `no leader of the controllers could be asked (${found})`;
+  // Kafka's controllers also send records that are not committed yet.
+  const isProof = found.leader.clusterId === own.clusterId && !found.leader.ledByKafka;
+  const ahead = isProof ? describeAhead(own.end, found.leader) : null;
+  if (ahead !== null) foundAhead.set(own.end.offset, ahead);
   const holder = brokerHolder(broker);
   return holder === null ? whyCopyMustStay(own, found.leader, found.topics) : `process ${holder.pid} uses it`;
 }

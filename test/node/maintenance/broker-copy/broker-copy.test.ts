@@ -83,7 +83,15 @@ function replace(leader: Partial<Leader> = {}, more: Partial<ReplaceCopyOptions>
   } as unknown as Awaited<ReturnType<ReplaceCopyOptions['openAdmin']>>;
   const broker = must(loadKafkaBroker(config), 'the file has a broker');
   const files = new LocalFiles();
-  return replaceDamagedCopy({ broker, dir, files, openAdmin: async () => admin, log: () => {}, ...more });
+  return replaceDamagedCopy({
+    broker,
+    dir,
+    files,
+    foundAhead: new Map(),
+    openAdmin: async () => admin,
+    log: () => {},
+    ...more,
+  });
 }
 
 test.each([SNAPSHOT, 'quorum-state', 'partition.metadata', 'leader-epoch-checkpoint'])(
@@ -138,9 +146,9 @@ test('names a sound copy that is ahead of the controllers, and leaves it in plac
 });
 
 test.each([
-  ['the controllers are at offset 3', () => replace({ highWatermark: offset(3) })],
+  ['the controllers were at offset 3', () => replace({ highWatermark: offset(3) })],
   [
-    'the controllers are at offset 900 in epoch 2',
+    'the controllers were at offset 900 in epoch 2',
     () => replace({ highWatermark: offset(900), leaderEpoch: epoch(2) }),
   ],
   ['the controllers belong to another cluster', () => replace({ clusterId: 'another' })],
@@ -161,6 +169,13 @@ test.each([
   const before = contentOf(copy);
   expect(await attempt()).toMatch(new RegExp(`quorum-state is damaged.*${reason}.*move ${copy}`));
   expect(contentOf(copy)).toEqual(before);
+});
+
+test("keeps a damaged copy that was ahead, also when the leader's log has grown past it", async () => {
+  fillWithZeros('quorum-state');
+  const foundAhead = new Map<number, string>();
+  await replace({ highWatermark: offset(3) }, { foundAhead });
+  expect(await replace({ highWatermark: offset(900) }, { foundAhead })).toContain('were at offset 3');
 });
 
 test('loses no file if the power fails at any step, and finishes at the next start', async () => {
