@@ -270,11 +270,11 @@ export class BrokerSupervisor {
     let file: string;
     let args: readonly string[];
     try {
+      file = await writeBrokerFile(broker);
+      if (this.#isStopping) return;
       const obstacle = (await this.#options.prepareStart?.()) ?? null;
       if (this.#isStopping) return;
       if (obstacle !== null) return this.#holdBack(obstacle);
-      file = await writeBrokerFile(broker);
-      if (this.#isStopping) return;
       args = await command(file);
       if (this.#isStopping) return;
     } catch (thrown) {
