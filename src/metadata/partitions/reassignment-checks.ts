@@ -63,12 +63,12 @@ export function decommissionedTargetProblem(
 
 /**
  * The old replicas that stay until the move is complete. Those that an earlier move was adding are dropped at once,
- * unless they are in the ISR or ELR.
+ * unless they are in the ISR or ELR, or led last. Without its last leader, a partition might never get another.
  */
 export function replicasToRemove(partition: Partition, target: readonly number[]): number[] {
-  const { replicas, addingReplicas, isr, elr } = partition;
+  const { replicas, addingReplicas, isr, elr, lastKnownElr } = partition;
   const isDropped = (broker: number): boolean =>
-    addingReplicas.includes(broker) && !isr.includes(broker) && !elr.includes(broker);
+    addingReplicas.includes(broker) && ![...isr, ...elr, ...lastKnownElr].includes(broker);
   return replicas.filter((broker) => !target.includes(broker) && !isDropped(broker)).sort((a, b) => a - b);
 }
 
