@@ -239,7 +239,7 @@ export const LOG_EVENTS = {
   'topics-created': 'Topics were created.',
   'topics-deleted': 'Topics were deleted.',
   'unclean-elections':
-    'Partitions without in-sync replicas elected leaders that may lack records. The last leader returned after all eligible replicas had crashed, or settings allowed it, or someone requested it. Partitions with one replica are not counted.',
+    'Partitions without in-sync replicas elected leaders that may lack records. All complete replicas had stopped uncleanly, or settings allowed it, or someone requested it. Partitions with one replica are not counted.',
   'users-altered': "Users' passwords were set or removed.",
   'voters-changed': 'A controller became a voter, or is no longer one.',
 } as const;

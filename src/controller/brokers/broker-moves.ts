@@ -12,7 +12,7 @@ import { isDirectoryOnline } from '../../metadata/partitions/directory-table.ts'
 import { maskSize } from '../../metadata/partitions/isr-mask.ts';
 import { type MetadataRecord, NO_LEADER } from '../../metadata/records.ts';
 import { BatchBuilder } from '../batch-builder.ts';
-import { elrEnabled } from '../configs/replication-rules.ts';
+import { canRequestLogEnds, elrEnabled } from '../configs/replication-rules.ts';
 import type { ControllerContext } from '../context.ts';
 import type { Steps } from '../outcome.ts';
 import { epochRenewal } from '../partitions/epoch-renewal.ts';
@@ -58,8 +58,9 @@ export function* leavePartitions(
   const scan: Scan = (from, max, out) =>
     everywhere ? partitions.scanReplicas(brokerId, from, max, out) : partitions.scanBroker(brokerId, from, max, out);
   const expected = everywhere ? partitions.liveRows : partitions.inIsrOf(brokerId);
-  // Without ELR, a broker that has left stays the last member of an ISR.
-  const mayHaveLeft = !withElr && !brokers.isActive(brokerId);
+  // Without ELR, a broker that has left stays the last member of an ISR. An unclean stop may have to be noted there.
+  const notesStop = unclean && canRequestLogEnds(context);
+  const mayHaveLeft = !withElr && !notesStop && !brokers.isActive(brokerId);
   const hasLeft = (row: number): boolean =>
     mayHaveLeft && partitions.leaderOf(row) === NO_LEADER && maskSize(partitions.isrMaskOf(row)) <= 1;
   const mustLeave = (row: number): boolean => !hasLeft(row) && !keeps(row);

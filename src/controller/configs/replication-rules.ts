@@ -61,6 +61,11 @@ export function electionFor(context: ElectionContext, topicName: string, leader:
   return electsUncleanly(context, topicName) && (leader >= 0 || !canRequestLogEnds(context)) ? 'UNCLEAN' : 'ONLINE';
 }
 
+/** Whether this topic waits for the longest log (`longest-log.ts`). One that elects uncleanly prefers not to wait. */
+export function comparesLogs(context: ElectionContext, topicName: string): boolean {
+  return canRequestLogEnds(context) && !electsUncleanly(context, topicName);
+}
+
 /** The log ends that brokers have reported. */
 export function reportedLogEnds({ state, logEnds }: ControllerContext): NonNullable<ElectionRules['logEndOf']> {
   return (partition, brokerId) => {
@@ -85,6 +90,7 @@ export function rulesFor(
     minIsr: minIsrForElections(context, topicName),
     isAcceptable,
     logEndOf: reportedLogEnds(context),
+    comparesLogs: comparesLogs(context, topicName),
     isDeferred: isDeferred(context, topicName),
     isDemoted: (brokerId) => isDemoted(context.state, brokerId) || context.sickness.isSidelined(brokerId),
     isFenced: (brokerId) => context.state.brokers.get(brokerId)?.fenced === true,

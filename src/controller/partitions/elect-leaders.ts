@@ -145,7 +145,7 @@ class LeaderElections {
       const { accepts } = this.#acceptable;
       const leader =
         undeferredElection(this.#decision, topic.name, partition, accepts)?.leader ??
-        uncleanLeader(partition, replicaLogs(this.#decision, partition, accepts));
+        uncleanLeader(this.#decision, topic.name, partition, replicaLogs(this.#decision, partition, accepts));
       return leader === null ? this.#unavailable(row, name) : this.#designate(topic, row, name, leader);
     }
     // A change without a new leader may complete a reassignment.
@@ -161,6 +161,7 @@ class LeaderElections {
     if (story !== null) return `${sicknessText(story)}; see: quorate brokers explain ${brokerId}`;
     if (this.#acceptable.isDemoted(brokerId))
       return `is demoted; to let it lead, run: quorate brokers promote ${brokerId}`;
+    if (this.#acceptable.canLead(row, 0)) return 'must wait until the logs of the replicas have been compared';
     return `is not active or not in the ISR (${state.partitions.isrOf(row).join(', ')})`;
   }
 

@@ -31,7 +31,8 @@ import { withSickReplicas } from './explain-sick-replicas.ts';
 import { withThrottle } from './explain-throttle.ts';
 import { goalOfOffline, replicaLogs, restoreVerdict, uncleanLeader, undeferredElection } from './log-end-choice.ts';
 import { MAX_DEFERRAL_MS } from './log-end-elections.ts';
-import { buildPartitionChange, type ElectionRules, goalOf } from './partition-change.ts';
+import { awaitedLogs, MAX_REPLICA_WAIT_MS, REPLICA_WAIT_MS, returnedLeader } from './longest-log.ts';
+import { buildPartitionChange, type ElectionRules, goalOf, lastLeaderInDoubt } from './partition-change.ts';
 
 /** Why a replica does not serve, or may not lead. The texts continue "Broker 1 …". */
 interface Hindrance {
@@ -57,7 +58,11 @@ export function explainPartition(
   const needed = minimums.neededAt(row);
   const offline = hindrances(context, partition);
   const logs = replicaLogs(context, partition, rules.isAcceptable);
-  const replicas = logs.map((log) => explainReplica(context, partition, log, offline(log.brokerId)?.text ?? null));
+  const inDoubt = lastLeaderInDoubt(partition, rules);
+  // Without ELR, that replica is still in the ISR, although it may lack committed records.
+  const known: PartitionRecord =
+    inDoubt === null ? partition : { ...partition, isr: [], lastKnownElr: [inDoubt], leaderRecoveryState: 'RECOVERED' };
+  const replicas = logs.map((log) => explainReplica(context, known, log, offline(log.brokerId)?.text ?? null));
   const name = `${topic.name}-${partition.partition}`;
   const isSick = (brokerId: number): boolean => context.sickness.of(brokerId) !== null;
   const copying = partition.replicas.filter((id) => !partition.isr.includes(id) && offline(id) === null && !isSick(id));
@@ -65,18 +70,21 @@ export function explainPartition(
   const served = { ...partition, leader: servingLeader(context.state.brokers, partition.leader) };
   const ofMetadata =
     served.leader < 0
-      ? explainOffline(name, partition, offline, lastResortText(context.state.brokers, topic.name, partition))
+      ? explainOffline(name, known, offline, lastResortText(context.state.brokers, topic.name, partition))
       : explainLed(name, partition, needed, wellReplicas, offline);
   return {
     topic: topic.name,
     partition: partition.partition,
     ...withSickReplicas(withThrottle(ofMetadata, context.state, topic.name, served, copying), context, served),
     ...(isRestored(partition) && explainRestored(context, partition, logs)),
-    ...explainDeferral(context, topic.name, partition, logs, accepts),
+    ...(explainComparison(context, topic.name, partition, logs) ??
+      explainDeferral(context, topic.name, partition, logs, accepts)),
     replicas,
     preferredElection: preferredElection(context, partition, rules, offline),
     uncleanElection:
-      served.leader < 0 ? uncleanElection(partition, rules, logs) : noChange(`broker ${served.leader} leads`),
+      served.leader < 0
+        ? uncleanElection(context, topic.name, partition, rules, logs)
+        : noChange(`broker ${served.leader} leads`),
   };
 }
 
@@ -157,6 +165,24 @@ function explainRestored(
   };
 }
 
+/** null: the partition does not wait for the longest log. */
+function explainComparison(
+  context: QueryContext,
+  topic: string,
+  partition: PartitionRecord,
+  logs: readonly ReplicaLog[],
+): Pick<Explanation<string>, 'reason' | 'remedy'> | null {
+  const last = returnedLeader(context, topic, partition, logs);
+  const awaited = last === null ? [] : awaitedLogs(context, partition, last, logs, context.now.monotonicMs);
+  if (awaited.length === 0) return null;
+  const missing = brokers(awaited.map(({ brokerId }) => brokerId)).toLowerCase();
+  const command = `quorate partitions elect --type unclean --topic ${topic} --partition ${partition.partition}`;
+  return {
+    reason: `No replica is known to have every committed record, so the longest log will lead. The election waits for ${missing}.`,
+    remedy: `Start the missing brokers. The wait ends after ${REPLICA_WAIT_MS / 1000} s, or after at most ${MAX_REPLICA_WAIT_MS / 1000} s if one is starting. To end it now, and lose the messages that only they have, run: ${command}`,
+  };
+}
+
 /** null: the partition does not wait for the leaders of other topics, or not only for them. */
 function explainDeferral(
   context: QueryContext,
@@ -169,7 +195,8 @@ function explainDeferral(
   const canElect = isRestored(partition)
     ? restoreVerdict(context, partition, logs).kind === 'elect'
     : undeferredElection(context, topic, partition, isAcceptable) !== null ||
-      (electsUncleanly(context, topic) && uncleanLeader(partition, logs) !== null);
+      returnedLeader(context, topic, partition, logs) !== null ||
+      (electsUncleanly(context, topic) && uncleanLeader(context, topic, partition, logs) !== null);
   if (!canElect) return null;
   const others = counted(otherLeaderlessCount(context.state), 'partition');
   const command = `quorate partitions elect --type unclean --topic ${topic} --partition ${partition.partition}`;
@@ -341,6 +368,8 @@ function preferredElection(
 }
 
 function uncleanElection(
+  context: QueryContext,
+  topic: string,
   partition: PartitionRecord,
   rules: ElectionRules,
   replicas: readonly ReplicaLog[],
@@ -354,7 +383,7 @@ function uncleanElection(
       words: `Broker ${clean} would lead. It has every committed record.`,
     };
   }
-  const leader = uncleanLeader(partition, replicas);
+  const leader = uncleanLeader(context, topic, partition, replicas);
   if (leader === null) return noChange('no replica is on an active broker');
   const loss = electionLoss(leader, replicas);
   if (loss !== null) return loss;

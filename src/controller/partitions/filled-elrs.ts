@@ -10,12 +10,12 @@ import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { PartitionChangeRecord, PartitionRecord } from '../../metadata/records.ts';
 import { partitionOf } from '../../metadata/topics.ts';
 import type { BatchBuilder } from '../batch-builder.ts';
-import { electionFor, isDeferred, minIsrForElections } from '../configs/replication-rules.ts';
+import { comparesLogs, electionFor, isDeferred, minIsrForElections } from '../configs/replication-rules.ts';
 import type { Decision } from '../context.ts';
 import { partitionAt } from '../lookups.ts';
 import type { Steps } from '../outcome.ts';
 import { AcceptableReplicas } from './acceptable-replicas.ts';
-import { buildPartitionChange, goalOf } from './partition-change.ts';
+import { buildPartitionChange, goalOf, lastLeaderInDoubt } from './partition-change.ts';
 import { lastBatch, type Scan, visitRows } from './row-scan.ts';
 
 /** The costs of reading and of deciding a row, compared to the table's own scans. */
@@ -34,6 +34,7 @@ export function clearFilledElrs(decision: Decision, after: Pick<ConfigsView, 'va
     const rules = {
       elrEnabled: true,
       minIsr: minIsrForElections(configs, topicName),
+      comparesLogs: comparesLogs(configs, topicName),
       isDeferred: isDeferred(decision, topicName),
       isAcceptable,
       isDemoted,
@@ -48,11 +49,13 @@ export function clearFilledElrs(decision: Decision, after: Pick<ConfigsView, 'va
  * leader, or another replica that is known to have every committed record.
  */
 export function* dropElrs(decision: Decision, builder: BatchBuilder): Steps {
-  yield* changeElrs(decision, builder, (before) => {
+  yield* changeElrs(decision, builder, (before, topicName) => {
     const { topicId, partition, isr, elr, lastKnownElr } = before;
     if ((elr.length === 0 && lastKnownElr.length === 0) || isRestored(before)) return null;
     const [last] = lastKnownElr;
     const member = last !== undefined && (elr.length === 0 || elr.includes(last)) ? last : elr[0];
+    const rules = { elrEnabled: true, comparesLogs: comparesLogs(decision, topicName) };
+    const isInDoubt = before.leaderRecoveryState === 'RECOVERED' && lastLeaderInDoubt(before, rules) !== null;
     return {
       kind: 'PartitionChange',
       topicId,
@@ -62,7 +65,7 @@ export function* dropElrs(decision: Decision, builder: BatchBuilder): Steps {
       replicas: null,
       removingReplicas: null,
       addingReplicas: null,
-      leaderRecoveryState: null,
+      leaderRecoveryState: isInDoubt ? 'RECOVERING' : null, // invariant 13 of `partition-change.ts`
       directories: null,
       elr: elr.length === 0 ? null : [],
       lastKnownElr: lastKnownElr.length === 0 ? null : [],

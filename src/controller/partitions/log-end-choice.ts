@@ -11,6 +11,7 @@ import { isRestored } from '../../metadata/partitions/restored-partitions.ts';
 import type { PartitionChangeRecord, PartitionRecord } from '../../metadata/records.ts';
 import { reportedLogEnds, rulesFor } from '../configs/replication-rules.ts';
 import type { ControllerContext } from '../context.ts';
+import { longestLog, returnedLeader } from './longest-log.ts';
 import {
   buildPartitionChange,
   type Election,
@@ -38,9 +39,17 @@ export function replicaLogs(
 
 /**
  * The leader of an unclean election: the most complete available replica. Without reports it is the first available
- * one; after a restore, members of the old ISR come first. null: there is none.
+ * one; after a restore, members of the old ISR come first. If the partition waits for the longest log, it is the
+ * replica that would lead at the end of that wait. null: there is none.
  */
-export function uncleanLeader(partition: PartitionRecord, logs: readonly ReplicaLog[]): number | null {
+export function uncleanLeader(
+  context: ControllerContext,
+  topic: string,
+  partition: PartitionRecord,
+  logs: readonly ReplicaLog[],
+): number | null {
+  const last = returnedLeader(context, topic, partition, logs);
+  if (last !== null) return longestLog(last, logs);
   const available = logs.filter(({ isAvailable }) => isAvailable).map(({ brokerId }) => brokerId);
   if (!isRestored(partition)) return bestCandidate(logs, []) ?? available[0] ?? null;
   const { removingReplicas, lastKnownElr } = partition;

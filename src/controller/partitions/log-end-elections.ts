@@ -1,6 +1,7 @@
 /**
  * Scans the partitions without a leader, requests the log ends of their replicas, and elects the most complete replica:
- * after a restore, and in topics that allow unclean elections. A scan runs in units, and only after something changed.
+ * after a restore, after all complete replicas have stopped uncleanly, and in topics that allow unclean elections.
+ * A scan runs in units, and only after something changed.
  * It also requests the log ends where the leader is fenced or silent, for the election that replaces that leader.
  *
  * Invariants:
@@ -11,9 +12,15 @@
  *    controller counts from the start.
  * 3. The scan changes no partition that has a leader. Its departure elects the next one, in the same record, with the
  *    log ends that are known by then.
+ * 4. While a partition of another topic waits for its longest log, the wait of invariant 2 goes on, for at most
+ *    `MAX_REPLICA_WAIT_MS` more. On Kafka that partition would have a leader, and would get its markers.
+ * 5. When the wait for the longest log begins, all replicas are asked again. One that has reported earlier may have
+ *    died unnoticed, and as the only member of the ISR it would keep the partition offline.
  */
 
+import { must } from '../../base/assert.ts';
 import { sometimes } from '../../base/coverage.ts';
+import type { ReplicaLog } from '../../metadata/partitions/log-end.ts';
 import { offlineCount } from '../../metadata/partitions/offline-partitions.ts';
 import { isRestored } from '../../metadata/partitions/restored-partitions.ts';
 import { TRANSACTIONS_TOPIC } from '../../metadata/partitions/transaction-log.ts';
@@ -27,6 +34,7 @@ import type { TickOutcome } from '../outcome.ts';
 import { AcceptableReplicas } from './acceptable-replicas.ts';
 import { designateLeader, replicaLogs, restoreVerdict, uncleanLeader, undeferredElection } from './log-end-choice.ts';
 import { REFRESH_MS } from './log-end-reports.ts';
+import { awaitedLogs, longestLog, MAX_REPLICA_WAIT_MS, returnedLeader } from './longest-log.ts';
 import { leaderlessOrLedBy } from './row-scan.ts';
 
 /**
@@ -51,6 +59,8 @@ export class LogEndElections {
   #scan: { nextRow: number; readonly number: number; nextScanMs: number; isWaiting: boolean } | null = null;
   #scans = 0;
   #lastCompleteScan = 0;
+  /** The last scan in which a partition outside `__transaction_state` waited for its longest log. */
+  #lastComparingScan = Number.NEGATIVE_INFINITY;
   /** When the last scan ended. */
   #scannedMs = Number.NEGATIVE_INFINITY;
   readonly #isUnfencedLeader = (brokerId: number): boolean =>
@@ -167,7 +177,7 @@ export class LogEndElections {
     this.#scanAt(untilMs);
   }
 
-  /** Invariants 1 and 2. */
+  /** Invariants 1, 2 and 4. */
   #decideLast(
     decision: Decision,
     partition: PartitionRecord,
@@ -184,9 +194,12 @@ export class LogEndElections {
     const nowMs = decision.now.monotonicMs;
     const known = this.#deferrals.get(partition.partition);
     const untilMs = known?.leaderEpoch === leaderEpoch ? known.untilMs : nowMs + MAX_DEFERRAL_MS;
-    if (untilMs <= nowMs) return change;
+    // This scan may not have reached the waiting partition yet.
+    const isComparing = this.#lastComparingScan >= this.#scans - 1;
+    const endMs = isComparing ? untilMs + MAX_REPLICA_WAIT_MS : untilMs;
+    if (endMs <= nowMs) return change;
     this.#deferrals.set(partition.partition, { leaderEpoch, untilMs });
-    this.#scanAt(untilMs);
+    this.#scanAt(untilMs > nowMs ? untilMs : Math.min(endMs, nowMs + REFRESH_MS));
     return null;
   }
 
@@ -202,14 +215,39 @@ export class LogEndElections {
     const waitUntilMs = this.#request(decision, topic, partition, available);
     const isWaiting = waitUntilMs > decision.now.monotonicMs && (available.length > 1 || isRestored(partition));
     if (isWaiting) this.#noteWait(waitUntilMs, decision.now.monotonicMs);
+    const last = returnedLeader(decision, topic, partition, logs);
     let leader: number | null = null;
     if (isRestored(partition)) {
       const verdict = restoreVerdict(decision, partition, logs);
       if (verdict.kind === 'elect') leader = verdict.leader;
-    } else if (!isWaiting && electsUncleanly(decision, topic)) leader = uncleanLeader(partition, logs);
+    } else if (last !== null) leader = this.#compare(decision, topic, partition, last, logs);
+    else if (!isWaiting && electsUncleanly(decision, topic)) leader = uncleanLeader(decision, topic, partition, logs);
     if (leader === null) return null;
     sometimes('controller: election by log ends');
     return designateLeader(decision, topic, partition, leader, logs);
+  }
+
+  /** The replica with the longest log; null: the election waits. */
+  #compare(
+    decision: Decision,
+    topic: string,
+    partition: PartitionRecord,
+    last: ReplicaLog,
+    logs: readonly ReplicaLog[],
+  ): number | null {
+    const nowMs = decision.now.monotonicMs;
+    const broker = must(decision.state.brokers.get(last.brokerId), 'an available replica has a registered broker');
+    if (decision.logEnds.tryBeginWait(partition, broker, nowMs)) {
+      for (const replica of partition.replicas.flatMap((brokerId) => decision.state.brokers.get(brokerId) ?? []))
+        decision.logEnds.forget(partition, replica, nowMs); // invariant 5
+      this.#scanAt(nowMs);
+    } else {
+      const awaited = awaitedLogs(decision, partition, last, logs, nowMs);
+      if (awaited.length === 0) return longestLog(last, logs);
+      for (const { untilMs } of awaited) this.#scanAt(untilMs);
+    }
+    if (topic !== TRANSACTIONS_TOPIC) this.#lastComparingScan = this.#scans;
+    return null;
   }
 
   /** Requests the missing log ends of these replicas. Returns until when an unclean election waits for them. */

@@ -50,6 +50,8 @@ export type LogEndResult = LogEnd | LogEndFailure;
 export interface Report {
   /** When it was first requested. */
   readonly sinceMs: number;
+  /** Since when Kafka's controller would have let this replica lead; null: it would not, or nothing waits for that. */
+  electableSinceMs: number | null;
   logEnd: LogEnd | null;
   failure: LogEndFailure | null;
   failures: number;
@@ -95,7 +97,14 @@ export class LogEndReports {
     const { brokerId, brokerEpoch } = broker;
     const report =
       byBroker.get(broker) ??
-      byBroker.set(broker, { sinceMs: nowMs, logEnd: null, failure: null, failures: 0, retryAtMs: nowMs });
+      byBroker.set(broker, {
+        sinceMs: nowMs,
+        electableSinceMs: null,
+        logEnd: null,
+        failure: null,
+        failures: 0,
+        retryAtMs: nowMs,
+      });
     if (report.retryAtMs > nowMs) return report;
     report.retryAtMs = Number.POSITIVE_INFINITY;
     let queue = this.#queues.get(brokerId);
@@ -107,6 +116,22 @@ export class LogEndReports {
     const mayGrow = partition.leader >= 0;
     queue.wanted.push({ partition: { topic, topicId, partition: partition.partition, leaderEpoch }, report, mayGrow });
     return report;
+  }
+
+  /** Begins the wait for the longest log. False: it has begun before. The last leader must have been asked. */
+  tryBeginWait(partition: PartitionRecord, lastLeader: BrokerRegistration, nowMs: number): boolean {
+    const report = this.#getOrCreateReports(partition).byBroker.get(lastLeader);
+    if (report?.electableSinceMs !== null) return false;
+    report.electableSinceMs = nowMs;
+    return true;
+  }
+
+  /** Forgets the log end of a replica without a leader, so that the next {@link request} asks for it again. */
+  forget(partition: PartitionRecord, broker: BrokerRegistration, nowMs: number): void {
+    const report = this.#getOrCreateReports(partition).byBroker.get(broker);
+    if (report === undefined || report.logEnd === null) return;
+    report.logEnd = null;
+    report.retryAtMs = nowMs;
   }
 
   /** The requests to send now. Each must end with a call of {@link complete}. */

@@ -6,7 +6,7 @@
  * 1. The leader is −1 or in the ISR.
  * 2. Without ELR, the ISR never becomes empty: the last member stays, with leader −1.
  * 3. If nothing changes, there is no record.
- * 4. Only an unclean election leads to RECOVERING, with the leader alone in the ISR.
+ * 4. Only an unclean election and invariant 13 lead to RECOVERING, with one replica in the ISR.
  * 5. ISR and ELR are disjoint. An ISR of the minimum size empties the ELR.
  * 6. A restored partition has an empty ISR, also without ELR, and only a DESIGNATED election gives it a leader.
  * 7. Without the feature, an ELR that Kafka has left lasts only while the ISR is empty.
@@ -16,6 +16,9 @@
  * 10. A fenced leader stays until its own departure takes it out of the ISR (`../brokers/fenced-leaders.ts`). If the
  *    election asks for another replica that can lead, it leaves the ISR too. The next leader would wait for it.
  * 11. An unclean election never waits for log ends. It takes the most complete log that is known, or the first replica.
+ * 12. Where logs are compared, no ordinary election takes a last leader that may have lost records (`longest-log.ts`).
+ * 13. Without ELR, the last member of an ISR stays there after an unclean stop. Where logs are compared, the partition
+ *    then becomes RECOVERING, so that the next active controller knows of that stop too.
  *
  * Below metadata.version 12, KRaft increases the leader epoch when an ISR shrinks. Versions here start at 17, so this
  * never happens.
@@ -43,6 +46,8 @@ export interface ElectionRules {
   readonly minIsr: number;
   /** A partition without a leader stays so, unless the election is UNCLEAN or DESIGNATED. */
   readonly isDeferred?: boolean;
+  /** Whether the longest log leads after all complete replicas have stopped uncleanly. */
+  readonly comparesLogs?: boolean;
   /** Whether the replica may lead; see `whyOffline`. */
   readonly isAcceptable: (brokerId: number, directory: Uuid) => boolean;
   /** Where the log of a replica ends; null or left out: that is not known. */
@@ -101,10 +106,11 @@ export function buildPartitionChange(
   // complete it now.
   const reached = outside && !elected.unclean ? completeReassignment({ ...goal, isr }) : goal;
   const enough = isr.length >= Math.min(rules.elrEnabled ? rules.minIsr : 1, reached.replicas.length);
+  const isRecovering = elected.unclean || isLastMemberUnclean(isr, goal, rules);
   return changeBetween(partition, {
     ...reached,
     isr,
-    leaderRecoveryState: elected.unclean ? 'RECOVERING' : goal.leaderRecoveryState,
+    leaderRecoveryState: isRecovering ? 'RECOVERING' : goal.leaderRecoveryState,
     leader: elected.leader,
     // After an unclean election, the records of other replicas no longer count.
     elr: enough || elected.unclean ? [] : elr.filter((id) => id !== elected.leader && reached.replicas.includes(id)),
@@ -125,6 +131,37 @@ export function completeReassignment(goal: PartitionGoal): PartitionGoal {
   if (isr.length === 0 || !awaitedReplicas(original, replicas).every((broker) => isr.includes(broker))) return goal;
   const directories = goal.directories.filter((_, i) => stays(goal.replicas[i] ?? -1));
   return { ...goal, replicas, isr, directories, addingReplicas: [], removingReplicas: [] };
+}
+
+/**
+ * The replica that Kafka's controller would elect although it may have lost records (invariant 12). null: there is
+ * none, or the logs of this partition are not compared.
+ */
+export function lastLeaderInDoubt(
+  partition: PartitionRecord,
+  rules: Pick<ElectionRules, 'elrEnabled' | 'comparesLogs'>,
+): number | null {
+  const { leader, replicas, isr, elr, lastKnownElr, leaderRecoveryState } = partition;
+  if (rules.comparesLogs !== true || leader >= 0 || replicas.length === 1 || isRestored(partition)) return null;
+  if (isr.length === 1 && leaderRecoveryState === 'RECOVERING') return isr[0] ?? null;
+  const hasNoCandidate = rules.elrEnabled && isr.length + elr.length === 0;
+  return hasNoCandidate && lastKnownElr.length === 1 ? (lastKnownElr[0] ?? null) : null;
+}
+
+/** Invariant 13. */
+function isLastMemberUnclean(isr: readonly number[], goal: PartitionGoal, rules: ElectionRules): boolean {
+  if (rules.comparesLogs !== true || goal.replicas.length === 1) return false;
+  return isr.length === 1 && goal.uncleanShutdown.some((broker) => isr.includes(broker));
+}
+
+/** Invariant 12. `elr`: the eligible replicas that the goal leaves. */
+function awaitsComparison(
+  partition: PartitionRecord,
+  { replicas, isr }: PartitionGoal,
+  elr: readonly number[],
+  rules: ElectionRules,
+): boolean {
+  return lastLeaderInDoubt({ ...partition, replicas, isr, elr }, rules) !== null;
 }
 
 /** Invariant 10. */
@@ -149,7 +186,8 @@ function electLeader(
   rules: ElectionRules,
 ): Elected {
   const mayBeUnclean = goal.election === 'UNCLEAN' || goal.election === 'DESIGNATED';
-  if (partition.leader < 0 && rules.isDeferred === true && !mayBeUnclean) return { leader: -1, unclean: false };
+  const waits = partition.leader < 0 && (rules.isDeferred === true || awaitsComparison(partition, goal, elr, rules));
+  if (waits && !mayBeUnclean) return { leader: -1, unclean: false };
   const acceptable = (broker: number): boolean => isAcceptableIn(goal, rules, broker);
   const candidates = goal.isr.length > 0 ? goal.isr : elr;
   const valid = (broker: number): boolean => candidates.includes(broker) && acceptable(broker);

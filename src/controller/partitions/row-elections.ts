@@ -1,7 +1,7 @@
 /**
  * The rules of {@link ./partition-change.ts} in columns: decides many rows when a broker leaves or arrives, or
  * leadership is balanced, without an object per row. Rows with a reassignment or an ELR, rows that keep a fenced
- * leader, and all rows while ELR is on, are decided by value.
+ * leader or may wait for the longest log, and all rows while ELR is on, are decided by value.
  *
  * Invariants:
  * 1. Both ways give the same change (a property test compares them).
@@ -13,6 +13,8 @@ import { NO_LEADER, NO_LEADER_CHANGE } from '../../metadata/records.ts';
 import { partitionOf, type Topic } from '../../metadata/topics.ts';
 import { type BatchBuilder, BECOMES_RECOVERING, NO_RECOVERY_CHANGE } from '../batch-builder.ts';
 import {
+  canRequestLogEnds,
+  comparesLogs,
   electionFor,
   elrEnabled,
   isDeferred,
@@ -78,8 +80,16 @@ export class RowElections {
   decideRow(row: number): void {
     const { partitions } = this.#context.state;
     const isUnusual = partitions.hasExtras(row) || partitions.elrMaskOf(row) !== 0 || this.#keepsFencedLeader(row);
-    if (this.#elrEnabled || isUnusual || this.#isDeferred(row)) this.#decideByValue(row);
+    if (this.#elrEnabled || isUnusual || this.#isDeferred(row) || this.#mayBeInDoubt(row)) this.#decideByValue(row);
     else this.#decideInColumns(row);
+  }
+
+  /** See invariants 12 and 13 of `partition-change.ts`. */
+  #mayBeInDoubt(row: number): boolean {
+    const { partitions } = this.#context.state;
+    if (!this.#plan.unclean && !partitions.isRecovering(row)) return false;
+    const isLastOfSeveral = maskSize(partitions.isrMaskOf(row)) === 1 && partitions.replicaCountOf(row) > 1;
+    return isLastOfSeveral && canRequestLogEnds(this.#context);
   }
 
   /** See invariant 10 of `partition-change.ts`. */
@@ -183,6 +193,7 @@ export class RowElections {
       {
         elrEnabled: this.#elrEnabled,
         minIsr: minIsrForElections(this.#context, topic.name),
+        comparesLogs: comparesLogs(this.#context, topic.name),
         isDeferred: this.#isDeferred(row),
         isAcceptable: this.#acceptable.accepts,
         isDemoted: this.#acceptable.isDemoted,

@@ -164,8 +164,7 @@ export class DecisionLog {
 
   /** The only replica is marked as recovering when it returns from a crash. No other could have had more records. */
   #noteUnclean(decision: Decision, change: MetadataRecord): void {
-    if (change.kind !== 'PartitionChange' || change.leader === null || change.leaderRecoveryState !== 'RECOVERING')
-      return;
+    if (change.kind !== 'PartitionChange' || change.leaderRecoveryState !== 'RECOVERING') return;
     if (!this.#hasOneReplica(change.topicId, change.partition)) decision.unclean++;
   }
 

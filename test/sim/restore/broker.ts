@@ -26,6 +26,8 @@ export class Broker {
   brokerEpoch = -1;
   /** It sends heartbeats and gets metadata. */
   isConnected = false;
+  /** It recovers its logs, and asks to stay fenced. */
+  isRecovering = false;
   failsToReport = false;
   /** The end of its copy of the metadata, which is on its disk. */
   metadataEnd: OffsetAndEpoch = { offset: offset(0), epoch: epoch(0) };
@@ -105,10 +107,9 @@ export class Broker {
     this.#logs.set(partition, [...this.log(partition), entry]);
   }
 
-  /** Drops the newer half of a log, as a crash does with what was not flushed. */
-  loseTail(partition: number): void {
-    const log = this.log(partition);
-    this.#logs.set(partition, log.slice(0, Math.floor(log.length / 2)));
+  /** Drops the end of a log, by default its newer half, as a crash does with what was not flushed. */
+  loseTail(partition: number, keptMessages: number = Math.floor(this.log(partition).length / 2)): void {
+    this.#logs.set(partition, this.log(partition).slice(0, keptMessages));
   }
 
   /** The length of the prefix that both logs share. As in Kafka, only epochs are compared. */

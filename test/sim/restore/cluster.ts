@@ -12,6 +12,7 @@ import { type Controllers, PARTITIONS, partitionsOf, TOPIC } from './controllers
 const FEATURES = [
   { name: 'metadata.version', minVersion: 7, maxVersion: 30 },
   { name: 'kraft.version', minVersion: 0, maxVersion: 1 },
+  { name: 'eligible.leader.replicas.version', minVersion: 0, maxVersion: 1 },
 ];
 
 export class Cluster {
@@ -19,6 +20,8 @@ export class Cluster {
   readonly acknowledged: readonly Set<number>[] = PARTITIONS.map(() => new Set());
   /** Replace them to move the cluster to other controllers. */
   controllers: Controllers;
+  /** With a smaller ISR, nothing is acknowledged. */
+  minIsr = 1;
   #messages = 0;
   #incarnations = 0;
 
@@ -44,7 +47,7 @@ export class Cluster {
       broker.brokerEpoch = registeredEpoch() ?? -1;
     }
     broker.isConnected = true;
-    this.controllers.run(heartbeat(this.controllers, id));
+    this.controllers.run(heartbeat(this.controllers, id, { wantFence: broker.isRecovering }));
   }
 
   /** Lets time pass: heartbeats, the controller's own work, metadata and log ends. */
@@ -52,7 +55,8 @@ export class Cluster {
     const { controllers } = this;
     controllers.passTime(ms);
     const connected = this.brokers.filter(({ isConnected }) => isConnected);
-    for (const { id } of connected) controllers.run(heartbeat(controllers, id));
+    for (const { id, isRecovering } of connected)
+      controllers.run(heartbeat(controllers, id, { wantFence: isRecovering }));
     controllers.serve(connected, mayReport);
   }
 
@@ -64,6 +68,7 @@ export class Cluster {
       leader.append(partition, { epoch: known.leaderEpoch, message: this.#messages++ });
       const followers = this.brokers.filter((broker) => broker.follows(leader, partition));
       for (const follower of followers) follower.fetch(leader, partition, fetchSize());
+      if (known.isr.length < Math.min(this.minIsr, known.replicas.length)) continue;
       const ends = known.isr.map((id) => followers.find((each) => each.id === id)?.matchedOffset(leader, partition));
       const highWatermark = Math.min(...ends.map((end) => end ?? 0));
       for (const { message } of leader.log(partition).slice(0, highWatermark))

@@ -14,7 +14,8 @@ import { allPartitions, type Violation } from '../oracles/oracle.ts';
 import type { Broker } from './broker.ts';
 import { type Controllers, copyState, partitionsOf, SAVED_EPOCH } from './controllers.ts';
 
-const OPTIONS = { requestsLogEnds: true, brokerSessionTimeoutMs: 2_000, brokerHeartbeatIntervalMs: 500 };
+export const SESSION_MS = 2_000;
+const OPTIONS = { requestsLogEnds: true, brokerSessionTimeoutMs: SESSION_MS, brokerHeartbeatIntervalMs: 500 };
 
 export const TIMEOUT: LogEndFailure = { reason: 'timeout', isPermanent: false };
 

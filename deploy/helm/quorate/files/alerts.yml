@@ -164,7 +164,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: 'Partitions of {{ $labels.job }} have got leaders that may lack records.'
-          description: No replica was known to be complete. Either the last leader has returned after all eligible replicas crashed, or unclean.leader.election.enable allows it, or somebody has asked for it.
+          description: No replica was known to be complete. Either all complete replicas have stopped uncleanly, or unclean.leader.election.enable allows it, or somebody has asked for it.
           runbook: docs/runbooks.md#quorateuncleanelections
 
   - name: quorate-listeners
