@@ -39,6 +39,8 @@ export const RARE_SNAPSHOTS: string = `metadata.log.max.record.bytes.between.sna
 export interface ClusterShape {
   /** The release of Kafka. Default: the newest. */
   readonly version?: string;
+  /** For `--release-version`. Default: the newest with Kafka's tool, and 3.9-IV0 with Quorate's. */
+  readonly releaseVersion?: string;
   /** Number of controllers, with ids from 1. Default: 3. */
   readonly voters?: number;
   /** Number of separate brokers, with ids from 101. Default: each controller has a broker in its node. */
@@ -96,7 +98,7 @@ export class MigratingCluster {
     const cluster = new MigratingCluster(shape);
     try {
       await cluster.#writeFiles();
-      const flags = ['-t', CLUSTER_ID, '--release-version', '3.9-IV0'];
+      const flags = ['-t', CLUSTER_ID, '--release-version', shape.releaseVersion ?? '3.9-IV0'];
       await Promise.all(
         cluster.ids.map((id) => cluster.quorate('storage', 'format', ...flags, '-c', cluster.file(id))),
       );
@@ -286,6 +288,7 @@ export class MigratingCluster {
     const format = (id: number): Promise<string> => {
       const isFirstVoter = this.#shape.quorum === 'dynamic' && this.voterIds.includes(id);
       const flags = isFirstVoter ? ['--initial-controllers', voters.join()] : [];
+      if (this.#shape.releaseVersion !== undefined) flags.push('--release-version', this.#shape.releaseVersion);
       return this.tool('kafka.tools.StorageTool', 'format', '-t', CLUSTER_ID, '-c', this.file(id), ...flags);
     };
     await Promise.all(this.ids.map(format));
