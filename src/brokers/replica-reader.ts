@@ -88,10 +88,12 @@ async function probeEpochs(
   const { responses } = await broker.request('Fetch', { maxWaitMs: 0, minBytes: 0, maxBytes: 1, topics });
   const names = new Map(topics.map(({ topic, topicId }) => [topicId, topic]));
   return responses.flatMap(({ topic, topicId, partitions }) =>
-    partitions.map(({ partitionIndex: partition, errorCode }) => ({
+    partitions.map(({ partitionIndex: partition, errorCode, divergingEpoch, logStartOffset }) => ({
       topic: names.get(topicId) ?? topic,
       partition,
       errorCode,
+      divergingEpoch,
+      logStartOffset,
     })),
   );
 }

@@ -192,6 +192,8 @@ describe('replicas', () => {
           partitions: partitions.map((one) => ({
             partitionIndex: one.partition,
             errorCode: errorOf(one) || (one.lastFetchedEpoch <= 4 ? 0 : OFFSET_OUT_OF_RANGE),
+            // Epoch 4 has no messages.
+            divergingEpoch: { epoch: one.lastFetchedEpoch, endOffset: 70 },
             highWatermark: -1,
             abortedTransactions: null,
             records: null,
@@ -206,7 +208,7 @@ describe('replicas', () => {
       leaderEpoch,
     }));
     expect(await queries.ask(login, 'logEnds', wanted)).toEqual([
-      { offset: 70, epoch: 4 },
+      { offset: 70, epoch: 3 },
       { reason: 'the broker has not loaded this metadata yet', isPermanent: false },
     ]);
   });

@@ -6,7 +6,9 @@
  * 1. The last epoch of a log is at least `low` and at most `high`. The search ends when they meet.
  * 2. A partition gets a log end only if every response about it was valid. A guess could elect a replica that lacks
  *    messages.
- * 3. All partitions share their queries, and each query after the first halves every open search.
+ * 3. All partitions share their queries, and each query of the binary search halves every open search.
+ * 4. An epoch without messages does not count. A broker that starts may act on metadata from before its registration,
+ *    and begin an epoch as the leader at the end of a log that has lost its tail. One last query finds that out.
  */
 import { ERROR_NUMBERS } from '../../base/error.ts';
 import type { LogEndFailure, LogEndResult, RequestedPartition } from '../../controller/partitions/log-end-reports.ts';
@@ -44,6 +46,9 @@ export interface PartitionResponse {
   readonly errorCode: number;
   /** Only in the response to `offsets`. */
   readonly offset?: number;
+  /** Only in the response to `epochs`: the last epoch up to the one that was asked for, and where that ends. */
+  readonly divergingEpoch?: { readonly epoch: number; readonly endOffset: number };
+  readonly logStartOffset?: number;
 }
 
 /** Yields the next query, takes the broker's responses in any order, and returns one result for each partition. */
@@ -64,6 +69,13 @@ export function* searchLogEnds(partitions: readonly RequestedPartition[]): LogEn
     const responses = byPartition(yield { kind: 'epochs', partitions: probed });
     searches = searches.map((one) => (isOpen(one) ? halve(one, responses.get(keyOf(one.requested))) : one));
   }
+  if (searches.some(hasLaterEpoch)) {
+    const probed = searches.filter(hasLaterEpoch).map(({ requested, low }) => ({ ...requested, epoch: low - 1 }));
+    const responses = byPartition(yield { kind: 'epochs', partitions: probed });
+    searches = searches.map((one) =>
+      hasLaterEpoch(one) ? withoutEmptyEpoch(one, responses.get(keyOf(one.requested))) : one,
+    );
+  }
   return searches.map((search) => ('reason' in search ? search : { offset: search.offset, epoch: search.low }));
 }
 
@@ -77,6 +89,20 @@ function halve(search: Search, response: PartitionResponse | undefined): Search 
   if (response?.errorCode === ERROR_NUMBERS.NONE) return { ...search, low: middleOf(search) };
   if (response?.errorCode === OFFSET_OUT_OF_RANGE) return { ...search, high: middleOf(search) - 1 };
   return failureOf(response?.errorCode);
+}
+
+/** Invariant 4. `response` is about the epoch before the last. A log has at most one empty epoch, at its end. */
+function withoutEmptyEpoch(search: Search, response: PartitionResponse | undefined): Search | LogEndFailure {
+  const { errorCode, divergingEpoch: previous, logStartOffset } = response ?? {};
+  if (errorCode !== ERROR_NUMBERS.NONE || previous === undefined || previous.endOffset < 0) return failureOf(errorCode);
+  if (previous.endOffset < search.offset) return search;
+  const epoch = logStartOffset === search.offset ? NO_EPOCH : previous.epoch;
+  return { ...search, low: epoch, high: epoch };
+}
+
+/** Whether the log has reached an epoch after the first, which could beat a longer log. */
+function hasLaterEpoch(search: Search | LogEndFailure): search is Search {
+  return !('reason' in search) && search.low > 0;
 }
 
 function isOpen(search: Search | LogEndFailure): search is Search {

@@ -16,6 +16,8 @@ interface Replica {
   readonly leaderEpoch: number;
   readonly offset: number;
   readonly epoch: number;
+  /** It has begun the leader epoch, without a message. */
+  readonly hasEmptyEpoch?: boolean;
 }
 
 /** Replaces the response about the replica at `index` in the query with this `number`; null: it is left out. */
@@ -24,11 +26,23 @@ type Fault = (response: PartitionResponse, index: number, number: number) => Par
 const anyReplica: fc.Arbitrary<Replica> = fc.oneof(fc.nat(5), fc.nat(MAX_EPOCH)).chain((leaderEpoch) =>
   fc.record({
     leaderEpoch: fc.constant(leaderEpoch),
-    offset: fc.maxSafeNat(),
+    offset: fc.integer({ min: 1, max: Number.MAX_SAFE_INTEGER }),
+    hasEmptyEpoch: leaderEpoch > 0 ? fc.boolean() : fc.constant(false),
     epoch: fc.integer({ min: -1, max: leaderEpoch }),
   }),
 );
 const anyReplicas = fc.array(anyReplica, { minLength: 1, maxLength: 6 });
+
+/** As in Kafka, a log without an earlier epoch returns the one that was asked. */
+function probe(
+  { leaderEpoch, offset, epoch, hasEmptyEpoch }: Replica,
+  asked: number,
+): Omit<PartitionResponse, 'topic' | 'partition'> {
+  if (asked > (hasEmptyEpoch ? leaderEpoch : epoch)) return { errorCode: OFFSET_OUT_OF_RANGE };
+  if (epoch < 0) return { errorCode: 0, divergingEpoch: { epoch: asked, endOffset: offset }, logStartOffset: offset };
+  const divergingEpoch = asked < epoch ? { epoch: asked, endOffset: offset - 1 } : { epoch, endOffset: offset };
+  return { errorCode: 0, divergingEpoch, logStartOffset: 0 };
+}
 
 /** Searches at a broker with these replicas of two topics, which responds in the reverse order. */
 function search(
@@ -43,9 +57,8 @@ function search(
     query.partitions.flatMap((asked) => {
       const { topic, partition } = asked;
       const index = partitions.findIndex((one) => one.topic === topic && one.partition === partition);
-      const { offset, epoch } = replicas[index] as Replica;
-      const found =
-        'epoch' in asked ? { errorCode: asked.epoch <= epoch ? 0 : OFFSET_OUT_OF_RANGE } : { errorCode: 0, offset };
+      const replica = replicas[index] as Replica;
+      const found = 'epoch' in asked ? probe(replica, asked.epoch) : { errorCode: 0, offset: replica.offset };
       return fault({ topic, partition, ...found }, index, number) ?? [];
     });
   const steps = searchLogEnds(partitions);
@@ -57,15 +70,15 @@ function search(
 
 const endOf = ({ offset, epoch }: Replica): LogEndResult => ({ offset, epoch });
 
-test('finds the last offset and epoch of every log', () => {
+test('finds the last offset of every log, and the epoch of its last message', () => {
   fc.assert(fc.property(anyReplicas, (replicas) => void expect(search(replicas).results).toEqual(replicas.map(endOf))));
 });
 
-test('needs one query for the offsets, and one for each bit of the highest leader epoch', () => {
+test('needs two queries, and one more for each bit of the highest leader epoch', () => {
   fc.assert(
     fc.property(anyReplicas, (replicas) => {
       const candidates = Math.max(...replicas.map(({ leaderEpoch }) => leaderEpoch)) + 2;
-      expect(search(replicas).queries).toBeLessThanOrEqual(1 + Math.ceil(Math.log2(candidates)));
+      expect(search(replicas).queries).toBeLessThanOrEqual(2 + Math.ceil(Math.log2(candidates)));
     }),
   );
 });

@@ -37,6 +37,8 @@ export class Broker {
   readonly deletedReplicas: HostedReplica[] = [];
   #partitions: readonly Partition[] = [];
   readonly #logs = new Map<number, Entry[]>();
+  /** By partition: an epoch that it has begun as the leader, and that has no messages. */
+  readonly #emptyEpochs = new Map<number, number>();
 
   constructor(id: number) {
     this.id = id;
@@ -47,6 +49,13 @@ export class Broker {
     this.brokerEpoch = -1;
     this.isConnected = false;
     this.#partitions = [];
+    this.#emptyEpochs.clear();
+  }
+
+  /** A broker that starts may act on metadata in which its previous process still leads. */
+  beginEpochs(partitions: readonly Partition[]): void {
+    for (const { partition, leader, leaderEpoch } of partitions)
+      if (leader === this.id && leaderEpoch > 0) this.#emptyEpochs.set(partition, leaderEpoch);
   }
 
   /** Drops the logs of partitions that are missing or no longer list this broker. */
@@ -98,8 +107,11 @@ export class Broker {
         return { topic, partition, errorCode: ERROR_NUMBERS.UNKNOWN_LEADER_EPOCH };
       const log = this.log(partition);
       if (!('epoch' in asked)) return { topic, partition, errorCode: ERROR_NUMBERS.NONE, offset: log.length };
-      const hasReached = log.some((entry) => entry.epoch >= asked.epoch);
-      return { topic, partition, errorCode: hasReached ? ERROR_NUMBERS.NONE : OFFSET_OUT_OF_RANGE };
+      const reached = Math.max(this.logEnd(partition).epoch, this.#emptyEpochs.get(partition) ?? -1);
+      if (reached < asked.epoch) return { topic, partition, errorCode: OFFSET_OUT_OF_RANGE };
+      const upToAsked = log.filter((entry) => entry.epoch <= asked.epoch);
+      const divergingEpoch = { epoch: upToAsked.at(-1)?.epoch ?? asked.epoch, endOffset: upToAsked.length };
+      return { topic, partition, errorCode: ERROR_NUMBERS.NONE, divergingEpoch, logStartOffset: 0 };
     });
   }
 
@@ -121,6 +133,7 @@ export class Broker {
 
   /** Truncates the log where it diverges from the leader's, and copies up to `maxMessages`. */
   fetch(leader: Broker, partition: number, maxMessages: number): void {
+    this.#emptyEpochs.delete(partition);
     const from = this.matchedOffset(leader, partition);
     const fetched = leader.log(partition).slice(from, from + maxMessages);
     this.#logs.set(partition, [...this.log(partition).slice(0, from), ...fetched]);

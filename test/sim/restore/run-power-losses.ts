@@ -119,7 +119,7 @@ class Outage {
       if (this.#nowMs === failOverMs) this.#failOver();
       for (const { broker, registersMs, servesMs } of this.#starts) {
         broker.isRecovering = this.#nowMs < servesMs;
-        if (this.#nowMs >= registersMs && !broker.isConnected) cluster.connect(broker);
+        if (this.#nowMs >= registersMs && !broker.isConnected) this.#start(broker);
       }
       cluster.advance(STEP_MS, serves);
       if (cluster.controllers.violation !== null) throw cluster.controllers.violation;
@@ -136,6 +136,13 @@ class Outage {
       const { length } = broker.log(partition);
       broker.loseTail(partition, length - between(random, 0, Math.min(length, pick(random, [0, 5, length]))));
     }
+  }
+
+  #start(broker: Broker): void {
+    const { cluster } = this.#history;
+    const before = partitionsOf(cluster.controllers);
+    cluster.connect(broker);
+    broker.beginEpochs(before);
   }
 
   #failOver(): void {
