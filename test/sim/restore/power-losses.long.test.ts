@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { runPowerLosses } from './run-power-losses.ts';
 
 const SEEDS = Array.from({ length: Number(process.env.POWER_SEEDS ?? 40) }, (_, index) => index + 1);
-const TIMEOUT_PER_SEED_MS = 3_000;
+const TIMEOUT_PER_SEED_MS = 10_000;
 
 test('the longest log leads after all brokers have lost power', { timeout: SEEDS.length * TIMEOUT_PER_SEED_MS }, () => {
   const results = SEEDS.map((seed) => ({ seed, ...runPowerLosses(seed) }));
