@@ -42,5 +42,11 @@ test.each([
   ['BROKER', 'quorate.protected.topics', 'orders', false],
   ['GROUP', 'consumer.session.timeout.ms', '50000', false],
 ])('a stored config of a %s, %s=%s, is secret: %s', (resourceType, name, value, isSecret) => {
-  expect(isSecretValue(resourceType, name, value)).toBe(isSecret);
+  expect(isSecretValue(resourceType, name, value, 'native')).toBe(isSecret);
+});
+
+test("hides a topic's config that Kafka's brokers do not know, as they do", () => {
+  expect(isSecretValue('TOPIC', 'app.owner', 'billing', 'kafka')).toBe(true);
+  expect(isSecretValue('TOPIC', 'retention.ms', '1000', 'kafka')).toBe(false);
+  expect(isSecretValue('BROKER', 'quorate.protected.topics', 'orders', 'kafka')).toBe(false);
 });

@@ -49,18 +49,23 @@ export function isHarmless(name: string, value: string): boolean {
   return key.startsWith('quorate.') && !isSecretConfig(key) && NUMBER_OR_SWITCH.test(value);
 }
 
+/** The kind of the cluster's brokers; null: it is not known, as for a single record of the log. */
+type ClusterKind = 'native' | 'kafka' | null;
+
 /**
  * The rule for a config that is stored in the metadata, wherever it is shown. Quorate and applications choose
  * their own names, so those are taken at their word. Only known names can be stored for groups and client metrics.
+ * Kafka's brokers hide every config of a topic that they do not know, so in their cluster no such name is trusted.
  */
-export function isSecretValue(resourceType: string, name: string, value: string): boolean {
+export function isSecretValue(resourceType: string, name: string, value: string, brokers: ClusterKind): boolean {
   if (resourceType !== 'BROKER' && resourceType !== 'TOPIC') return isSecretConfig(name);
+  if (resourceType === 'TOPIC' && brokers === 'kafka') return !isHarmless(name, value);
   const isOwn = isApplicationConfig(name) || name.startsWith('quorate.');
   return isOwn ? isSecretConfig(name) || LOGIN_OR_QUERY.test(value) : !isHarmless(name, value);
 }
 
-export function shownStoredValue(resourceType: string, name: string, value: string): string {
-  return isSecretValue(resourceType, name, value) ? HIDDEN : value;
+export function shownStoredValue(resourceType: string, name: string, value: string, brokers: ClusterKind): string {
+  return isSecretValue(resourceType, name, value, brokers) ? HIDDEN : value;
 }
 
 /** Whether the key is known to hold no secret, also behind the prefix of a listener. */

@@ -120,7 +120,7 @@ async function alter({ io, print }: CliContext, options: OptionsOf<typeof ALTER>
     name === '' ? 'default config for brokers in the cluster' : `config for ${ENTITY_TYPES[type].singular} ${name}`;
   const done = dryRun ? `The ${whose} can be updated.` : `Completed updating ${whose}.`;
   const shown = added.map((config) =>
-    isSecretValue(resource.resourceType, config.name, config.value ?? '') ? { ...config, value: null } : config,
+    isSecretValue(resource.resourceType, config.name, config.value ?? '', null) ? { ...config, value: null } : config,
   );
   print({ ...resource, added: shown, deleted, dryRun }, () => [done]);
 }

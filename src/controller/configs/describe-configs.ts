@@ -113,7 +113,7 @@ function topicConfigs(context: Context, topic: string, names: Names): ConfigDesc
   return sorted.map(([name, { values, defaultValue, brokerConfig } = UNKNOWN]) => {
     const source = brokerConfig ?? name;
     const own = configs.valueOf('TOPIC', topic, name);
-    const isSensitive = own !== null && isSecretOfTopic(brokers, name, own);
+    const isSensitive = own !== null && isSecretValue('TOPIC', name, own, brokers.clusterKind());
     const dynamic = brokerConfig === null ? null : configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, brokerConfig);
     return described(name, values.type, isSensitive, [
       { name, value: own, source: 'DYNAMIC_TOPIC_CONFIG' },
@@ -122,11 +122,6 @@ function topicConfigs(context: Context, topic: string, names: Names): ConfigDesc
       { name: source, value: defaultValue, source: 'DEFAULT_CONFIG' },
     ]);
   });
-}
-
-/** Kafka's brokers hide every config that they do not know, also one of the application. */
-export function isSecretOfTopic(brokers: Context['state']['brokers'], name: string, value: string): boolean {
-  return brokers.clusterKind() === 'kafka' ? !isHarmless(name, value) : isSecretValue('TOPIC', name, value);
 }
 
 /** The value in this controller's configuration, for configs that the controller itself uses; null: Kafka's default. */

@@ -116,7 +116,7 @@ export class ValueChanges {
       const { resourceType, resourceName, name, value } = record;
       const before = state.configs.valueOf(resourceType, resourceName, name);
       if (before === value) return;
-      this.#add(`${resourceType}/${resourceName}`, name, shown(record, before), shown(record, value));
+      this.#add(`${resourceType}/${resourceName}`, name, shown(state, record, before), shown(state, record, value));
       const write = { resourceType, resourceName, name, value, before };
       if (concernsRetention(write)) this.#retentionWrites.push(write);
       if (endsTiering(write)) this.#of(`TOPIC/${resourceName}`).losses.push(tieringLoss(resourceName));
@@ -151,8 +151,12 @@ export class ValueChanges {
 }
 
 /** Invariant 1. */
-function shown({ resourceType, name }: ConfigWrite, value: string | null): string | null {
-  return value === null ? null : shownStoredValue(resourceType, name, value);
+function shown(
+  { brokers }: Decision['state'],
+  { resourceType, name }: ConfigWrite,
+  value: string | null,
+): string | null {
+  return value === null ? null : shownStoredValue(resourceType, name, value, brokers.clusterKind());
 }
 
 /** A request may name the parts of an entity in any order. */

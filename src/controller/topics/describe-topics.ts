@@ -1,7 +1,7 @@
 /** ListTopics and DescribeTopics, in steps. The size of a response is counted before anything is collected for it. */
 
 import { type Failure, isFailure } from '../../base/error.ts';
-import { HIDDEN } from '../../base/secret-configs.ts';
+import { shownStoredValue } from '../../base/settings/shown-value.ts';
 import { sortedByKey } from '../../base/text/text-order.ts';
 import { partitionView } from '../../metadata/image-readers.ts';
 import { servingLeader } from '../../metadata/partitions/offline-partitions.ts';
@@ -13,7 +13,6 @@ import type {
   PartitionDescription,
   TopicSelector,
 } from '../../schema/commands/commands.ts';
-import { isSecretOfTopic } from '../configs/describe-configs.ts';
 import { findTopic } from '../lookups.ts';
 import { type Items, inParts, type QuerySteps, type ReadContext, StepWork } from '../query-steps.ts';
 import { ResponseSizeBudget } from '../response-size-budget.ts';
@@ -109,7 +108,7 @@ function* describeTopic({ state }: ReadContext, topic: Topic): Items<Described> 
   const { name, id: topicId } = topic;
   let configs = sortedByKey(state.configs.configsOf('TOPIC', name)).map(([key, value]) => ({
     name: key,
-    value: isSecretOfTopic(state.brokers, key, value) ? HIDDEN : value,
+    value: shownStoredValue('TOPIC', key, value, state.brokers.clusterKind()),
   }));
   const isLarge = topic.partitionCount > PIECE;
   let partitions: PartitionDescription[] = [];

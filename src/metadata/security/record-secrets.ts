@@ -23,7 +23,7 @@ export function withoutSecrets<R extends RecordWithSecrets>(record: R): R {
   if (record.kind === 'UserScramCredential')
     return { ...record, salt: NOTHING, storedKey: NOTHING, serverKey: NOTHING };
   const { resourceType, name, value } = record;
-  return value === null || !isSecretValue(resourceType, name, value) ? record : { ...record, value: HIDDEN };
+  return value === null || !isSecretValue(resourceType, name, value, null) ? record : { ...record, value: HIDDEN };
 }
 
 /**

@@ -28,7 +28,10 @@ export function* topicRow(state: ReadonlyState, defaults: DefaultMinimums, topic
   }
   const configs = [...state.configs.configsOf('TOPIC', name)]
     .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([setting, value]) => ({ name: setting, value: shownStoredValue('TOPIC', setting, value) }));
+    .map(([setting, value]) => ({
+      name: setting,
+      value: shownStoredValue('TOPIC', setting, value, state.brokers.clusterKind()),
+    }));
   return { name, id, partitions: partitionCount, replicationFactor, ...counts, configs };
 }
 
