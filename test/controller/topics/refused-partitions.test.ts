@@ -59,6 +59,14 @@ test.each(['__consumer_offsets', '__transaction_state', '__share_group_state', '
   },
 );
 
+test('names the tools that can accept a risk, because the kafka-configs of 3.9 cannot take that back', () => {
+  const world = threeBrokers();
+  create(world, [everywhere('__consumer_offsets', 5)]);
+  const [refused] = grow(world, ['__consumer_offsets'], 12);
+  expect(refused).toContain(`quorate configs alter --broker-defaults --add-config ${ACCEPTED_RISKS}=`);
+  expect(refused).toContain('(with kafka-configs 4.0 or later: --entity-type brokers --entity-default)');
+});
+
 test('rejects a risk with a typing error', () => {
   expect(changeSettings(threeBrokers(), ALL_BROKERS, { [ACCEPTED_RISKS]: 'open-file' })?.code).toBe('INVALID_CONFIG');
 });
