@@ -29,6 +29,7 @@ export function checkHealth(decision: Decision): Outcome {
   const racks = new RackRisks(decision.state, knownDefaults(decision));
   const counts: Counts = { underReplicated: 0, underMinIsr: 0, failed: new FailedDirectories(), racks };
   const outdatedNodes = decision.runs.outdated(decision.now.monotonicMs);
+  const uncheckedRestores = decision.kept.uncheckedRestores(decision.now);
   const failedStarts = decision.runs.failedStarts(decision.now.monotonicMs);
   return unit(
     'health check',
@@ -42,6 +43,7 @@ export function checkHealth(decision: Decision): Outcome {
       failedDirectories: counts.failed.list(),
       ...racks.result(),
       ...(outdatedNodes.length > 0 && { outdatedNodes }),
+      ...(uncheckedRestores > 0 && { uncheckedRestores }),
       ...(failedStarts.length > 0 && { failedStarts }),
     }),
   );

@@ -11,6 +11,7 @@ import type { DiskTotals } from '../planner/broker-space.ts';
 import type { ReportNodeCommand, Sickness } from '../schema/commands/commands.ts';
 import type { FailedStart, OutdatedNode } from '../schema/commands/node-run.ts';
 import type { LimitUse } from '../schema/machine-limits.ts';
+import type { Now } from './outcome.ts';
 
 /** The brokers that run, but do not work. */
 export interface SicknessView {
@@ -75,6 +76,8 @@ export interface RunsView {
 export interface KeptView {
   /** How long these topics are kept if one request deletes them now; 0: some partitions may not be kept at all. */
   keptForMs(topics: readonly Topic[], nowMs: number): number;
+  /** How many restored topics exist that have not passed their check. */
+  uncheckedRestores(now: Now): number;
 }
 
 /** Healing waits while a client moves replicas. */

@@ -11,7 +11,7 @@ import { groupRequests, logRequests } from '../../client/broker-requests.ts';
 import { groupLines, restoredLines } from '../../client/kept/group-lines.ts';
 import { type KeptSelector, listKept, purgeKept } from '../../client/kept/kept-topics.ts';
 import { carryOutRestore, planRestore, type RestorePlan } from '../../client/kept/restore-topic.ts';
-import { failureText, outcomeText, uncheckedLines } from '../../client/kept/result-texts.ts';
+import { failureText, outcomeText, uncheckedAdvice, uncheckedLines } from '../../client/kept/result-texts.ts';
 import type { WaitingHost } from '../../client/kept/waiting.ts';
 import type { KeptTopic } from '../../schema/commands/kept-topics.ts';
 import type { CliContext } from '../cli-context.ts';
@@ -60,7 +60,9 @@ function kept({ io, print }: CliContext, options: OptionsOf<readonly []>): Promi
       io.err(`warning: no node reports kept files for ${brokersText(silentBrokerIds)}, which may be down\n`);
     const none =
       keepMs === 0 ? `Deleted topics are not kept, because ${KEEP_DELETED_TOPICS} is 0.` : 'No deleted topic is kept.';
-    print({ topics, keepMs }, () => (topics.length === 0 ? [none] : keptTable(topics)));
+    print({ topics, keepMs }, () =>
+      topics.length === 0 ? [none] : [...keptTable(topics), ...topics.flatMap(uncheckedAdvice)],
+    );
   });
 }
 

@@ -41,6 +41,10 @@ export const HEALTH_PROBLEMS = {
     what: 'Partitions have fewer replicas in sync than `min.insync.replicas`.',
     see: 'runbooks.md#quorateunderminisrpartitions',
   },
+  'restore-unchecked': {
+    what: 'A restored topic has not passed its check, so it may lack messages or offsets.',
+    see: 'deleted-topics.md#if-the-check-fails',
+  },
   // The next failure does harm.
   'files-missing': {
     what: 'Files of a running controller were removed, and it has not written them again yet.',

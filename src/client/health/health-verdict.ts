@@ -11,6 +11,7 @@
  */
 
 import { differingConfigsText } from '../../base/settings/differing-configs.ts';
+import { counted } from '../../base/text/sentences.ts';
 import { nodesText } from '../../metadata/restart-job.ts';
 import { majorityOf } from '../../raft/majority.ts';
 import type { BrokerDescription, CheckHealthReply, DescribeMoveJobsReply } from '../../schema/commands/commands.ts';
@@ -97,6 +98,7 @@ export function evaluateHealth(findings: HealthFindings): HealthReport {
     ...startProblems(findings.proposal),
     ...configProblems(brokers),
     ...partitionProblems(findings.proposal, causes),
+    ...restoreProblems(findings.proposal),
   ];
   problems.push(...turnProblems(findings, problems));
   problems.sort((a, b) => rankOf(a.code) - rankOf(b.code));
@@ -329,4 +331,11 @@ function partitionProblems(proposal: Proposal, causes: KnownCauses): HealthProbl
     problems.push({ code: 'log-directory-failed', message: `${what}: ${DIRECTORY_REPAIR}` });
   }
   return problems;
+}
+
+function restoreProblems(proposal: Proposal): HealthProblem[] {
+  const count = proposal === null || 'failed' in proposal ? 0 : (proposal.counts.uncheckedRestores ?? 0);
+  if (count === 0) return [];
+  const what = `${counted(count, 'restored topic')} may lack messages or offsets, because the check has failed or has not finished`;
+  return [{ code: 'restore-unchecked', message: `${what}: quorate topics kept says which, and what to do` }];
 }

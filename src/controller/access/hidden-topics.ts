@@ -26,10 +26,18 @@ function namedTopics<R extends { readonly topics: readonly object[] }>(reply: R,
   return { ...reply, topics: reply.topics.filter((topic) => !('name' in topic) || maySee(String(topic.name))) };
 }
 
+/** A topic may have been restored under a name that is hidden. */
+const keptTopics: Filter<'ListKeptTopics'> = (reply, sight) => ({
+  ...reply,
+  topics: namedTopics(reply, sight).topics.map(({ uncheckedAs, ...topic }) =>
+    uncheckedAs !== undefined && sight.maySee(uncheckedAs) ? { ...topic, uncheckedAs } : topic,
+  ),
+});
+
 /** The replies that list topics which the client has not named, each with the way to leave hidden ones out. */
 const LISTINGS: { readonly [K in Reply['kind']]?: Filter<K> } = {
   ListTopics: namedTopics,
-  ListKeptTopics: namedTopics,
+  ListKeptTopics: keptTopics,
   DescribeTopics: namedTopics,
   DescribeStopImpact: namedTopics,
   DescribeLeaderships: namedTopics,

@@ -226,6 +226,8 @@ export interface CheckHealthReply {
   readonly rackRisks?: readonly RackRisk[];
   /** Left out: none is known. */
   readonly outdatedNodes?: readonly OutdatedNode[];
+  /** The number of restored topics that have not passed their check. Left out: none is known. */
+  readonly uncheckedRestores?: number;
   /** Left out: no node reports that its broker fails to start. */
   readonly failedStarts?: readonly FailedStart[];
 }
@@ -241,6 +243,7 @@ export const checkHealth = change<CheckHealthCommand, CheckHealthReply>('CheckHe
     failedDirectories: [6, repeated(failedDirectory)],
     rackRisks: [7, absentAs(undefined, wrappedList(rackRisk))],
     outdatedNodes: [8, absentAs(undefined, wrappedList(outdatedNode))],
+    uncheckedRestores: [9, absentAs(undefined, uint32)],
     failedStarts: [12, absentAs(undefined, wrappedList(failedStart))],
   },
   needs: () => [onCluster('ALTER')],

@@ -37,6 +37,8 @@ export interface KeptTopic {
   readonly brokerIds: readonly number[];
   /** A topic exists that was restored from it. */
   readonly isRestored: boolean;
+  /** The name of that topic, as long as it has not passed its check. */
+  readonly uncheckedAs?: string;
 }
 
 /** Lists the deleted topics whose files the nodes keep. */
@@ -67,6 +69,7 @@ const keptTopic = message<KeptTopic>({
   bytes: [7, uint64],
   brokerIds: [8, repeated(nodeId)],
   isRestored: [9, bool],
+  uncheckedAs: [10, absentAs(undefined, string)],
 });
 
 export const listKeptTopics = change<ListKeptTopicsCommand, ListKeptTopicsReply>('ListKeptTopics', {

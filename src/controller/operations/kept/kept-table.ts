@@ -138,9 +138,11 @@ export class KeptTable {
     return [...this.#entries.values()].filter((each) => !each.isOver && each.deletedByMs > earliestMs && isGone(each));
   }
 
-  /** Those of {@link entries} are among them, as far as a node has reported them. */
+  /** Those of {@link entries} and of the topics restored from them, as far as a node has reported them. */
   names(): readonly string[] {
-    return Array.from(this.#entries.values(), ({ topic }) => topic.name);
+    return [...this.#entries.values()]
+      .flatMap((entry) => [entry.topic, ...this.restoredFrom(entry)])
+      .map(({ name }) => name);
   }
 
   purge(entry: KeptEntry): void {
@@ -216,10 +218,15 @@ export class KeptTable {
     return staged.filter(({ topicId }) => this.#state.topics.byId(topicId) !== undefined);
   }
 
+  uncheckedRestores(now: Now): number {
+    return this.entries(now).filter((entry) => this.#uncheckedFrom(entry) !== undefined).length;
+  }
+
   describe(entry: KeptEntry, { monotonicMs, wallMs }: Now): KeptTopic {
     const { name, topicId, deletedMs, partitions } = entry.topic;
     const copies = [...entry.copies].filter(([, copy]) => copy.partitions.length > 0);
     const leftMs = entry.deletedByMs + keepMs(this.#state) - monotonicMs;
+    const unchecked = this.#uncheckedFrom(entry);
     return {
       name,
       topicId,
@@ -230,7 +237,17 @@ export class KeptTable {
       bytes: copies.reduce((sum, [, { bytes }]) => sum + bytes, 0),
       brokerIds: copies.map(([brokerId]) => brokerId).sort((a, b) => a - b),
       isRestored: this.restoredFrom(entry).length > 0,
+      ...(unchecked !== undefined && { uncheckedAs: unchecked.name }),
     };
+  }
+
+  /** A node that was down during the check still has its files. So one node that has given them up proves the check. */
+  #uncheckedFrom(entry: KeptEntry): StagedTopic | undefined {
+    if (entry.isPurged) return undefined;
+    return this.restoredFrom(entry).find(({ topicId }) => {
+      const sources = [...entry.copies.values()].filter((copy) => hasFiles(copy) && copy.staged?.topicId === topicId);
+      return sources.length > 0 && sources.every((copy) => sharesFilesWith(copy, topicId));
+    });
   }
 
   #begin(brokerId: number, { monotonicMs }: Now, random: Random): Uuid {
