@@ -15,7 +15,7 @@ import { drawPast, GROUPS, type Past } from './draw.ts';
 
 const SEED = Number(process.env.PAST_SEED ?? 1);
 const TOPICS_AT_ONCE = 150;
-const RESTORES_AT_ONCE = 6;
+const RESTORES_AT_ONCE = 4;
 const QUIET = '-Dorg.slf4j.simpleLogger.defaultLogLevel=warn';
 const RUNS =
   process.env.PAST_SHORT === '1'
@@ -103,9 +103,13 @@ describe.skipIf(kafkaProblem() !== null)('topics with a past', () => {
       }
       await take(twins, some, ({ lastSteps }) => lastSteps);
       console.info(`after the deletions, ${await cluster.disturb(dice)}`);
-      for (const few of partsOf(some, RESTORES_AT_ONCE)) outcomes.push(...(await restore(cluster, twins, few)));
-      console.info(summaryOf(outcomes));
-      expect(outcomes.filter(({ unnamed }) => unnamed.length > 0)).toEqual([]);
+      for (const few of partsOf(some, RESTORES_AT_ONCE)) {
+        const found = await restore(cluster, twins, few);
+        // A run that breaks later still reports these.
+        expect.soft(found.filter(({ unnamed }) => unnamed.length > 0)).toEqual([]);
+        outcomes.push(...found);
+        console.info(summaryOf(outcomes));
+      }
     }
     // A command that always names a gap would pass too.
     const doubted = outcomes.filter(({ past, gapCodes }) => gapCodes.some((code) => !isExpected(code, past)));
