@@ -11,8 +11,8 @@ export const FROZEN = 3;
 export class FrozenLeader {
   readonly cluster: MigratingCluster;
 
-  static async start(sessionMs: number): Promise<FrozenLeader> {
-    const lines = [RARE_SNAPSHOTS, `broker.session.timeout.ms=${sessionMs}`];
+  static async start(sessionMs: number, moreLines: readonly string[] = []): Promise<FrozenLeader> {
+    const lines = [RARE_SNAPSHOTS, `broker.session.timeout.ms=${sessionMs}`, ...moreLines];
     return new FrozenLeader(await MigratingCluster.format({ quorum: 'static', lines }));
   }
 
