@@ -22,7 +22,7 @@ const OFFSET_MARGIN = 2 ** 20;
  */
 const PRODUCER_ID_MARGIN = OFFSET_MARGIN * 1000;
 /** Number of elections that this node may have missed. */
-const EPOCH_MARGIN = 1000;
+export const EPOCH_MARGIN = 1000;
 
 /** The control records of a snapshot with which a quorum starts. From kraft.version 1 on, the voters are in the log. */
 export function firstVoters(voters: VoterSet): Pick<SnapshotHead, 'kraftVersion' | 'voters'> {

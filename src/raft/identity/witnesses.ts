@@ -5,7 +5,8 @@
  * Invariants:
  * 1. A broker gets no records while its position is not in the log. Otherwise it would join two histories.
  * 2. A leader is held back if it lacks a broker's position of its own epoch. An earlier epoch counts once the leader
- *    has committed a record. A later epoch counts once a majority has confirmed that this node still leads.
+ *    has committed a record. What the broker may have from a later leader counts once a majority has confirmed that
+ *    there is none.
  * 3. A position before the start of the log proves nothing. That covers all positions from before a restore.
  */
 import type { OffsetAndEpoch } from '../../base/ids.ts';
@@ -25,13 +26,13 @@ export type WitnessVerdict = 'admitted' | 'waits' | 'raises-suspicion';
 
 export function admitWitness(core: Core, { witness, witnessId, position, isUnserved }: Witness): WitnessVerdict {
   const { role, log, epoch } = core;
-  if (core.lostRecords !== null || core.suspectedLoss?.round === null) return 'waits';
+  if (core.lostRecords !== null || core.suspectedLoss !== null) return 'waits';
   // A leader that was set back begins the same epoch again, and soon has other records at the same positions.
   const isRepeatedEpoch = role.kind === 'leader' && isUnserved && position.epoch === epoch;
   if (!isRepeatedEpoch && !log.lacks(position)) return 'admitted';
   if (role.kind !== 'leader') return 'waits';
-  const isProven = isRepeatedEpoch || hasLost(core, position);
-  if (!isProven && (role.highWatermark === null || core.suspectedLoss?.epoch === epoch)) return 'waits';
+  const isProven = hasLost(core, position);
+  if (!isProven && role.highWatermark === null) return 'waits';
   const sharedEnd = Math.min(log.endOfEpoch(position.epoch), role.epochStartOffset, position.offset - 1);
   const range = { startOffset: Math.max(0, sharedEnd), endOffset: position.offset, epoch: position.epoch };
   const lost = { witness, witnessId, leaderId: core.options.self.id, ...range };

@@ -34,10 +34,11 @@ export class QuorateControllers implements Controllers {
   /** Each broker's copy of the metadata, which is empty after an adoption. */
   readonly #clients = new Map<Broker, LogClient>();
 
-  constructor(nodes: readonly Node[], random: Random) {
+  constructor(nodes: readonly Node[], random: Random, isDamaged: boolean) {
     this.#nodes = nodes;
     this.#random = random;
     this.#world = new FormationWorld({ ...drawPlan(random.nextUint32()), voters: 3, firstStartsMs: [0, 0, 0] });
+    this.#world.isDamaged = isDamaged;
     for (const { id, quorate } of nodes) copyDirectory(quorate, this.#diskOf(id));
     this.#startMajority();
   }

@@ -22,7 +22,7 @@ export interface RunResult {
 }
 
 /** `afterStep` may damage the files of a node, to test the invariant. */
-export function runAdoption(seed: number, afterStep: (step: Step, node: Node) => void = () => {}): RunResult {
+export function runAdoption(seed: number, afterStep?: (step: Step, node: Node) => void): RunResult {
   const random = new SeededRandom(seed, 'adoption');
   const nodes = NODE_IDS.map(newNode);
   let controllers: KafkaControllers | QuorateControllers = new KafkaControllers(nodes, random);
@@ -41,9 +41,12 @@ export function runAdoption(seed: number, afterStep: (step: Step, node: Node) =>
       const config = adoptedNode(node.id);
       if (step === 'hand back') handBackNode(node, { ...config, hasVoters: true });
       else adoptNode(node, { node: config, random, wallMs: 0, checkStopped: () => {} });
-      afterStep(step, node);
+      afterStep?.(step, node);
     }
-    controllers = step === 'hand back' ? new KafkaControllers(nodes, random) : new QuorateControllers(nodes, random);
+    controllers =
+      step === 'hand back'
+        ? new KafkaControllers(nodes, random)
+        : new QuorateControllers(nodes, random, afterStep !== undefined);
     cluster.controllers = controllers;
     // The broker without a controller may keep running, and take messages by its old metadata.
     for (const broker of cluster.brokers) {

@@ -40,6 +40,8 @@ export class FormationWorld implements NodeHost {
   /** Controllers that have logged the problem, with advice. */
   readonly reported = new Set<NodeId>();
   violation: Violation | null = null;
+  /** A test has removed records from the disks on purpose. */
+  isDamaged = false;
   readonly #clusterId: string;
   readonly #streams: RandomStreams;
   readonly #directories = new Map<NodeId, Uuid>();
@@ -166,6 +168,10 @@ export class FormationWorld implements NodeHost {
 
   mayStart(): boolean {
     return true;
+  }
+
+  mayForget(): boolean {
+    return this.isDamaged;
   }
 
   started(node: SimNode): void {

@@ -8,14 +8,14 @@ import { LOST_RECORDS_PAGE, type LostRecords, lostRecordsText } from '../../../r
 import type { Witness } from '../../../raft/identity/witnesses.ts';
 import type { Raft } from '../../../raft/raft.ts';
 import type { NodeStatus } from '../../../schema/descriptions.ts';
-import type { DriverContext } from '../context.ts';
+import { EPOCH_MARGIN } from '../../storage/base-snapshot.ts';
 import type { KafkaFetch } from '../ports.ts';
 import type { SnapshotStore } from '../snapshots/snapshot-store.ts';
 import { CutRecords } from './cut-records.ts';
 import { FileWatch, type FileWatchDependencies } from './file-watch.ts';
 import { SmallFiles, type SmallFilesDependencies } from './small-files.ts';
 
-interface OwnDependencies extends Pick<DriverContext, 'adoptedEpoch'> {
+interface OwnDependencies {
   readonly raft: Pick<Raft, 'admitWitness' | 'ledEpoch' | 'status'>;
 }
 
@@ -65,8 +65,15 @@ export class LossGuard {
     const { ledEpoch } = this.#context.raft;
     // Other controllers send no records in this protocol. They only name the leader.
     if (ledEpoch === null) return true;
-    const isUnserved = knownEpoch === ledEpoch && this.#servedEpoch !== ledEpoch;
-    if (brokerId !== null && !this.#admit({ witness: 'kafka-broker', witnessId: brokerId, position, isUnserved }))
+    const isUnserved = this.#servedEpoch !== ledEpoch;
+    // An adoption or a hand-back skips this many epochs. Records from before it may come from Kafka's controllers,
+    // which also send and keep uncommitted ones.
+    const mayBeKafkas = Math.max(knownEpoch, ledEpoch) - position.epoch >= EPOCH_MARGIN;
+    if (
+      brokerId !== null &&
+      !mayBeKafkas &&
+      !this.#admit({ witness: 'kafka-broker', witnessId: brokerId, position, isUnserved })
+    )
       return false;
     if (knownEpoch === ledEpoch) this.#servedEpoch = ledEpoch;
     return true;
@@ -86,9 +93,7 @@ export class LossGuard {
   }
 
   #admit(witness: Witness): boolean {
-    const { adoptedEpoch, raft, wake } = this.#context;
-    // Kafka's controllers have numbered their records in another way, and have also sent uncommitted ones.
-    if (witness.position.epoch <= adoptedEpoch) return true;
+    const { raft, wake } = this.#context;
     const verdict = raft.admitWitness(witness);
     if (verdict === 'raises-suspicion') wake();
     return verdict === 'admitted';
