@@ -4,6 +4,7 @@ import type { NodeId } from '../../base/ids.ts';
 import type { Core } from '../core.ts';
 import type { ReplyTo } from '../events.ts';
 import { holdBackIfSecondLeader } from '../identity/forgetting.ts';
+import { voterWithId } from '../membership/voters.ts';
 import { rejectIfStaleOrMisdirected } from '../message-checks.ts';
 import type { BeginQuorumEpochRequest, EndQuorumEpochRequest } from '../messages.ts';
 import { because } from '../role-change-reason.ts';
@@ -12,7 +13,9 @@ import { learnLeader } from '../transitions.ts';
 export function handleBeginQuorumEpoch(core: Core, replyTo: ReplyTo, request: BeginQuorumEpochRequest): void {
   if (rejectIfStaleOrMisdirected(core, replyTo, request, request.voter)) return;
   const { epoch, replica, leaderEndpoints } = request;
-  holdBackIfSecondLeader(core, request);
+  // A leader on another directory belongs to a cluster that was formed again.
+  if (voterWithId(core.voters, replica.id)?.directoryId === replica.directoryId)
+    holdBackIfSecondLeader(core, epoch, replica.id);
   learnLeader(core, epoch, replica.id, leaderEndpoints, 'the leader announced itself');
   const { role } = core;
   // The leader's own endpoints are the newest; those known before may be from before it moved.

@@ -3,6 +3,7 @@
  * more than a hint.
  */
 import type { Core } from '../core.ts';
+import { holdBackIfSecondLeader } from '../identity/forgetting.ts';
 import { committedVoters } from '../identity/formed-apart.ts';
 import { peerAddressOf } from '../membership/voters.ts';
 import { processResponseHead } from '../message-checks.ts';
@@ -39,6 +40,9 @@ export function nextDiscoveryMs(core: Core, role: Unattached): number {
 
 /** Reads only what the response says about the leader. Its records come again with the first real fetch. */
 export function onDiscoveryResponse(core: Core, role: Unattached, response: FetchResponse): void {
+  // The leader of a cluster that was formed again would have rejected the fetch.
+  if (response.error === 'NONE' && response.leader !== null && committedVoters(core).length > 0)
+    holdBackIfSecondLeader(core, response.epoch, response.leader.id);
   processResponseHead(core, response);
   if (core.role === role) onDiscoveryFailed(core, role);
 }

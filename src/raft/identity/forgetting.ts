@@ -12,8 +12,7 @@
  */
 import { type Epoch, type Offset, ZERO_EPOCH } from '../../base/ids.ts';
 import type { Core } from '../core.ts';
-import { voterWithId } from '../membership/voters.ts';
-import type { BeginQuorumEpochRequest, FetchRequest } from '../messages.ts';
+import type { FetchRequest } from '../messages.ts';
 import type { ReplicaProgress } from '../replication/replica-progress.ts';
 import { because } from '../role-change-reason.ts';
 import { enterUnattached } from '../transitions.ts';
@@ -35,11 +34,10 @@ export function holdBackFrom(core: Core, leaderId: number, startOffset: number):
 }
 
 /** An epoch has two leaders only if a voter has forgotten its vote. The second lacks what the first has written. */
-export function holdBackIfSecondLeader(core: Core, { epoch, replica }: BeginQuorumEpochRequest): void {
+export function holdBackIfSecondLeader(core: Core, epoch: Epoch, leaderId: number): void {
   const { log, quorumState } = core;
-  const isSecond = epoch === core.epoch && (quorumState.leaderId ?? replica.id) !== replica.id;
-  if (isSecond && voterWithId(core.voters, replica.id)?.directoryId === replica.directoryId)
-    holdBackFrom(core, replica.id, log.endOfEpoch((epoch - 1) as Epoch));
+  if (epoch === core.epoch && (quorumState.leaderId ?? leaderId) !== leaderId)
+    holdBackFrom(core, leaderId, log.endOfEpoch((epoch - 1) as Epoch));
 }
 
 /** The end of the records in this node's log that it knows to be committed. */

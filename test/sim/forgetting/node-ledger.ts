@@ -78,6 +78,7 @@ export class NodeLedger {
 
   noteVanished(): void {
     this.hasLostFiles = true;
+    if (!this.#node.isUp) this.#held = null;
     this.#awaitedCopy = null;
   }
 }

@@ -421,6 +421,9 @@ export function kafkaConnection(timeline: Timeline, { process, service }: Served
       };
     },
   };
-  const admitPosition = service instanceof Driver ? service.losses.admitKafkaFetch.bind(service.losses) : undefined;
-  return new ServedConnection(service, turns, release, undefined, CACHE_BYTES, { admitPosition });
+  if (!(service instanceof Driver)) return new ServedConnection(service, turns, release, undefined, CACHE_BYTES);
+  return new ServedConnection(service, turns, release, undefined, CACHE_BYTES, {
+    admitPosition: (fetch) => service.losses.admitKafkaFetch(fetch),
+    noteEpoch: (epoch) => service.noteEpoch(epoch),
+  });
 }
