@@ -34,9 +34,9 @@ function message(lost: LostRecords, cure: string): string {
   return `${lostRecordsText(lost)}: a disk was set back, or has lost files. ${cure}. See ${LOST_RECORDS_PAGE}`;
 }
 
-function repair({ witnessId, startOffset }: LostRecords): string {
+function repair({ witnessId }: LostRecords): string {
   return (
-    `On node ${witnessId}, \`quorate log dump -c FILE --from ${startOffset}\` shows the changes that you must repeat. ` +
+    `On node ${witnessId}, \`quorate log dump -c FILE\` shows its records: repeat the changes that the cluster lacks. ` +
     'Then stop that node, run `quorate storage repair -c FILE --yes`, which keeps the old files, and start it. ' +
     'When `quorate quorum describe -c FILE --replication` shows it as an observer without lag, ' +
     `run \`quorate quorum replace-controller -c FILE --controller-id ${witnessId}\``
