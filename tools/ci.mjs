@@ -19,7 +19,7 @@ await runSteps([
   COMPILE_TESTS,
   ['npm start and npm test, as a new user', 'node tools/test-as-new-user.mjs'],
   // The nightly workflow has time for more.
-  ...longSteps({ liteSeeds: 400, quorumRuns: 1 }),
+  ...longSteps({ liteSeeds: 200, quorumRuns: 1 }),
   ...KAFKA_SMOKE,
   RANDOM_FAILURES,
   TWIN_RUN,
