@@ -26,7 +26,12 @@ describe.skipIf(problem !== null)('real Kafka brokers on three controllers', () 
     const kafka = new Kafka({ brokers: cluster.bootstrap.split(','), logLevel: logLevel.NOTHING });
     const admin = kafka.admin();
     await admin.connect();
-    await admin.createTopics({ topics: [{ topic: 'orders', numPartitions: 3, replicationFactor: 2 }] });
+    // The library's own wait for leaders fails if the broker has not learned of the topic yet.
+    const create = async (topic: string, numPartitions: number): Promise<void> => {
+      await admin.createTopics({ topics: [{ topic, numPartitions, replicationFactor: 2 }], waitForLeaders: false });
+      await until(async () => (await admin.listTopics()).includes(topic), `the topic ${topic}`);
+    };
+    await create('orders', 3);
 
     const sent = Array.from({ length: 30 }, (_, index) => `order ${index}`);
     const producer = kafka.producer({ idempotent: true, maxInFlightRequests: 1 });
@@ -35,7 +40,7 @@ describe.skipIf(problem !== null)('real Kafka brokers on three controllers', () 
 
     const leader = await cluster.activeController();
     await cluster.kill(`controller-${leader}`);
-    await admin.createTopics({ topics: [{ topic: 'after', numPartitions: 1, replicationFactor: 2 }] });
+    await create('after', 1);
     await producer.send({ topic: 'orders', messages: sent.slice(15).map((value) => ({ value })) });
     cluster.startController(leader);
 
