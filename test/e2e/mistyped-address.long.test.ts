@@ -43,7 +43,11 @@ async function untilQuorumAt(ports: readonly number[]): Promise<void> {
 }
 
 async function leaderAt(ports: readonly number[]): Promise<number> {
-  const admin = AdminClient.connect({ bootstrap: ports.map(addressOf), timeoutMs: TIMEOUT_MS });
+  const admin = AdminClient.connect({
+    bootstrap: ports.map(addressOf),
+    timeoutMs: TIMEOUT_MS,
+    unreachableAfterMs: TIMEOUT_MS,
+  });
   const { leaderId } = await admin.describeQuorum().finally(() => admin.close());
   return Number(leaderId);
 }
