@@ -5,6 +5,8 @@ import { DELETED_TOPIC, TOPIC } from './marked-cluster.ts';
 
 /** These run nodes of their own, change the files of a stopped node, or need Kubernetes. They ask no cluster. */
 const NOT_RUN = /^(dev|server|controller|shadow|check-broker|kubernetes .*|certs .*|snapshot (import|export|restore))$/;
+/** These read a node's files, although they accept the options of a connection as nearly all commands do. */
+const LOCAL = /^(adopt|ready|quorum recover|(storage|config|log) .*)$/;
 const ON_TOPIC = `--topic ${TOPIC}`;
 /** OUT stands for a file that the command writes. */
 const ARGUMENTS: Readonly<Record<string, readonly string[]>> = {
@@ -24,7 +26,7 @@ const ARGUMENTS: Readonly<Record<string, readonly string[]>> = {
   complete: ['topics describe'],
   completion: ['bash'],
   'configs alter': [
-    `${ON_TOPIC} --delete-config retention.ms`,
+    `${ON_TOPIC} --delete-config retention.ms,app.db.password`,
     '--broker-defaults --add-config com.example.sink=other',
     '--broker 1 --delete-config listener.name.other.ssl.key.password',
   ],
@@ -40,7 +42,7 @@ const ARGUMENTS: Readonly<Record<string, readonly string[]>> = {
   'metadata shell': ['find /', `cat /image/configs/TOPIC:${TOPIC} /image/configs/BROKER:1`],
   'partitions elect': ['--type preferred --all'],
   'partitions explain': [`${TOPIC}-0`],
-  'partitions give-up': [`${TOPIC}-0 --broker 3`],
+  'partitions give-up': [`${TOPIC}-0`, '--broker 3'],
   'partitions reassign cancel': ['--all'],
   'partitions reassign execute': ['--reassignment-json-file PLAN'],
   'partitions reassign generate': [`${ON_TOPIC} --broker-list 1,2`],
@@ -66,8 +68,8 @@ const ARGUMENTS: Readonly<Record<string, readonly string[]>> = {
 
 export interface CommandLine {
   readonly words: readonly string[];
-  /** False: it reads a node's files, so only the owner of those can run it. */
-  readonly asksCluster: boolean;
+  /** Only the owner of a node's files can read those. */
+  readonly reads: 'cluster' | 'files' | 'nothing';
 }
 
 export async function commandLines(): Promise<readonly CommandLine[]> {
@@ -78,8 +80,12 @@ function linesOf(command: CommandUnknownOpts, path: readonly string[]): readonly
   if (command.commands.length > 0) return command.commands.flatMap((child) => linesOf(child, [...path, child.name()]));
   if (NOT_RUN.test(path.join(' '))) return [];
   const has = (flag: string): boolean => command.options.some(({ long }) => long === flag);
+  const source = LOCAL.test(path.join(' ')) ? 'files' : 'cluster';
+  const reads = has('--config') ? source : 'nothing';
+  // JSON has all that the text has.
+  const common = reads === 'nothing' ? [] : ['--timeout', '3', '-o', 'json'];
   return (ARGUMENTS[path.join(' ')] ?? ['']).map((text) => {
     const dryRun = has('--dry-run') && text !== '--status' ? ['--dry-run'] : [];
-    return { words: [...path, ...text.split(' ').filter(Boolean), ...dryRun], asksCluster: has('--bootstrap-server') };
+    return { words: [...path, ...text.split(' ').filter(Boolean), ...dryRun, ...common], reads };
   });
 }

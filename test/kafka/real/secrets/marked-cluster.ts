@@ -2,9 +2,14 @@
 import { appendFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { must } from '../../../../src/base/assert.ts';
+import { succeeded } from '../../../../src/base/error.ts';
+import { AdminClient } from '../../../../src/client/admin-client.ts';
+import { registration, topic } from '../../../controller/requests.ts';
+import { Program } from '../../../e2e/program.ts';
 import { until } from '../../../e2e/until.ts';
+import { heartbeatCommand } from '../../../fixtures/records.ts';
 import { UndoCluster } from '../kept-topics/undo-cluster.ts';
-import { MigratingCluster, STEP_MS } from '../migrating-cluster.ts';
+import { CLUSTER_ID, MigratingCluster, STEP_MS } from '../migrating-cluster.ts';
 
 /** Kafka sends these to nobody. */
 export const IN_FILES = 'MARKinFile';
@@ -43,10 +48,20 @@ const LINES = [
   ),
   'authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer',
   `super.users=User:${SUPER_USER}`,
+  // The frozen broker must stay sick for the whole sweep.
+  'quorate.sickBrokers.endAfterMs=3600000',
   `ssl.key.password=${IN_FILES}-key`,
   `delegation.token.secret.key=${IN_FILES}-tokens`,
   `com.example.audit.sink=${IN_FILES}-plug-in`,
   `com.example.audit.url=https://audit:${IN_FILES}-url@localhost/events`,
+];
+
+const TOPIC_CONFIGS = [
+  { name: 'app.db.password', value: `${IN_METADATA}-topic-password` },
+  { name: 'app.source', value: `https://u:${IN_METADATA}-topic-url@db/` },
+  { name: 'retention.ms', value: '86400000' },
+  // The brokers that take the topic over are in no ISR.
+  { name: 'unclean.leader.election.enable', value: 'true' },
 ];
 
 /** Kafka's handler quotes this URL in its exception, and connects to nothing. */
@@ -78,17 +93,22 @@ export class MarkedCluster extends UndoCluster {
     return this.nodes.quorate(...line.split(' '), ...this.as(SUPER_USER));
   }
 
+  connect(user: User, timeoutMs: number): AdminClient {
+    const sasl = user === null ? {} : { sasl: { mechanism: 'PLAIN', name: user, password: passwordOf(user) } as const };
+    return AdminClient.connect({ bootstrap: this.nodes.controllers.split(','), timeoutMs, ...sasl });
+  }
+
   async startAndPlant(): Promise<void> {
+    await this.#createMarkedTopics();
     for (const id of this.nodes.ids) this.nodes.launchQuorate(id);
     await this.untilReady();
     for (const [user, [onCluster, onTopics]] of Object.entries(RIGHTS)) {
       await this.#allow(user, '--cluster', onCluster);
       await this.#allow(user, '--topic * --group *', onTopics);
     }
-    // With Kafka's brokers, no config of a topic can hold a secret.
-    const configs = '--config retention.ms=86400000';
-    for (const topic of [TOPIC, DELETED_TOPIC])
-      await this.run(`topics create --topic ${topic} --replica-assignment 1:2 ${configs}`);
+    const isWhole = async (): Promise<boolean> =>
+      (await this.run('topics describe --under-replicated-partitions')).trim() === '';
+    await until(isWhole, "Kafka's brokers to take the topics over", STEP_MS);
     await this.run(`topics delete --topic ${DELETED_TOPIC} --yes`);
     const ofPlugin = `com.example.sink=${IN_METADATA}-plug-in,com.example.url=https://u:${IN_METADATA}-url@db/`;
     await this.run(`configs alter --broker-defaults --add-config ${ofPlugin} --yes`);
@@ -99,7 +119,6 @@ export class MarkedCluster extends UndoCluster {
   /** Broker 3 is sick, and both a move and a restart wait for it. */
   async beginIncident(): Promise<void> {
     const { nodes } = this;
-    await this.run('configs alter --broker-defaults --add-config quorate.sickBrokers.reportOnly=true --yes');
     await this.run('topics create --topic log-web --replica-assignment 3:1:2,1:2:3 --config min.insync.replicas=2');
     const started = must(nodes.log(3).match(/.*"kafka-broker-started".*/), 'the broker has started')[0];
     process.kill(JSON.parse(started).pid, 'SIGSTOP');
@@ -113,6 +132,31 @@ export class MarkedCluster extends UndoCluster {
     const before = this.nodes.log(3).length;
     this.nodes.launchQuorate(3);
     await until(() => this.nodes.log(3).includes('"kafka-broker-ended"', before), 'the broker to fail', STEP_MS);
+  }
+
+  /** With Kafka's brokers, no new config of a topic can hold a secret. So the topics begin on native brokers. */
+  async #createMarkedTopics(): Promise<void> {
+    const { nodes } = this;
+    const controllers = nodes.ids.map((id) => Program.quorate(['controller', nodes.file(id)]));
+    const admin = this.connect(SUPER_USER, STEP_MS);
+    try {
+      for (const controller of controllers) await controller.prints(/controller-started/, STEP_MS);
+      for (const brokerId of [1, 2]) {
+        const port = Number(nodes.address(brokerId, 'broker').split(':')[1]);
+        const listeners = [{ name: 'PLAINTEXT', host: '127.0.0.1', port, securityProtocol: 'SASL_PLAINTEXT' } as const];
+        const { brokerEpoch } = await admin.execute(registration(brokerId, { clusterId: CLUSTER_ID, listeners }));
+        await admin.execute(heartbeatCommand({ brokerId, brokerEpoch, metadataEndOffset: brokerEpoch + 1 }));
+      }
+      const fields = { assignments: [{ partition: 0, replicas: [1, 2] }], configs: TOPIC_CONFIGS };
+      const topics = [TOPIC, DELETED_TOPIC].map((name) => topic(name, fields));
+      const created = await admin.execute({ kind: 'CreateTopics', topics, validateOnly: false });
+      for (const { result } of created.topics) succeeded(result);
+      for (const brokerId of [1, 2]) await admin.execute({ kind: 'UnregisterBroker', brokerId });
+    } finally {
+      await admin.close();
+      for (const controller of controllers) controller.signal('SIGTERM');
+      await Promise.all(controllers.map(({ ended }) => ended));
+    }
   }
 
   async #allow(user: string, resources: string, operations: readonly string[]): Promise<void> {

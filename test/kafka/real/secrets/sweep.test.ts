@@ -9,7 +9,6 @@ import { inspect } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { SeededRandom } from '../../../../src/base/random.ts';
 import { ZERO_UUID } from '../../../../src/base/uuid.ts';
-import { AdminClient } from '../../../../src/client/admin-client.ts';
 import { kafkaProblem } from '../../../../src/jvm/kafka-release.ts';
 import { MetadataState } from '../../../../src/metadata/metadata-state.ts';
 import { COMMANDS, type Command } from '../../../../src/schema/commands/commands.ts';
@@ -31,8 +30,8 @@ import {
 } from './marked-cluster.ts';
 
 const TIMEOUT = { timeout: 1_200_000 };
-/** Some commands and routes go on until they are stopped. */
-const LISTEN_MS = 6_000;
+/** `watch` goes on until it is stopped. Any other command must end by itself, or it would not be swept. */
+const WATCH_MS = 15_000;
 const USAGE_ERROR = 2;
 const MARK = /.{0,80}MARKin(File|Metadata).{0,40}/g;
 
@@ -46,6 +45,7 @@ describe.skipIf(kafkaProblem() !== null)('no secret reaches a user who could not
   let cluster: MarkedCluster;
   let restart: Program | undefined;
   const plan = (): string => join(cluster.nodes.dir, 'plan.json');
+  const outFile = (user: User): string => join(cluster.nodes.dir, `out-of-${user}.tar.gz`);
 
   beforeAll(async () => {
     cluster = await MarkedCluster.format();
@@ -63,10 +63,10 @@ describe.skipIf(kafkaProblem() !== null)('no secret reaches a user who could not
 
   /** Returns the exit code, and all that the command has printed or written. */
   async function outputOf(words: readonly string[], user: User): Promise<readonly [number | null, string]> {
-    const out = join(cluster.nodes.dir, `out-of-${user}.tar.gz`);
+    const out = outFile(user);
     const args = words.map((word) => ({ OUT: out, PLAN: plan() })[word] ?? word);
     const program = Program.quorate(args, { wrapper: ['env', `KAFKA_HOME=${cluster.nodes.environment.KAFKA_HOME}`] });
-    const timer = setTimeout(() => program.signal('SIGINT'), words.includes('OUT') ? 10 * LISTEN_MS : LISTEN_MS);
+    const timer = words[0] === 'watch' ? setTimeout(() => program.signal('SIGINT'), WATCH_MS) : undefined;
     const { code } = await program.ended;
     clearTimeout(timer);
     const isArchive = words.includes('--archive');
@@ -103,13 +103,24 @@ describe.skipIf(kafkaProblem() !== null)('no secret reaches a user who could not
     return Buffer.from((await reader?.read().finally(() => reader.cancel()))?.value ?? []).toString();
   }
 
+  test("and the search finds the marks in a node's file and in a backup", TIMEOUT, async () => {
+    expect(leaks(SUPER_USER, 'the file', readFileSync(cluster.nodes.file(1), 'utf8'))).toHaveLength(1);
+    const [, backup] = await outputOf(['snapshot', 'save', 'OUT', ...cluster.as(SUPER_USER)], SUPER_USER);
+    rmSync(outFile(SUPER_USER));
+    expect(leaks('viewer', 'the backup', backup)).toHaveLength(1);
+    for (const place of ['topic-password', 'topic-url', 'plug-in', 'url', 'key'])
+      expect(backup).toContain(`${IN_METADATA}-${place}`);
+  });
+
   test('by a route or a page of the console', TIMEOUT, async () => {
     expect(await ask(1, 'viewer', '/api/settings/brokers/1')).toContain('com.example.sink');
+    expect(await ask(1, 'viewer', `/api/settings/topics/${TOPIC}`)).toContain('app.db.password');
     expect(await routeLeaks([1, 2, 3])).toEqual([]);
     for (const user of USERS)
       for (const [resourceType, resourceName, name] of [
         ['BROKER', '1', 'listener.name.other.ssl.key.password'],
         ['BROKER', '1', 'com.example.sink'],
+        ['TOPIC', TOPIC, 'app.db.password'],
       ]) {
         const change = { kind: 'set-setting', resourceType, resourceName, name, value: 'other', dryRun: true };
         expect(leaks(user, `a change of ${name}`, await ask(1, user, '/api/changes', change))).toEqual([]);
@@ -118,13 +129,12 @@ describe.skipIf(kafkaProblem() !== null)('no secret reaches a user who could not
 
   test('by a command', TIMEOUT, async () => {
     const [found, misused, withStoredMarks]: [string[], string[], string[]] = [[], [], []];
-    for (const { words, asksCluster } of await commandLines())
+    for (const { words, reads } of await commandLines())
       await Promise.all(
-        (asksCluster ? USERS : ([SUPER_USER] as const)).map(async (user) => {
-          const isLocal = !asksCluster || (user === SUPER_USER && words[0] === 'doctor');
+        (reads === 'cluster' ? USERS : ([SUPER_USER] as const)).map(async (user) => {
+          const isLocal = reads === 'files' || (user === SUPER_USER && words[0] === 'doctor');
           const where = isLocal ? ['-c', cluster.nodes.file(1)] : cluster.as(user);
-          // JSON has all that the text has.
-          const [code, text] = await outputOf([...words, ...where, '--timeout', '3', '-o', 'json'], user);
+          const [code, text] = await outputOf(reads === 'nothing' ? words : [...words, ...where], user);
           found.push(...leaks(user, words.join(' '), text));
           if (user === SUPER_USER && code === USAGE_ERROR) misused.push(`${words.join(' ')}: ${text}`);
           if (text.includes(IN_METADATA)) withStoredMarks.push(words.slice(0, 2).join(' '));
@@ -134,8 +144,9 @@ describe.skipIf(kafkaProblem() !== null)('no secret reaches a user who could not
       found: [],
       misused: [],
     });
-    // A backup needs the secrets. It also shows that the search finds a mark.
+    // A backup needs the secrets.
     expect([...new Set(withStoredMarks)]).toEqual(['snapshot save', 'snapshot status']);
+    expect(JSON.parse(await cluster.run('brokers describe 3 --json')), 'it is still sick').toHaveProperty('sickness');
   });
 
   test('by the exception of a broker that cannot start', TIMEOUT, async () => {
@@ -158,9 +169,7 @@ describe.skipIf(kafkaProblem() !== null)('no secret reaches a user who could not
     };
     const found: string[] = [];
     for (const user of USERS) {
-      const sasl =
-        user === null ? {} : { sasl: { mechanism: 'PLAIN', name: user, password: passwordOf(user) } as const };
-      const admin = AdminClient.connect({ bootstrap: cluster.nodes.controllers.split(','), timeoutMs: 3_000, ...sasl });
+      const admin = cluster.connect(user, 3_000);
       // The topics must stay for the next users.
       const kinds = (Object.keys(COMMANDS) as Command['kind'][]).filter((kind) => kind !== 'DeleteTopics');
       for (const kind of kinds.flatMap((each) => (COMMANDS[each].isQuery ? [each, each, each, each] : [each]))) {
