@@ -116,10 +116,15 @@ function usableLogs(old: DeletedPartition, held: readonly HeldLog[]): readonly H
   return sound.length > 0 ? sound : all.slice(0, 1);
 }
 
-/** The followers learn the start from the leader, so none starts later than it does. */
+/**
+ * The leader's files alone are not enough: a broker that has made its cache again has forgotten the start. A follower
+ * counts only if it doubts its own start, because it may have removed more segments than the leader.
+ */
 function latestStartOf({ leader }: DeletedPartition, logs: readonly HeldLog[]): number {
-  const ofLeader = logs.filter(({ brokerId }) => brokerId === leader);
-  return Math.max(...(ofLeader.length > 0 ? ofLeader : logs).map(({ latestStartOffset = 0 }) => latestStartOffset));
+  const hasLeader = logs.some(({ brokerId }) => brokerId === leader);
+  const counts = ({ brokerId, startOffset, latestStartOffset = 0 }: HeldLog): boolean =>
+    !hasLeader || brokerId === leader || latestStartOffset > startOffset;
+  return Math.max(...logs.filter(counts).map(({ latestStartOffset = 0 }) => latestStartOffset));
 }
 
 /** Invariant 7. A replica that was being added takes the place of an old one only if no old one can lead. */

@@ -52,7 +52,8 @@ test('starts where DeleteRecords has put any replica that was in sync', () => {
 });
 
 test("does not cut off the leader's messages because a follower has removed more segments", () => {
-  expect(plan({ 1: {}, 2: { startOffset: 4, firstOffset: 4 } })).toMatchObject({ isr: [1], first: { startOffset: 0 } });
+  const planned = plan({ 1: {}, 2: { startOffset: 4, firstOffset: 4 } });
+  expect(planned).toMatchObject({ isr: [1], first: { startOffset: 0 }, shortfalls: [] });
 });
 
 test('lets at most one replica copy the rest of a segment, and none if one begins at the start', () => {
@@ -79,8 +80,9 @@ test('keeps a replica out of the ISR that would write other markers', () => {
   expect(plan({ 1: OPEN, 2: {}, 3: OPEN }).isr).toEqual([1, 3]);
 });
 
-test("keeps the messages before a follower's first cached epoch", () => {
-  expect(plan({ 1: {}, 2: { latestStartOffset: 9 } })).toMatchObject({ first: { startOffset: 0 }, shortfalls: [] });
+test("keeps the messages before a follower's first cached epoch, and says that they may have been deleted", () => {
+  const withLeader = plan({ 1: {}, 2: { latestStartOffset: 9 } });
+  expect(withLeader).toMatchObject({ first: { startOffset: 0 }, latestStartOffset: 9, shortfalls: ['unknown-start'] });
   const alone = plan({ 2: { latestStartOffset: 9 } });
   expect(alone).toMatchObject({ first: { startOffset: 0 }, shortfalls: ['no-leader-log', 'unknown-start'] });
 });

@@ -24,11 +24,14 @@ const JVM = [
 ];
 const HOUR_MS = 3_600_000;
 const CLOCK_ERRORS_MS = [0, 45_000, -90_000, 8 * HOUR_MS, -8 * HOUR_MS];
+const EPOCH_CACHE = /leader-epoch-checkpoint$/;
 /** A broker can do without each of them. */
-const CACHE_FILES = [/leader-epoch-checkpoint$/, /\.(index|timeindex)$/, /\.snapshot$/];
+const CACHE_FILES = [EPOCH_CACHE, /\.(index|timeindex)$/, /\.snapshot$/];
 
 export class AgedCluster extends UndoCluster {
   readonly #home = join(this.nodes.dir, 'later-kafka');
+  /** The topics of which a replica has lost its cache of leader epochs. */
+  readonly withoutEpochs = new Set<string>();
 
   static async startOnKafka(): Promise<AgedCluster> {
     return new AgedCluster(await MigratingCluster.start({ ...SHAPE, version: OLD_RELEASE }));
@@ -69,8 +72,11 @@ export class AgedCluster extends UndoCluster {
     const [signal, caches] = [dice.pick(['SIGKILL', 'SIGTERM'] as const), dice.some(CACHE_FILES, dice.between(0, 3))];
     await this.nodes.stop(id, signal);
     for (const dir of this.dirsOf(id))
-      for (const file of readdirSync(dir, { recursive: true, encoding: 'utf8' }))
-        if (file.startsWith('past-') && caches.some((pattern) => pattern.test(file))) rmSync(join(dir, file));
+      for (const file of readdirSync(dir, { recursive: true, encoding: 'utf8' })) {
+        if (!file.startsWith('past-') || !caches.some((pattern) => pattern.test(file))) continue;
+        rmSync(join(dir, file));
+        if (EPOCH_CACHE.test(file)) this.withoutEpochs.add(file.replace(/-\d+[./].*/, ''));
+      }
     this.#launch(id, clockMs);
     await this.#untilWhole();
     return `node ${id}: ${signal}, removed [${caches.join(' ')}], clock ${clockMs / 1000} s`;

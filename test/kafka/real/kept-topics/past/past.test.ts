@@ -71,10 +71,11 @@ interface Outcome {
   readonly unnamed: readonly string[];
 }
 
-/** Whether a broker has written down a recent DeleteRecords depends on the second. */
-function isExpected(code: string, { rounds, lastSteps }: Past): boolean {
+/** Whether a broker has written down a recent DeleteRecords depends on the second. A lost cache looks the same. */
+function isExpected(code: string, { name, rounds, lastSteps }: Past, cluster: AgedCluster): boolean {
   const deletesRecords = [...rounds.flat(), ...lastSteps].some((step) => step.startsWith('delete-records'));
-  return code.startsWith('dropped-config:') || (code.startsWith('unknown-start:') && deletesRecords);
+  if (code.startsWith('unknown-start:')) return deletesRecords || cluster.withoutEpochs.has(name);
+  return code.startsWith('dropped-config:');
 }
 
 function summaryOf(outcomes: readonly Outcome[]): string {
@@ -112,7 +113,7 @@ describe.skipIf(kafkaProblem() !== null)('topics with a past', () => {
       }
     }
     // A command that always names a gap would pass too.
-    const doubted = outcomes.filter(({ past, gapCodes }) => gapCodes.some((code) => !isExpected(code, past)));
+    const doubted = outcomes.filter(({ past, gapCodes }) => gapCodes.some((code) => !isExpected(code, past, cluster)));
     expect(doubted.length).toBeLessThan(topics / 3);
   });
 });
