@@ -9,60 +9,114 @@ import { CombinedNodes } from './combined-nodes.ts';
 import { readMessages, writeMessages } from './messages.ts';
 
 const WAIT_MS = 240_000;
+const TIMEOUT = { timeout: 900_000 };
 
-test.for([1, 3])(
-  '%i combined nodes lose no message when their controllers forget',
-  { timeout: 900_000 },
-  async (count) => {
+class ForgettingNodes {
+  readonly nodes: CombinedNodes;
+  readonly config: string;
+
+  private constructor(nodes: CombinedNodes) {
+    this.nodes = nodes;
+    this.config = nodes.file(1);
+  }
+
+  static async start(count: number): Promise<ForgettingNodes> {
     const factors = ['offsets.topic', 'transaction.state.log'].map((topic) => `${topic}.replication.factor=${count}`);
     const nodes = await CombinedNodes.create(() => factors, count);
-    const { ids, brokers } = nodes;
     onTestFinished(async ({ task }) => {
-      if (task.result?.state === 'fail') for (const id of ids) console.error(nodes.log(id).slice(-6_000));
+      if (task.result?.state === 'fail') for (const id of nodes.ids) console.error(nodes.log(id).slice(-6_000));
       await nodes.destroy();
     });
-    const config = nodes.file(1);
-    const logDir = (id: number): string => join(nodes.dir, `node-${id}`, 'kraft-combined-logs');
-    const controllerDir = (id: number): string => join(logDir(id), '__cluster_metadata-1');
-    const startAll = (): void => {
-      for (const id of ids) nodes.startByQuorate(id);
-    };
-    const awaitEvent = (event: string): Promise<void> =>
-      until(() => ids.every((id) => nodes.log(id).includes(`"${event}"`)), event, WAIT_MS);
-    const write = async (topic: string): Promise<string[]> => {
-      await quorate('topics', 'create', '-c', config, '--topic', topic, '--replication-factor', `${count}`);
-      const values = Array.from({ length: 100 }, (_, index) => `${topic}-${index}`);
-      await writeMessages(brokers, topic, values);
-      return values;
-    };
     await nodes.formatByKafka((await quorate('storage', 'random-uuid')).trim());
-    await Promise.all(ids.map((id) => nodes.adopt(id)));
-    startAll();
-    await awaitEvent('kafka-broker-ready');
-    const early = await write('early');
+    await Promise.all(nodes.ids.map((id) => nodes.adopt(id)));
+    const cluster = new ForgettingNodes(nodes);
+    cluster.launch(nodes.ids);
+    await cluster.awaitEvent('kafka-broker-ready');
+    return cluster;
+  }
 
-    for (const log of ids.map((id) => join(controllerDir(id), '__cluster_metadata-0')))
-      for (const name of readdirSync(log)) if (name.endsWith('.log')) rmSync(join(log, name));
-    await awaitEvent('files-written-again');
+  logDir(id: number): string {
+    return join(this.nodes.dir, `node-${id}`, 'kraft-combined-logs');
+  }
+
+  controllerDir(id: number): string {
+    return join(this.logDir(id), '__cluster_metadata-1');
+  }
+
+  launch(ids: readonly number[]): void {
+    for (const id of ids) this.nodes.startByQuorate(id);
+  }
+
+  async stop(ids: readonly number[], signal: 'SIGTERM' | 'SIGKILL'): Promise<void> {
+    await Promise.all(ids.map((id) => this.nodes.stop(id, signal)));
+  }
+
+  awaitEvent(event: string): Promise<void> {
+    return until(() => this.nodes.ids.every((id) => this.nodes.log(id).includes(`"${event}"`)), event, WAIT_MS);
+  }
+
+  awaitHealthy(): Promise<void> {
+    return until(() => awaitHealthy(this.config, 30).then(() => true), 'a healthy cluster', WAIT_MS);
+  }
+
+  async write(topic: string, replicas = this.nodes.ids.length): Promise<string[]> {
+    await quorate('topics', 'create', '-c', this.config, '--topic', topic, '--replication-factor', `${replicas}`);
+    const values = Array.from({ length: 100 }, (_, index) => `${topic}-${index}`);
+    await writeMessages(this.nodes.brokers, topic, values);
+    return values;
+  }
+
+  /** Copies a directory of a node. Returns the function that sets it back. */
+  snapshot(id: number, dir: string): () => void {
+    const copy = join(this.nodes.dir, `snapshot-${id}`);
     // Names are copied in any order, so a mark could be newer than the log. A snapshot of a machine has no such gap.
-    const filter = (path: string): boolean => !path.endsWith('committed-offset');
-    for (const id of ids) cpSync(controllerDir(id), join(nodes.dir, `snapshot-${id}`), { recursive: true, filter });
-    const late = await write('late');
-    await Promise.all(ids.map((id) => nodes.stop(id, 'SIGKILL')));
-    for (const id of ids) {
-      rmSync(controllerDir(id), { recursive: true });
-      renameSync(join(nodes.dir, `snapshot-${id}`), controllerDir(id));
-    }
-    startAll();
+    cpSync(dir, copy, { recursive: true, filter: (path) => !path.endsWith('committed-offset') });
+    return () => {
+      rmSync(dir, { recursive: true });
+      renameSync(copy, dir);
+    };
+  }
 
-    const message = await awaitProblem(config, 'records-lost', '--from-brokers', WAIT_MS);
+  async restoreAsAdvised(): Promise<void> {
+    const { ids, dir } = this.nodes;
+    const message = await awaitProblem(this.config, 'records-lost', '--from-brokers', WAIT_MS);
     console.info(message);
-    await Promise.all(ids.map((id) => nodes.stop(id, 'SIGTERM')));
-    for (const id of ids) renameSync(controllerDir(id), join(nodes.dir, `moved-${id}`));
+    await this.stop(ids, 'SIGTERM');
+    for (const id of ids) renameSync(this.controllerDir(id), join(dir, `moved-${id}`));
+    const copies = ids.map((id) => this.logDir(id));
     for (const id of ids)
-      await runAdvised(message, 'snapshot restore', { FILE: [nodes.file(id)], 'DIR…': ids.map(logDir) });
-    startAll();
-    await until(() => awaitHealthy(config, 30).then(() => true), 'a healthy cluster', WAIT_MS);
-    expect(await readMessages(brokers, ['early', 'late'])).toEqual(new Set([...early, ...late]));
-  },
-);
+      await runAdvised(message, 'snapshot restore', { FILE: [this.nodes.file(id)], 'DIR…': copies });
+    this.launch(ids);
+    await this.awaitHealthy();
+  }
+}
+
+test.for([1, 3])('%i combined nodes lose no message when their controllers forget', TIMEOUT, async (count) => {
+  const cluster = await ForgettingNodes.start(count);
+  const { ids, brokers } = cluster.nodes;
+  const early = await cluster.write('early');
+  for (const log of ids.map((id) => join(cluster.controllerDir(id), '__cluster_metadata-0')))
+    for (const name of readdirSync(log)) if (name.endsWith('.log')) rmSync(join(log, name));
+  await cluster.awaitEvent('files-written-again');
+
+  const setBacks = ids.map((id) => cluster.snapshot(id, cluster.controllerDir(id)));
+  const late = await cluster.write('late');
+  await cluster.stop(ids, 'SIGKILL');
+  for (const setBack of setBacks) setBack();
+  cluster.launch(ids);
+  await cluster.restoreAsAdvised();
+  expect(await readMessages(brokers, ['early', 'late'])).toEqual(new Set([...early, ...late]));
+});
+
+test('no message is lost when a voter that has forgotten elects one that was down', TIMEOUT, async () => {
+  const cluster = await ForgettingNodes.start(3);
+  const early = await cluster.write('early');
+  const setBack = cluster.snapshot(2, cluster.controllerDir(2));
+  await cluster.stop([3], 'SIGTERM');
+  const late = await cluster.write('late', 2);
+  await cluster.stop([1, 2], 'SIGKILL');
+  setBack();
+  cluster.launch([2, 3]);
+  await cluster.restoreAsAdvised();
+  expect(await readMessages(cluster.nodes.brokers, ['early', 'late'])).toEqual(new Set([...early, ...late]));
+});
