@@ -19,7 +19,7 @@ import type {
   DescribeAclsCommand,
 } from '../../schema/commands/commands.ts';
 import type { Decision } from '../context.ts';
-import { aclLockOut, isOnCluster } from '../effects/lock-outs.ts';
+import { accessLossByAcls, isOnCluster } from '../losses/access-losses.ts';
 import { checkedUnit, failed, inBatches, type Outcome, type Records, unit } from '../outcome.ts';
 import { inParts, type QuerySteps, type ReadContext } from '../query-steps.ts';
 import { listed } from '../values-in-order.ts';
@@ -37,16 +37,18 @@ const TOO_MANY_REMOVED = failure(
   `one request may remove at most ${MAX_REMOVED} ACLs, and this one matches more, so none was removed; remove them in several requests, such as one for each principal or resource`,
 );
 
-/** One record for each new ACL. An error in one does not affect the others, but a lock-out fails them all. */
+/** One record for each new ACL. An error in one does not affect the others, but a loss of access fails them all. */
 export function createAcls(decision: Decision, { acls, validateOnly }: CreateAclsCommand): Outcome {
   const { state, options, random } = decision;
   const onCluster = acls
     .filter(isOnCluster)
     .map((acl) => ({ ...acl, host: canonicalHost(acl.host) }))
     .filter((acl) => aclProblem(acl, state.features.metadataVersion) === null);
-  const lockOut =
-    onCluster.length === 0 ? null : aclLockOut(decision, [...state.acls.values(), ...onCluster].filter(isOnCluster));
-  if (lockOut !== null) return failed(lockOut);
+  const accessLoss =
+    onCluster.length === 0
+      ? null
+      : accessLossByAcls(decision, [...state.acls.values(), ...onCluster].filter(isOnCluster));
+  if (accessLoss !== null) return failed(accessLoss);
   const results: CreateAclsReply['results'][number][] = [];
   function* records(): Records {
     const added = new Set<string>();
@@ -119,7 +121,7 @@ export function deleteAcls(decision: Decision, { filters, validateOnly }: Delete
     }
     const before = all.filter(isOnCluster);
     const after = before.filter(({ id }) => !removed.has(id));
-    problem = after.length === before.length ? null : aclLockOut(decision, after);
+    problem = after.length === before.length ? null : accessLossByAcls(decision, after);
     if (problem !== null || validateOnly) return;
     for (const id of removed) yield { kind: 'RemoveAccessControlEntry', id };
   }

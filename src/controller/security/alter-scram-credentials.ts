@@ -7,7 +7,7 @@ import { credentialKey } from '../../metadata/entity-tables.ts';
 import type { ScramCredential, ScramMechanism } from '../../metadata/security/security-records.ts';
 import type { AlterUserScramCredentialsCommand } from '../../schema/commands/commands.ts';
 import type { Decision } from '../context.ts';
-import { passwordLockOut } from '../effects/lock-outs.ts';
+import { accessLossByPassword } from '../losses/access-losses.ts';
 import { inBatches, type Outcome, unit } from '../outcome.ts';
 
 export const MIN_ITERATIONS = 4_096;
@@ -55,7 +55,7 @@ function problemsOf(
   const [removed, added] = [byUser(deletions), byUser(upsertions)];
   for (const [user, problem] of problems) {
     const mechanisms = (removed.get(user) ?? []).map(({ mechanism }) => mechanism);
-    problems.set(user, problem ?? passwordLockOut(decision, user, mechanisms, added.get(user) ?? []));
+    problems.set(user, problem ?? accessLossByPassword(decision, user, mechanisms, added.get(user) ?? []));
   }
   return problems;
 }

@@ -32,8 +32,8 @@ import {
   type RetentionChange,
   RetentionChanges,
   UNLIMITED,
-} from '../effects/retention-changes.ts';
-import { endsTiering } from '../effects/tiering-loss.ts';
+} from '../losses/retention-changes.ts';
+import { endsTiering } from '../losses/tiering-loss.ts';
 import { wayOut } from '../risks.ts';
 
 type Context = Pick<ControllerContext, 'state' | 'options' | 'fileDefaults'>;

@@ -1,7 +1,7 @@
 /** Adds the changes that clients make to the audit log. */
 import { isFailure } from '../../base/error.ts';
 import type { Uuid } from '../../base/uuid.ts';
-import { changesValues, ValueChanges, type WatchedCommand } from '../../controller/effects/value-changes.ts';
+import { changesValues, ValueChanges, type WatchedCommand } from '../../controller/losses/value-changes.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
 import { type Command, declarationOf } from '../../schema/commands/commands.ts';
 import type { CommandResult } from '../../schema/descriptions.ts';

@@ -1,7 +1,7 @@
 /** Names the resources that a command changed. It never reads credentials, and gets values without secrets. */
 import { type Failure, isFailure } from '../../base/error.ts';
 import type { Uuid } from '../../base/uuid.ts';
-import type { ResourceChange, ValueChanges } from '../../controller/effects/value-changes.ts';
+import type { ResourceChange, ValueChanges } from '../../controller/losses/value-changes.ts';
 import type { Acl } from '../../metadata/security/security-records.ts';
 import type { AuditEffects } from '../../schema/audit.ts';
 import { type Command, declarationOf, type Replies, type Reply } from '../../schema/commands/commands.ts';

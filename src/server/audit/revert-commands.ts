@@ -7,7 +7,7 @@
  */
 import { HIDDEN } from '../../base/secret-configs.ts';
 import { shellWord } from '../../base/text/shell-word.ts';
-import type { ResourceChange } from '../../controller/effects/value-changes.ts';
+import type { ResourceChange } from '../../controller/losses/value-changes.ts';
 import { hasUsualOperation } from '../../metadata/security/acl-operations.ts';
 import type { Acl, AclResourceType, QuotaEntity } from '../../metadata/security/security-records.ts';
 import type { ValueChange } from '../../schema/audit.ts';

@@ -6,7 +6,7 @@ import type { DeletedTopic, KeptLog } from '../../../schema/commands/reports/kep
 import { itemsOf } from '../../configs/config-types.ts';
 import { topicConfigsFor } from '../../configs/former-topic-configs.ts';
 import { newTopicConfigProblem } from '../../configs/topic-configs.ts';
-import { RetentionChanges, type RetentionConfig } from '../../effects/retention-changes.ts';
+import { RetentionChanges, type RetentionConfig } from '../../losses/retention-changes.ts';
 import { creationProblem } from '../../topics/create-topics.ts';
 import { FileBudget } from '../../topics/file-budget.ts';
 import { configPolicy, NO_POLICIES } from '../../topics/policies.ts';

@@ -74,10 +74,10 @@ function* previewOf(
       const changed = new Set(results.flatMap(({ user, failure }) => (failure === null ? user : [])));
       const removed = command.deletions.filter(({ name }) => changed.has(name));
       const [first] = command.upsertions;
-      const isLockOut = results.some(
+      const losesAccess = results.some(
         ({ user, failure }) => user === first?.name && failure?.code === 'POLICY_VIOLATION',
       );
-      const stored = first !== undefined && isLockOut ? state.scramCredentials.of(first.name, first.mechanism) : null;
+      const stored = first !== undefined && losesAccess ? state.scramCredentials.of(first.name, first.mechanism) : null;
       return { ...previewWith(removed.map(removedPassword), results), ...(stored && { storedSalt: stored.salt }) };
     }
     case 'CreatePartitions': {

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { KEEP_DELETED_TOPICS, MAX_KEPT_TOPICS } from '../../../src/base/settings/kept-topics.ts';
 import type { Client } from '../../../src/controller/access/client.ts';
 import { GuardedController } from '../../../src/controller/access/guarded-controller.ts';
-import { ValueChanges, type WatchedCommand } from '../../../src/controller/effects/value-changes.ts';
+import { ValueChanges, type WatchedCommand } from '../../../src/controller/losses/value-changes.ts';
 import type { Acl } from '../../../src/metadata/security/security-records.ts';
 import type { ConfigResource } from '../../../src/schema/commands/commands.ts';
 import type { DestructiveCommand, PreviewChangeReply } from '../../../src/schema/commands/previews.ts';

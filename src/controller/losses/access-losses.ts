@@ -40,7 +40,7 @@ export function isOnCluster({ resourceType }: Acl): boolean {
 }
 
 /** Why the ACLs on the cluster must not become `after`, or null. */
-export function aclLockOut(context: Context, after: readonly Acl[]): Failure | null {
+export function accessLossByAcls(context: Context, after: readonly Acl[]): Failure | null {
   const { state, author, brokerClients } = context;
   if (isAccepted(state, 'lock-out')) return null;
   const index = new AclIndex();
@@ -71,7 +71,7 @@ export function aclLockOut(context: Context, after: readonly Acl[]): Failure | n
 }
 
 /** Why a user must not lose the passwords for `removed`, and get those in `added`, or null. */
-export function passwordLockOut(
+export function accessLossByPassword(
   { state, author, brokerClients }: Context,
   user: string,
   removed: readonly ScramMechanism[],

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { ConfigWrite, RetentionContext } from '../../../src/controller/effects/retention-changes.ts';
-import { RetentionChanges, retentionChanges } from '../../../src/controller/effects/retention-changes.ts';
+import type { ConfigWrite, RetentionContext } from '../../../src/controller/losses/retention-changes.ts';
+import { RetentionChanges, retentionChanges } from '../../../src/controller/losses/retention-changes.ts';
 import { changeSettings, createTopics, startKafkaBroker, topic } from '../requests.ts';
 import { activeWorld, type World } from '../world.ts';
 
