@@ -40,7 +40,7 @@ function registration(brokerId: number): SingleRecord {
   return { kind: 'RegisterBroker', brokerId, brokerEpoch: brokerId, incarnationId: UUID, ...lists, ...state };
 }
 
-/** Writes the copy of a broker: the voters, three brokers, one topic, and then `more`. */
+/** Writes the copy of a broker: the voters, three brokers, one topic, and then `more` in `epoch`. */
 function writeCopy(id: number, more: readonly SingleRecord[] = [], { clusterId = CLUSTER, epoch = 4 } = {}): void {
   mkdirSync(join(home(id), '__cluster_metadata-0'), { recursive: true });
   writeFileSync(
@@ -51,12 +51,17 @@ function writeCopy(id: number, more: readonly SingleRecord[] = [], { clusterId =
     const endpoints = [{ name: 'CONTROLLER', host: '127.0.0.1', port: 19090 + each }];
     return { id: each, directoryId: UUID, endpoints, kraftVersion: SUPPORTED_KRAFT_VERSIONS };
   });
-  const control = new BatchWriter({ baseOffset: 0, epoch, appendTimeMs: 1000, control: true });
+  const control = new BatchWriter({ baseOffset: 0, epoch: 4, appendTimeMs: 1000, control: true });
   addControlRecord(control, { kind: 'Voters', voters, removed: [] }, id);
   const first = control.finish().slice();
   const level = { kind: 'FeatureLevel', name: 'metadata.version', level: 21 } as const;
   const batches = [level, ...IDS.map(registration), ...withPartition('old'), ...more].map((record, index) => {
-    const batch = new BatchWriter({ baseOffset: 1 + index, epoch, appendTimeMs: 1000, control: false });
+    const batch = new BatchWriter({
+      baseOffset: 1 + index,
+      epoch: more.includes(record) ? epoch : 4,
+      appendTimeMs: 1000,
+      control: false,
+    });
     expect(addRecord(batch, record, recordEncoder(21))).toBeNull();
     return batch.finish().slice();
   });
@@ -109,11 +114,12 @@ test('lists all copies, and restores the newest with its cluster id and voters',
   expect((await restore(...ALL)).err).toContain('it has already been restored at');
 });
 
-test('prefers a higher epoch to a longer log, and starts above both', async () => {
+test('starts above a longer log that is given up', async () => {
   writeCopy(2, withPartition('uncommitted'));
-  writeCopy(3, [], { epoch: 5 });
-  const { out } = await restore(...ALL, '--json');
-  expect(JSON.parse(out)).toMatchObject({ from: { offset: 7, epoch: 5 }, base: { offset: 9 + 2 ** 20 } });
+  writeCopy(3, [{ kind: 'NoOp' }], { epoch: 5 });
+  await expectRefusal(ALL, 'two histories');
+  const { out } = await restore(...ALL, '--history-of', '3', '--json');
+  expect(JSON.parse(out)).toMatchObject({ from: { offset: 8, epoch: 5 }, base: { offset: 9 + 2 ** 20 } });
 });
 
 function config(resourceName: string, name: string): SingleRecord {
@@ -138,10 +144,24 @@ test('leaves out a config that another copy lacks at the same offset, and keeps 
 });
 
 test('keeps a config that only a copy of another epoch lacks', async () => {
-  for (const id of [1, 3]) writeCopy(id, [{ kind: 'NoOp' }], { epoch: 3 });
-  writeCopy(2, [config('old', 'retention.ms')]);
-  await restore(...ALL);
+  for (const id of [1, 3]) writeCopy(id, [{ kind: 'NoOp' }]);
+  writeCopy(2, [config('old', 'retention.ms')], { epoch: 5 });
+  await restore(...ALL, '--history-of', '2');
   expect(restoredConfigs()).toEqual(['retention.ms']);
+});
+
+test.for([
+  ['2', ['forgotten', 'old']],
+  ['1', ['later', 'old']],
+] as const)('refuses two histories until that of broker %s is chosen', async ([brokerId, topics]) => {
+  writeCopy(1, withPartition('later'), { epoch: 5 });
+  writeCopy(2, withPartition('forgotten'));
+  await expectRefusal(ALL, 'Only broker 2 knows topic forgotten. Only broker 1 knows topic later');
+  // Both histories continue this copy.
+  await expectRefusal([...ALL, '--history-of', '3'], 'two histories');
+  await expectRefusal([...ALL, '--history-of', '9'], 'needs the copy of that broker');
+  expect((await restore(...ALL, '--history-of', brokerId)).out).toContain('has another history');
+  expect(restoredTopics()).toEqual(topics);
 });
 
 test('names registered brokers whose copy is missing, and continues with --without-brokers', async () => {

@@ -84,8 +84,15 @@ class ForgettingNodes {
     await this.stop(ids, 'SIGTERM');
     for (const id of ids) renameSync(this.controllerDir(id), join(dir, `moved-${id}`));
     const copies = ids.map((id) => this.logDir(id));
+    const restore = (id: number, flags: readonly string[]): Promise<string> =>
+      runAdvised(message, 'snapshot restore', { FILE: [this.nodes.file(id), ...flags], 'DIR…': copies });
+    // Whether another broker follows the forgetful leader first is a race.
     for (const id of ids)
-      await runAdvised(message, 'snapshot restore', { FILE: [this.nodes.file(id)], 'DIR…': copies });
+      await restore(id, []).catch((thrown: unknown) => {
+        expect(String(thrown)).toContain('two histories');
+        console.info(String(thrown));
+        return restore(id, /--history-of \d+/.exec(message)?.[0].split(' ') ?? []);
+      });
     this.launch(ids);
     await this.awaitHealthy();
   }

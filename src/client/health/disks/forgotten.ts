@@ -13,7 +13,10 @@ export function lostRecordsMessages(statuses: readonly Status[], canCommit: bool
   const losses = statuses.flatMap(({ lostRecords }) => lostRecords ?? []);
   const ofBroker = losses.find(({ witness }) => witness !== 'controller');
   // Brokers have acted on the lost records, so it is not enough to drop them from one controller.
-  if (ofBroker?.witness === 'kafka-broker') return [message(ofBroker, `To get them back, ${RESTORE}`)];
+  if (ofBroker?.witness === 'kafka-broker') {
+    const choice = `If the restore finds two histories, \`--history-of ${ofBroker.witnessId}\` keeps these records`;
+    return [message(ofBroker, `To get them back, ${RESTORE}. ${choice}`)];
+  }
   if (ofBroker !== undefined) return [message(ofBroker, `To go on, ${recover('the controller with the newest log')}`)];
   if (canCommit) return losses.map((lost) => message(lost, repair(lost)));
   return losses.slice(0, 1).map((lost) => {

@@ -2,7 +2,8 @@
  * Chooses the broker's copy of the metadata from which a restore starts. Pure.
  *
  * Invariants:
- * 1. No copy is newer than the chosen one. Brokers get only committed records, so it has all that the others have.
+ * 1. No copy is newer than the chosen one. Brokers get only committed records, so it has all that the others have,
+ *    unless the controllers have forgotten some of them (`areTwoHistories`).
  * 2. The choice does not depend on the order of the copies, so all voters choose the same one.
  * 3. Each broker that the chosen copy knows has a copy among these, or is reported as missing.
  */
@@ -60,6 +61,16 @@ export function chooseCopy<Metadata extends CopiedMetadata>(
   const registered = brokers.all().map(({ brokerId }) => brokerId);
   const missingBrokers = registered.filter((id) => !all.some(({ brokerId }) => brokerId === id)).sort((a, b) => a - b);
   return { ...best, all: all.sort(newestFirst), missingBrokers };
+}
+
+/** The epoch of a copy's record at this offset; null: its log no longer has that record. */
+export type EpochAt = (copy: BrokerCopy, offset: number) => number | null;
+
+/** Whether the newer copy is known to lack the last record of the older one. */
+export function areTwoHistories(a: BrokerCopy, b: BrokerCopy, epochAt: EpochAt): boolean {
+  const [newer, { end }] = newestFirst(a, b) < 0 ? [a, b] : [b, a];
+  if (end.offset === 0 || end.epoch === newer.end.epoch) return false;
+  return newer.end.offset < end.offset || (epochAt(newer, end.offset - 1) ?? end.epoch) !== end.epoch;
 }
 
 function summarize(dir: string, { nodeId, end, lastAppendMs, state }: CopiedMetadata): BrokerCopy {

@@ -33,12 +33,11 @@ import type { ConfigOptions } from '../../configured-node.ts';
 import { readNode } from '../../read-config.ts';
 import { refuseChangedDirectories } from '../storage/changed-directories.ts';
 import { checkLocalBroker, positionText } from './local-broker.ts';
-import { brokersSource, fileSource, type RestoreSource } from './restore-source.ts';
+import { brokersSource, type CopyOptions, fileSource, type RestoreSource } from './restore-source.ts';
 import { lackText } from './saved-file.ts';
 
-export interface RestoreOptions extends FormatOptions, ConfigOptions, CredentialOptions {
+export interface RestoreOptions extends FormatOptions, ConfigOptions, CredentialOptions, CopyOptions {
   readonly fromBrokers?: readonly string[];
-  readonly withoutBrokers?: readonly number[];
   readonly changeClusterId?: true;
   readonly above?: OffsetAndEpoch;
   readonly withoutSecrets?: true;
@@ -92,7 +91,7 @@ export async function restoreNode(
   });
   if (!isAwaited) await refuseSilentMajority(io, options, node, plan.clusterId);
   // The other voters are restored and running, so the broker may have their newer metadata.
-  if (!isAwaited) checkLocalBroker(io, broker, source, options);
+  if (!isAwaited && !source.droppedBrokerIds.includes(node.nodeId)) checkLocalBroker(io, broker, source, options);
   if (options.dryRun !== true) {
     const request = { ...formatRequest(plan, io.wallMs()), base };
     whileLocked(plan.dir, () => inDirectory(plan.dir, (disk) => restoreDirectory(disk, request)));
@@ -101,10 +100,11 @@ export async function restoreNode(
 }
 
 function readSource(options: RestoreOptions, file: string | undefined, node: NodeConfig): RestoreSource {
-  const { fromBrokers, withoutBrokers } = options;
-  if (file === undefined && fromBrokers !== undefined) return brokersSource(fromBrokers, withoutBrokers ?? [], node);
+  const { fromBrokers, withoutBrokers, historyOf } = options;
+  if (file === undefined && fromBrokers !== undefined) return brokersSource(fromBrokers, options, node);
   if (file === undefined || fromBrokers !== undefined) throw usageError('give either a saved file or --from-brokers');
   if (withoutBrokers !== undefined) throw usageError('--without-brokers needs --from-brokers');
+  if (historyOf !== undefined) throw usageError('--history-of needs --from-brokers');
   return fileSource(file);
 }
 

@@ -4,14 +4,17 @@ import { stateError } from '../../../base/common-errors.ts';
 import type { OffsetAndEpoch } from '../../../base/ids.ts';
 import type { NodeConfig } from '../../../config/config.ts';
 import type { Voter } from '../../../raft/membership/voters.ts';
-import { copiesTable, formerVoters, readBrokerCopies } from './broker-copies.ts';
+import { copiesTable, formerVoters } from './broker-copies.ts';
 import { positionText, type RestoredMetadata } from './local-broker.ts';
+import { readOneHistory } from './one-history.ts';
 import { readSavedFile } from './saved-file.ts';
 
 export interface RestoreSource extends RestoredMetadata {
   readonly lastAppendMs: number;
   /** Other positions that the old log is known to have reached. */
   readonly seen: readonly OffsetAndEpoch[];
+  /** The brokers whose history the operator has given up. */
+  readonly droppedBrokerIds: readonly number[];
   /** The voters of the old quorum, if they are known and this node is one of them. */
   readonly voters: readonly Voter[] | null;
   /** Why secrets can be missing, and where to get them. */
@@ -33,6 +36,7 @@ export function fileSource(file: string): RestoreSource {
     clusterId,
     lastAppendMs: lastContainedLogTimestampMs,
     seen: [],
+    droppedBrokerIds: [],
     voters: null,
     secrets: { cause: `${file} was saved with the role readOnly`, todo: 'use a file saved with the role admin' },
     data: {},
@@ -44,16 +48,20 @@ export function fileSource(file: string): RestoreSource {
   };
 }
 
-/**
- * `withoutBrokers`: the brokers whose copies are known to be missing. Throws STORAGE_STATE if others are missing too.
- */
+export interface CopyOptions {
+  /** The brokers whose copies are known to be missing. */
+  readonly withoutBrokers?: readonly number[];
+  readonly historyOf?: number;
+}
+
+/** Throws STORAGE_STATE if further copies are missing. */
 export function brokersSource(
   dirs: readonly string[],
-  withoutBrokers: readonly number[],
+  { withoutBrokers = [], historyOf }: CopyOptions,
   node: NodeConfig,
 ): RestoreSource {
-  const copies = readBrokerCopies(dirs);
-  const { all, newest, metadata, inTransaction, missingBrokers, leftOutConfigs } = copies;
+  const copies = readOneHistory(dirs, historyOf);
+  const { all, newest, metadata, inTransaction, missingBrokers, leftOutConfigs, dropped } = copies;
   const missing = `${missingBrokers.length === 1 ? 'broker' : 'brokers'} ${missingBrokers.join(', ')}`;
   if (missingBrokers.some((id) => !withoutBrokers.includes(id))) {
     const what = `no copy was given for registered ${missing}, which may have metadata newer than ${positionText(newest.end)}`;
@@ -68,7 +76,8 @@ export function brokersSource(
     mustBeNewest: true,
     clusterId: metadata.clusterId,
     lastAppendMs: newest.lastAppendMs,
-    seen: all.map(({ end }) => end),
+    seen: [...all, ...dropped].map(({ end }) => end),
+    droppedBrokerIds: dropped.map(({ brokerId }) => brokerId),
     voters: formerVoters(metadata, node),
     secrets: {
       cause: `${name} is the newest, but that broker was not allowed to read secrets`,
@@ -79,6 +88,7 @@ export function brokersSource(
       `Copies of the metadata of cluster ${metadata.clusterId}:`,
       ...copiesTable(copies),
       ...(missingBrokers.length === 0 ? [] : [`No copy of ${missing} was given. Changes that only it has are lost.`]),
+      ...dropped.map(({ brokerId }) => `Broker ${brokerId} has another history. Changes that only it has are lost.`),
       ...leftOutConfigs.map(
         ({ topic, name: config }) =>
           `The config ${config} of topic ${topic} is left out: broker ${newest.brokerId} has kept it from a deleted topic of that name.`,
