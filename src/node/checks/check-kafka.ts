@@ -50,8 +50,9 @@ export async function checkKafka(
       ),
     ];
   if (noJava !== null) return [java];
+  const isStart = rules.starts && !rules.isRestart;
   // At a start, the broker's own JVM says what is wrong.
-  const badOptions = rules.starts && !rules.isRestart ? null : await optionsProblem(env);
+  const badOptions = isStart ? null : await optionsProblem(env);
   if (badOptions !== null) return [problem('java', badOptions)];
   if (!KAFKA_HOME && !isFetched() && !rules.fetchesKafka) {
     const what = `Kafka ${version} will be fetched at the first start, so the broker's settings were not checked`;
@@ -64,7 +65,8 @@ export async function checkKafka(
     ...(tooLarge === null ? [] : [warning('java', tooLarge)]),
     ok('kafka', `the broker is Kafka ${version}${KAFKA_HOME ? ` in ${KAFKA_HOME}` : ''}`),
     ...(KAFKA_HOME ? checkScript(KAFKA_HOME, version, env) : []),
-    ...(rules.starts && !rules.isRestart && hasStartedWith(broker)
+    // A rolling restart has checked the settings before it stopped the node.
+    ...(isStart && (env.QUORATE_RESTARTED !== undefined || hasStartedWith(broker))
       ? []
       : [await checkSettings(broker, classPath, env, rules)]),
   ];

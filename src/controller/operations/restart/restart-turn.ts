@@ -116,11 +116,17 @@ export class RestartTurn {
     if (nowMs - sentMs > MAX_CHECK_MS) return wait('checking again whether the stop is safe, as that took too long');
     const records = demotionRecords(decision, idsOf(running));
     if (records.length > 0 || result.movablePartitions > 0) this.#drainedMs = null;
-    if (records.length > 0) return { kind: 'demote', records };
+    if (records.length > 0) {
+      this.#query = { kind: 'idle', untilMs: nowMs };
+      return { kind: 'demote', records };
+    }
     if (result.movablePartitions > 0) return wait(`moving ${counted(result.movablePartitions, 'leadership')} away`);
     this.#drainedMs ??= sentMs;
     const hasBroker = nodeIds.some((nodeId) => decision.state.brokers.get(nodeId) !== undefined);
-    if (hasBroker && sentMs - this.#drainedMs < DRAIN_MS) return wait('letting clients find the new leaders');
+    if (hasBroker && sentMs - this.#drainedMs < DRAIN_MS) {
+      this.#query = { kind: 'idle', untilMs: this.#drainedMs + DRAIN_MS };
+      return wait('letting clients find the new leaders');
+    }
     for (const { nodeId, runId } of running) runs.order(nodeId, runId, endedMs);
     return wait('stopping');
   }

@@ -4,6 +4,7 @@
  * Invariants:
  * 1. It stops only for an order that names this run, and that has not been under way for long.
  * 2. It stops only if the check has passed with the file and the installation that it has at that moment.
+ * 3. The check of a plan always runs. That of a turn does not, if a recent one has passed with the same files.
  */
 import { randomUUID } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
@@ -29,6 +30,8 @@ import {
 import type { CheckOutput, OwnProgram } from './own-program.ts';
 
 const LOOK_INTERVAL_MS = 5_000;
+/** The check also reads what the node does not watch, such as its certificates. So a result gets old. */
+const CHECK_VALID_MS = 300_000;
 export const MAX_ORDER_AGE_MS = 2_000;
 
 type Orders = Pick<ReportNodeReply, 'checkId' | 'checkTerms' | 'restartRunId'>;
@@ -67,6 +70,7 @@ export class OwnRun {
   #changes: readonly string[] = [];
   #lookedMs = performance.now();
   #check: StartCheck | null = null;
+  #checkedMs = 0;
   #terms: CheckTerms = { acceptedKeys: [], brokerCount: 0 };
   #isBusy = false;
   #next: Environment | null = null;
@@ -121,6 +125,12 @@ export class OwnRun {
     await this.#look();
     const env = changedEnvironment(this.#options.env, this.#options.started.variables, this.#installed.variables);
     if (needsCheck) {
+      // Invariant 3. Only the request of a plan has terms.
+      if (checkTerms === undefined && this.#check?.problem === null && sentMs - this.#checkedMs < CHECK_VALID_MS) {
+        this.#check = { ...this.#check, checkId };
+        return;
+      }
+      this.#checkedMs = sentMs;
       this.#terms = checkTerms ?? this.#terms;
       this.#check = limitedCheck(await this.#runCheck(checkId, env, node.voters?.() ?? []));
       if (this.#check.problem !== null) node.log('warn', 'restart-check-failed', { problem: this.#check.problem });

@@ -9,7 +9,7 @@ import type { CheckOutput } from '../../../../src/node/supervisor/restart/own-pr
 import { OwnRun } from '../../../../src/node/supervisor/restart/own-run.ts';
 import { writeFakeRelease } from '../broker/fake-release.ts';
 
-test('stops only for a fresh order to its own run, after a check of the files that it has then', async () => {
+async function startRun() {
   const dir = mkdtempSync(join(tmpdir(), 'quorate-run-'));
   vi.useFakeTimers({ toFake: ['performance'] });
   onTestFinished(() => {
@@ -33,6 +33,30 @@ test('stops only for a fresh order to its own run, after a check of the files th
     stopForRestart,
     log: () => {},
   });
+  return { run, check, stopForRestart, paths, dir };
+}
+
+test('repeats a check for a plan, but for a turn only if it is old, has failed, or the file has changed', async () => {
+  const { run, check, paths } = await startRun();
+  const plan = { checkTerms: { acceptedKeys: [], brokerCount: 3 } };
+  let checkId = 0;
+  const countChecks = async (terms = {}): Promise<number> => {
+    await run.follow({ checkId: ++checkId, ...terms }, performance.now());
+    expect(run.report().check?.checkId).toBe(checkId);
+    return check.mock.calls.length;
+  };
+  expect([await countChecks(plan), await countChecks(plan), await countChecks()]).toEqual([1, 2, 2]);
+  vi.advanceTimersByTime(299_000);
+  expect(await countChecks()).toBe(2);
+  vi.advanceTimersByTime(1_000);
+  expect(await countChecks()).toBe(3);
+  writeFileSync(paths.file, 'a=1');
+  check.mockResolvedValueOnce({ problem: 'broken' });
+  expect([await countChecks(), await countChecks(), await countChecks()]).toEqual([4, 5, 5]);
+});
+
+test('stops only for a fresh order to its own run, after a check of the files that it has then', async () => {
+  const { run, check, stopForRestart, paths, dir } = await startRun();
   const [order, nowMs] = [{ restartRunId: run.report().runId }, performance.now()];
   await run.follow(order, nowMs);
   check.mockResolvedValueOnce({ problem: 'broken' });
