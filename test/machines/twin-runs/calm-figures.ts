@@ -12,6 +12,7 @@ export const CALM: Figures = {
   failed: 0,
   longestMs: 100,
   outageMs: 100,
+  meanMs: 10,
   p99Ms: 50,
   rate: 60,
 };

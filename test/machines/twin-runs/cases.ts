@@ -69,6 +69,9 @@ export interface Goals {
   /** By how much that wait may be longer than on Kafka. */
   readonly overKafkaMs?: number;
   readonly overKafkaPercent?: number;
+  /** By how much the latency of the case's own load may exceed that on Kafka. */
+  readonly loadMeanPercent?: number;
+  readonly loadP99Percent?: number;
   /** From the mend until all replicas are in sync. */
   readonly inSyncMs?: number;
   readonly fencings?: number;
@@ -312,6 +315,7 @@ export const CASES: readonly Case[] = [
     failures: () => NODE_IDS.map((node) => ({ kind: 'capped-disk', node, bytesPerSecond: 20 * 2 ** 20 })),
     load: LARGE,
     writebackMs: 30_000,
+    goals: { loadMeanPercent: 20, loadP99Percent: 20, fencings: 0 },
   },
 ];
 

@@ -30,6 +30,7 @@ test('counts losses, failures and waits until the recovery, and the percentile a
     longestAtMs: 3000,
     stalledPercent: 0,
     outageMs: 500,
+    meanMs: (405 + 100 + 100 + 500) / 4,
     p99Ms: 500,
     rate: 1,
   });

@@ -36,6 +36,7 @@ export interface Figures {
   readonly outageMs: number;
   /** The share of the partitions in which a message waited for more than {@link STALL_MS}. */
   readonly stalledPercent: number;
+  readonly meanMs: number;
   readonly p99Ms: number;
   /** Acknowledged messages a second. */
   readonly rate: number;
@@ -93,6 +94,7 @@ export function figuresOf(trace: Trace, fromMs: number, toMs: number): Figures {
     longestAtMs: (affected.find((one) => waitOf(one) === longestMs)?.[1] ?? Number.NaN) - fromMs,
     stalledPercent: (100 * partitionsIn(affected.filter((one) => waitOf(one) > STALL_MS))) / partitionsIn(affected),
     outageMs: quantile(earlyWaits, 1),
+    meanMs: earlyWaits.reduce((sum, one) => sum + one, 0) / earlyWaits.length,
     p99Ms: quantile(earlyWaits, 0.99),
     rate: (1000 * acknowledged.filter(([, , doneMs]) => doneMs < toMs).length) / (toMs - fromMs),
   };

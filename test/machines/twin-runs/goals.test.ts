@@ -28,6 +28,18 @@ test('the goal for the wait holds for every kind of producer, except in a lossle
   expect(exempt).toEqual([LOSSLESS]);
 });
 
+test.for([
+  ['loadMeanPercent', 'meanMs'],
+  ['loadP99Percent', 'p99Ms'],
+] as const)('%s counts only the producer that makes the load', ([goal, figure]) => {
+  const verdictAt = (factor: number, load: string): string | undefined => {
+    const twins = { kafka: [run({})], quorate: [run({ [figure]: factor * CALM[figure] }, load)] };
+    return goalResults({ goals: { [goal]: 20 } }, STEADY_LOADS, twins)[0]?.verdict;
+  };
+  const [other = '', own = ''] = STEADY_LOADS.slice(-2).map(({ name }) => name);
+  expect([verdictAt(1.2, own), verdictAt(1.21, own), verdictAt(9, other)]).toEqual(['reached', 'missed', 'reached']);
+});
+
 test('a time is the median of the runs, and a run without the figure misses the goal', () => {
   const runs = [waits(1000, 5000, 9000), waits(1000, 5001, 9000), waits(1000, Number.NaN, 1000), []];
   expect(runs.map((quorate) => verdict({ waitMs: 5000 }, quorate))).toEqual(['reached', 'missed', 'missed', '']);

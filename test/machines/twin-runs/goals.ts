@@ -40,10 +40,25 @@ const WAIT: Rule = {
   figureOf: (run, loads) => Math.max(...figuresIn(run, loads, 'outageMs')),
 };
 
+const percentOver = (goal: number, kafka: number): number => kafka + (kafka * goal) / 100;
+
+/** A case's own load comes after the steady ones. */
+function latencyOfLoad(name: string, figure: keyof Figures): Rule {
+  const figureOf: Rule['figureOf'] = (run, loads) => figuresIn(run, loads.slice(-1), figure)[0] ?? Number.NaN;
+  return {
+    title: `the ${name} of the producer that makes the load (ms)`,
+    run: 'median',
+    figureOf,
+    limitOf: percentOver,
+  };
+}
+
 const RULES: Readonly<Record<keyof Goals, Rule>> = {
   waitMs: WAIT,
   overKafkaMs: { ...WAIT, limitOf: (goal, kafka) => kafka + goal },
-  overKafkaPercent: { ...WAIT, limitOf: (goal, kafka) => kafka + (kafka * goal) / 100 },
+  overKafkaPercent: { ...WAIT, limitOf: percentOver },
+  loadMeanPercent: latencyOfLoad('mean latency', 'meanMs'),
+  loadP99Percent: latencyOfLoad('p99', 'p99Ms'),
   inSyncMs: {
     title: 'the time from the mend until all replicas are in sync (ms)',
     run: 'median',

@@ -12,10 +12,11 @@ const TITLES: Readonly<Record<(typeof COLUMNS)[number], string>> = {
   lostAtReturn: 'lost at the return',
   failed: 'failed',
   longestMs: 'longest wait (ms)',
+  meanMs: 'mean (ms)',
   p99Ms: 'p99 (ms)',
   rate: 'rate (1/s)',
 };
-const COLUMNS = ['acknowledged', ...MEASURES] as const;
+const COLUMNS = ['acknowledged', ...MEASURES, 'meanMs'] as const;
 
 /** The runs of one case. */
 export interface Result {
