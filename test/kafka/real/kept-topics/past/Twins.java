@@ -26,6 +26,8 @@ public class Twins {
   final List<String> both;
   int partitions, written;
   boolean isDeleted;
+  /** The two topics had other offsets even before the deletion. */
+  boolean areApart;
   Producer<String, String> plain, transactional;
 
   interface Check {
@@ -60,6 +62,7 @@ public class Twins {
     System.exit(0);
   }
 
+  /** Returns whether the twins have come apart. */
   static String take(String[] steps) throws Exception {
     Twins twins = all.computeIfAbsent(steps[0], Twins::new);
     for (String step : Arrays.copyOfRange(steps, 1, steps.length))
@@ -68,7 +71,7 @@ public class Twins {
       } catch (Exception failure) {
         throw new IllegalStateException(twins.name + ": " + step, failure);
       }
-    return "null";
+    return String.valueOf(twins.areApart);
   }
 
   void take(String kind, List<String> parts) throws Exception {
@@ -161,12 +164,18 @@ public class Twins {
   /** For both topics: the offset at this share of the way from the start of the twin's log to its end. */
   Map<TopicPartition, Long> offsetsAt(int percent) throws Exception {
     var found = new HashMap<TopicPartition, Long>();
+    long deadline = System.nanoTime() + STEP_MS / 4 * 1_000_000;
     await(() -> {
       Map<TopicPartition, Long> starts = offsets(both, OffsetSpec.earliest()), ends = offsets(both, OffsetSpec.latest());
       for (var each : partitionsOf(both)) {
         var twin = new TopicPartition(both.get(1), each.partition());
-        if (!ends.get(each).equals(ends.get(twin))) return false;
-        found.put(each, starts.get(twin) + (ends.get(twin) - starts.get(twin)) * percent / 100);
+        if (!ends.get(each).equals(ends.get(twin)) && !areApart) {
+          if (System.nanoTime() < deadline) return false;
+          // When a leader changes, a coordinator can write a marker twice to one of the two topics.
+          areApart = true;
+        }
+        long end = Math.min(ends.get(each), ends.get(twin)), start = Math.min(starts.get(twin), end);
+        found.put(each, start + (end - start) * percent / 100);
       }
       return true;
     });
@@ -210,7 +219,7 @@ public class Twins {
 
   void delete() throws Exception {
     offsetsAt(0); // The twins end alike.
-    alignStarts();
+    if (!areApart) alignStarts();
     if (plain != null) plain.close();
     plain = null;
     admin.deleteTopics(List.of(name)).all().get();

@@ -66,3 +66,18 @@ export function differences(restored: Reading, twin: Reading, past: Past): reado
   });
   return found;
 }
+
+/** For twins whose offsets differed before the deletion. It compares the newest value of each key. */
+export function differencesOfValues(restored: Reading, twin: Reading): readonly Difference[] {
+  return twin.partitions.flatMap(({ messages }, index) => {
+    const newest = ({ key }: Message, among: readonly Message[] = []): string | undefined =>
+      among.findLast((each) => each.key === key)?.value;
+    const got = restored.partitions[index]?.messages;
+    // Only the first message can be behind the start of the other topic.
+    const wrong = messages.slice(1).filter((each) => newest(each, got) !== newest(each, messages));
+    return wrong.map(({ key }) => ({
+      text: `key ${key} of ${index}`,
+      codes: LOSSES.map((kind) => `${kind}:${index}`),
+    }));
+  });
+}

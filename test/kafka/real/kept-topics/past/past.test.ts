@@ -10,7 +10,7 @@ import { ClientProcess } from '../../load/client-process.ts';
 import { destroyAfterTest } from '../../migration-fixture.ts';
 import { Dice } from '../../random-log/write/dice.ts';
 import { AgedCluster } from './aged-cluster.ts';
-import { differences, type Reading } from './compare.ts';
+import { differences, differencesOfValues, type Reading } from './compare.ts';
 import { drawPast, GROUPS, type Past } from './draw.ts';
 
 const SEED = Number(process.env.PAST_SEED ?? 1);
@@ -25,7 +25,7 @@ const RUNS =
         { version: '3.9.2', topics: 50, rounds: 2, isOld: true },
       ];
 
-type Twins = ClientProcess<{ readonly take: unknown; readonly read: readonly Reading[] }>;
+type Twins = ClientProcess<{ readonly take: readonly boolean[]; readonly read: readonly Reading[] }>;
 
 async function startTwins({ nodes }: AgedCluster, version: string): Promise<Twins> {
   const java = ['java', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', QUIET, '-cp', await kafkaClassPath(version)];
@@ -35,7 +35,12 @@ async function startTwins({ nodes }: AgedCluster, version: string): Promise<Twin
   return twins;
 }
 
-function take(twins: Twins, pasts: readonly Past[], stepsOf: (past: Past) => readonly string[]): Promise<unknown> {
+/** Returns for each past whether its twins have other offsets. */
+function take(
+  twins: Twins,
+  pasts: readonly Past[],
+  stepsOf: (past: Past) => readonly string[],
+): Promise<readonly boolean[]> {
   return twins.execute('take', ...pasts.map((past) => [past.name, ...stepsOf(past)].join(';')));
 }
 
@@ -44,7 +49,12 @@ function partsOf<T>(items: readonly T[], size: number): readonly (readonly T[])[
 }
 
 /** Returns the codes of the gaps, and the differences that they do not explain. */
-async function restore(cluster: AgedCluster, twins: Twins, pasts: readonly Past[]): Promise<readonly Outcome[]> {
+async function restore(
+  cluster: AgedCluster,
+  twins: Twins,
+  pasts: readonly Past[],
+  apart: readonly Past[],
+): Promise<readonly Outcome[]> {
   const replies = await Promise.all(
     pasts.map(({ name, restoredAs }) =>
       cluster.topics('restore', '--topic', name, '--as', restoredAs, '--yes', '--output', 'json'),
@@ -58,7 +68,7 @@ async function restore(cluster: AgedCluster, twins: Twins, pasts: readonly Past[
     const { gapCodes, isChecked } = JSON.parse(replies[index] ?? '');
     expect(isChecked).toBe(true);
     const [restored, twin] = readings.slice(2 * index) as [Reading, Reading];
-    const found = differences(restored, twin, past);
+    const found = apart.includes(past) ? differencesOfValues(restored, twin) : differences(restored, twin, past);
     const unnamed = found.filter(({ codes }) => !codes.some((code) => gapCodes.includes(code)));
     return { past, gapCodes, isSame: found.length === 0, unnamed: unnamed.map(({ text }) => text) };
   });
@@ -102,10 +112,13 @@ describe.skipIf(kafkaProblem() !== null)('topics with a past', () => {
         await take(twins, some, (past) => past.rounds[round] ?? []);
         console.info(await cluster.disturb(dice));
       }
-      await take(twins, some, ({ lastSteps }) => lastSteps);
+      const areApart = await take(twins, some, ({ lastSteps }) => lastSteps);
+      const apart = some.filter((_, index) => areApart[index]);
+      console.info(`twins with other offsets before the deletion: ${apart.map(({ name }) => name).join() || 'none'}`);
+      expect.soft(apart.length).toBeLessThanOrEqual(Math.ceil(some.length / 50));
       console.info(`after the deletions, ${await cluster.disturb(dice)}`);
       for (const few of partsOf(some, RESTORES_AT_ONCE)) {
-        const found = await restore(cluster, twins, few);
+        const found = await restore(cluster, twins, few, apart);
         // A run that breaks later still reports these.
         expect.soft(found.filter(({ unnamed }) => unnamed.length > 0)).toEqual([]);
         outcomes.push(...found);
