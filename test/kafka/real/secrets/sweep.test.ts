@@ -70,11 +70,13 @@ describe.skipIf(kafkaProblem() !== null)('no secret reaches a user who could not
     const { code } = await program.ended;
     clearTimeout(timer);
     const isArchive = words.includes('--archive');
-    const file = existsSync(out)
-      ? isArchive
-        ? execFileSync('tar', ['-xzOf', out], { maxBuffer: 2 ** 30 })
-        : readFileSync(out)
-      : '';
+    // The backup stays for `snapshot status`, and is no output of the later commands.
+    const file =
+      words.includes('OUT') && existsSync(out)
+        ? isArchive
+          ? execFileSync('tar', ['-xzOf', out], { maxBuffer: 2 ** 30 })
+          : readFileSync(out)
+        : '';
     if (isArchive) rmSync(out, { force: true });
     return [code, `${program.stdout}${program.stderr}${file}`];
   }
