@@ -304,6 +304,8 @@ export class Invariants {
     if (isRunning && hungMs < (plan.endAfterMs || LASTING_MS) - PROBE_MS)
       this.fail('W4', `${what} after ${Math.round(hungMs)} ms`);
     const broker = committed.view.brokers.get(id);
+    // The next process has registered while the reply waited, so the order can end nothing.
+    if (!isRunning && broker !== undefined && broker.brokerEpoch > brokerEpoch) return;
     if (broker?.brokerEpoch !== brokerEpoch || !broker.fenced) this.fail('W5', `${what}, but is not fenced`);
     for (const partition of committed.view.partitions.values()) {
       const complete = [...partition.isr, ...partition.elr];
