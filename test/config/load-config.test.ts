@@ -33,12 +33,17 @@ describe('the cluster.yaml of this repository', () => {
     expect(config.controllers[0]?.dir).toBe(resolve('data/controller-1'));
   });
 
-  test.each([...settingKinds().keys()])('mentions the key %s', (key) => {
-    expect(text).toMatch(new RegExp(`^[ #-]*${key.split('.').at(-1)}:`, 'm'));
+  test.each(text.match(/(?<=^ *)# [a-z]\w*:.*/gm) ?? ['none'])('takes its example %s', (example) => {
+    const { config, warnings } = parseConfig('cluster.yaml', text.replace(example, example.slice(2)));
+    expect(warnings).toEqual([]);
+    expect(JSON.stringify(config)).not.toBe(JSON.stringify(parseConfig('cluster.yaml', text).config));
   });
+});
 
-  test('has no key that is missing from docs/settings.md', () => {
-    const page = readFileSync('docs/settings.md', 'utf8');
+describe('docs/settings.md', () => {
+  const page = readFileSync('docs/settings.md', 'utf8');
+
+  test('has every key of a cluster.yaml', () => {
     const missing = [...settingKinds().keys()].filter(
       (key) => !new RegExp(`\`(\\S+\\.)?${key.split('.').at(-1)}[\`.]`).test(page),
     );
@@ -47,14 +52,7 @@ describe('the cluster.yaml of this repository', () => {
   });
 
   test('mentions every Kafka synonym', () => {
-    for (const key of KAFKA_SYNONYMS.keys()) expect(text).toContain(`[${key}]`);
-  });
-
-  test('shows the real defaults in its comments', () => {
-    const written = loadConfig('cluster.yaml').config;
-    const { config } = parseConfig('cluster.yaml', ONE);
-    for (const section of ['timers', 'limits', 'log', 'metrics', 'security'] as const)
-      expect(written[section]).toEqual(config[section]);
+    expect([...KAFKA_SYNONYMS.keys()].filter((key) => !page.includes(`\`${key}\``))).toEqual([]);
   });
 });
 

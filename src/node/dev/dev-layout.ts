@@ -90,7 +90,7 @@ function clusterYaml(options: DevOptions, random: Random): string {
   const count = options.controllers ?? DEV_DEFAULTS.controllers;
   const replicationFactor = Math.max(1, Math.min(3, options.brokers));
   const lines = [
-    '# Written by `quorate dev` on its first start; every other key is explained in the cluster.yaml of Quorate itself.',
+    '# Written by `quorate dev` on its first start; docs/settings.md has all other keys.',
     `clusterId: ${randomUuid(random)}`,
     'controllers:',
   ];
