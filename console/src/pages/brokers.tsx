@@ -28,11 +28,6 @@ const VIEWS = [
   ['partitions', 'Partitions and disks'],
   ['settings', 'Settings'],
 ] as const;
-const WORDS: Readonly<Record<BrokerRow['state'], string>> = {
-  unfenced: 'serves',
-  fenced: 'fenced',
-  stopping: 'stopping',
-};
 
 export function BrokersPage(): JSX.Element {
   const [, id] = address.value.path;
@@ -57,8 +52,8 @@ function BrokersList(): JSX.Element {
 }
 
 function stateText(state: BrokerRow['state'], sickness: BrokerRow['sickness']): string {
-  if (sickness === undefined) return WORDS[state];
-  return state === 'unfenced' ? STAGE_WORDS[sickness.stage] : `${WORDS[state]}, ${STAGE_WORDS[sickness.stage]}`;
+  if (sickness === undefined) return state;
+  return state === 'unfenced' ? STAGE_WORDS[sickness.stage] : `${state}, ${STAGE_WORDS[sickness.stage]}`;
 }
 
 function lookOf({ state, sickness }: BrokerRow): string {

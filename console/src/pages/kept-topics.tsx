@@ -87,6 +87,6 @@ function lacksOf({ lacks = [] }: ChangeResult): readonly JSX.Element[] {
 function problemOf({ keepMs, isComplete, silentBrokerIds }: KeptTopicList): string | null {
   if (keepMs === 0) return 'Deleted topics are not kept, because quorate.keep.deleted.topics.ms is 0.';
   if (silentBrokerIds.length > 0)
-    return `No node reports kept files for ${silentBrokerIds.map((id) => `b${id}`).join(', ')}, which may be down.`;
+    return `No node reports kept files for ${silentBrokerIds.map((id) => `b${id}`).join(', ')}. Only a running quorate server with a Kafka broker keeps deleted topics.`;
   return isComplete ? null : 'Some nodes have not reported all their files yet.';
 }

@@ -14,6 +14,8 @@ import type { AsOf, KafkaFollowerKind } from './api.ts';
 export interface NodeInspection extends Pick<DriverInspection, 'state' | 'stableOffset' | 'msSinceLeader'> {
   readonly raft: Pick<RaftStatus, 'role' | 'epoch' | 'leader' | 'highWatermark' | 'logEndOffset'> & {
     readonly voters: readonly { readonly id: number }[];
+    /** Left out: the node never lengthens its timeouts. */
+    readonly timeoutFactor?: number;
   };
 }
 
@@ -50,7 +52,8 @@ export function leaderOf({
   const { raft, msSinceLeader } = driver.inspect();
   // A follower of Kafka's has its own timeout.
   if (followsKafkaAs !== undefined) return raft.leader;
-  return (msSinceLeader ?? 0) > config.timers.fetchTimeoutMs ? null : raft.leader;
+  const timeoutMs = (raft.timeoutFactor ?? 1) * config.timers.fetchTimeoutMs;
+  return (msSinceLeader ?? 0) > timeoutMs ? null : raft.leader;
 }
 
 /** Which controller answers, and how old its state is. For responses from this node's current state. */

@@ -1,5 +1,6 @@
 /** Formats one record of the log for the console's table: a one-line summary, and its fields without secrets. */
 
+import { counted } from '../../base/text/sentences.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import { type MetadataRecord, NO_LEADER } from '../../metadata/records.ts';
 import type { AnyControlRecord } from '../../schema/bytes/control-records.ts';
@@ -49,8 +50,11 @@ function sentenceOf(record: AnyRecord, nameOf: NameOf): string {
       return topic;
     case 'Partition':
       return `${topic}-${record.partition}: ${leaderText(record.leader)}, replicas ${record.replicas.join(', ')}`;
-    case 'Partitions':
-      return `${topic}: ${record.count} partitions from ${record.firstPartition} on, replication factor ${record.replicationFactor}`;
+    case 'Partitions': {
+      const { count, firstPartition: first, replicationFactor } = record;
+      const which = count === 1 ? `partition ${first}` : `partitions ${first} to ${first + count - 1}`;
+      return `${topic}: ${which}, replication factor ${replicationFactor}`;
+    }
     case 'PartitionChange': {
       const { partition, leader, isr, replicas } = record;
       const changes = [
@@ -62,8 +66,8 @@ function sentenceOf(record: AnyRecord, nameOf: NameOf): string {
     }
     case 'PartitionChanges': {
       const { partitions, topicIds } = record;
-      const others = topicIds.length === 1 ? '' : ` and ${topicIds.length - 1} other topics`;
-      return `${topic}${others}: ${partitions.length} partitions changed`;
+      const others = topicIds.length === 1 ? '' : ` and ${counted(topicIds.length - 1, 'other topic')}`;
+      return `${topic}${others}: ${counted(partitions.length, 'partition')} changed`;
     }
     case 'Config': {
       const { resourceType, resourceName, name, value } = record;

@@ -258,7 +258,7 @@ test('lists the log newest first without no-op records, and neither shows nor fi
 test('filters the log by topic and groups the records that were committed together', async () => {
   const { records } = await wholeLog('text=payments');
   expect(records.map(({ type }) => type)).toEqual(['Partitions', 'Config', 'Topic']);
-  expect(records[0]?.summary).toBe('payments: 2 partitions from 0 on, replication factor 2');
+  expect(records[0]?.summary).toBe('payments: partitions 0 to 1, replication factor 2');
   expect(new Set(records.map(({ batchOffset }) => batchOffset)).size).toBe(1);
 });
 
