@@ -57,6 +57,15 @@ test('agrees with a search through all orders', () => {
   expect(verdicts.size).toBe(2);
 });
 
+test('shows the write of each value, also one that was never acknowledged', () => {
+  const writes = [operation('put', '1', 0, 10), operation('put', '2', 5, 90, 'unknown')];
+  const reads = [operation('get', '2', 20, 30), operation('get', '1', 40, 50), operation('get', '2', 60, 70)];
+  const steps = evidenceOf([...writes, ...reads])
+    .join()
+    .match(/\w+ "\d"/g);
+  expect(steps).toEqual(['wrote "1"', 'wrote "2"', 'read "2"', 'read "1"', 'read "2"']);
+});
+
 test('shows the operations of a stale read in their order', () => {
   const history = [operation('put', '1', 0, 10), operation('put', '2', 20, 30), operation('get', '1', 40, 50)];
   expect(evidenceOf(history).join().split('\n')).toEqual([

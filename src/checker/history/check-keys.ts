@@ -11,6 +11,7 @@ import type { Findings } from './invariants.ts';
 
 /** The write of a value and its reads. `null` stands for the start, when the key had no value. */
 interface Value {
+  readonly write: KeyOperation | null;
   /** The operation that ended first, and the one that began last. */
   first: KeyOperation | null;
   last: KeyOperation | null;
@@ -38,7 +39,7 @@ export function checkKeys(operations: readonly KeyOperation[], findings: Finding
 function valuesOf(operations: readonly KeyOperation[], report: (evidence: string) => void): readonly Value[] {
   const writes = new Map<string | null, KeyOperation>();
   const values = new Map<string | null, Value>([
-    [null, { first: null, last: null, firstEndMs: -NEVER, lastCallMs: -NEVER }],
+    [null, { write: null, first: null, last: null, firstEndMs: -NEVER, lastCallMs: -NEVER }],
   ]);
   for (const write of operations.filter(({ op }) => op === 'put')) {
     // If a value is written twice, the result of this check is worthless.
@@ -46,7 +47,7 @@ function valuesOf(operations: readonly KeyOperation[], report: (evidence: string
     writes.set(write.value, write);
     // A write that was not acknowledged may take effect at any later time.
     const firstEndMs = write.outcome === 'acked' ? write.endedMs : NEVER;
-    values.set(write.value, { first: write, last: write, firstEndMs, lastCallMs: write.calledMs });
+    values.set(write.value, { write, first: write, last: write, firstEndMs, lastCallMs: write.calledMs });
   }
   for (const read of operations.filter(({ op, outcome }) => op === 'get' && outcome === 'acked')) {
     const [write, value] = [writes.get(read.value), values.get(read.value)];
@@ -68,8 +69,9 @@ function checkOrder(values: readonly Value[], report: (evidence: string) => void
     .filter(({ firstEndMs }) => firstEndMs < NEVER)
     .sort((a, b) => a.firstEndMs - b.firstEndMs)) {
     if (older !== null && older.firstEndMs < newer.lastCallMs && newer.firstEndMs < older.lastCallMs) {
-      const steps = new Set([older.first, newer.first, newer.last, older.last]);
-      report(`a value came back after it had been replaced\n${[...steps].map(describe).join('\n')}`);
+      const steps = new Set([older, newer].flatMap(({ write, first, last }) => [write, first, last]));
+      const inOrder = [...steps].sort((a, b) => (a?.calledMs ?? -NEVER) - (b?.calledMs ?? -NEVER));
+      report(`a value came back after it had been replaced\n${inOrder.map(describe).join('\n')}`);
       older = null;
     }
     if (older === null || newer.lastCallMs > older.lastCallMs) older = newer;

@@ -68,7 +68,7 @@ export function formatVerdict<Other extends string>(
   if (violations.length === 0) return 'verdict: good';
   const lines = violations.map(({ invariant, evidence }) => `  ${invariant}: ${evidence.replaceAll('\n', '\n      ')}`);
   const invariants = [...new Set(violations.map(({ invariant }) => invariant))].map(
-    (invariant) => `BROKEN ${invariant}: ${texts[invariant]}`,
+    (invariant) => `BROKEN ${invariant}: the checker expected that ${texts[invariant]}`,
   );
   return ['verdict: invariants are violated', ...lines, ...invariants].join('\n');
 }

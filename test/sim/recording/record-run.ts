@@ -72,7 +72,7 @@ class Recorder {
         if (last !== undefined && (role === DOWN || last.to === DOWN))
           this.#note('process', `${nodeName(node.id)} ${role === DOWN ? 'is down' : 'runs again'}`);
         if (role === PAUSED && this.#healedMs !== null)
-          this.#note('healing', `${nodeName(node.id)} stays paused: the others must do without it`);
+          this.#note('healing', `${nodeName(node.id)} is paused from now on: the others must do without it`);
         this.#change(node, role, epoch ?? last?.epoch ?? 0, { cause: 'observed', reason: '' });
       }
       if (offset > (node.commits.at(-1)?.[1] ?? 0)) node.commits.push([this.#world.timeline.nowMs, offset]);
