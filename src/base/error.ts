@@ -114,7 +114,7 @@ export const ERROR_NUMBERS = {
    * up.
    */
   PREFERRED_LEADER_NOT_AVAILABLE: 80,
-  /** No replica of the partition is on an active broker. To do: start one of its brokers. */
+  /** No replica of the partition is on an unfenced broker. To do: start one of its brokers. */
   ELIGIBLE_LEADERS_NOT_AVAILABLE: 83,
   /** The partition already has this leader. To do: nothing. */
   ELECTION_NOT_NEEDED: 84,

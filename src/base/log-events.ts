@@ -43,7 +43,7 @@ export const LOG_EVENTS = {
   'broker-sick':
     'A broker runs, but does not work: its symptom, who saw what, what the controller did, and what to fix.',
   'broker-stopping': 'A broker is shutting down. Its partitions get other leaders first.',
-  'broker-unfenced': 'A broker is active, or active again.',
+  'broker-unfenced': 'A broker is unfenced, so it can lead partitions.',
   'broker-unregistered': 'A broker was removed from the cluster.',
   'broker-well': 'A broker that was sick has stayed well. It may lead again.',
   'change-refused':

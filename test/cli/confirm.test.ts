@@ -40,7 +40,7 @@ test('topics delete needs no confirmation for a literal name or a dry run', asyn
   const admin = cluster();
   const openAdmin = async () => admin;
   expect(await run(['topics', 'delete', '--topic', 'a1', ...ON], { openAdmin, inputs: '' })).toMatchObject({
-    err: '',
+    err: 'Deleted topic a1.\n',
   });
   const dry = await run(['topics', 'delete', '--topic', 'a.*', '--dry-run', '--json', ...ON], { openAdmin });
   expect(JSON.parse(dry.out)).toEqual({ deleted: [], wouldBeDeleted: ['a1', 'a2'] });

@@ -9,6 +9,7 @@ import { holderOf, lockDirectory } from '../../src/engine/storage/directory-lock
 import { QUORUM_STATE } from '../../src/engine/storage/layout.ts';
 import { checkSpace } from '../../src/node/checks/doctor-directory.ts';
 import { checkLatency } from '../../src/node/checks/doctor-disk.ts';
+import { checkClock } from '../../src/node/checks/doctor-network.ts';
 import { checkNodeVersion, checkOpenFiles } from '../../src/node/checks/doctor-process.ts';
 import { freePorts } from '../e2e/cluster.ts';
 import { scratchForEachTest } from '../fixtures/scratch.ts';
@@ -24,6 +25,14 @@ const OF_THE_MACHINE = ['space', 'open-files', 'limits', 'node'];
 
 describe('the thresholds of doctor', () => {
   const log = { segmentBytes: 64 * MIB, preallocateBytes: 4 * MIB, retentionBytes: 100 * MIB };
+
+  test.each([
+    [8_000, 'ok', 'agrees to within 3000 ms'],
+    [8_200, 'ok', 'is at least 200 ms ahead'],
+    [4_000, 'warning', 'is at least 1000 ms behind'],
+  ])('a clock that shows %i during a slow request is %s, and %s', (otherMs, status, text) => {
+    expect(checkClock('c', otherMs, 5_000, 8_000)).toMatchObject({ status, message: expect.stringContaining(text) });
+  });
 
   test.each([
     [3 * MIB, 'problem'],

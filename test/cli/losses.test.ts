@@ -36,6 +36,11 @@ async function typed(line: string, environment: RunEnvironment = {}, controller:
   return { ...outcome, isChanged: world.endOffset > before, asked: admin.asked.map(({ kind }) => kind) };
 }
 
+test('suggests a similar topic for a description, but not for a deletion', async () => {
+  expect((await typed('topics describe --topic ordres')).err).toContain('(did you mean orders?)');
+  expect((await typed('topics delete --topic ordres')).err).not.toContain('orders');
+});
+
 const ALWAYS = { mustConfirm: true } as const;
 
 describe.each([

@@ -114,7 +114,7 @@ function healthLines(
     const { partitions, offlinePartitions, underReplicatedPartitions, underMinIsrPartitions } = proposal.counts;
     if (proposal.tookMs !== null) lines.push(['Proposal:', `committed, took ${proposal.tookMs} ms`]);
     const wrong = `${offlinePartitions} offline, ${underReplicatedPartitions} under-replicated, ${underMinIsrPartitions} under min ISR`;
-    lines.push(['Partitions:', `${partitions}: ${wrong}`]);
+    lines.push(['Partitions:', `${partitions} in all, ${wrong}`]);
   }
   if (isKnown(brokers)) lines.push(['Brokers:', `${brokers.length} registered, ${fencedOf(brokers)} fenced`]);
   const counts = listenerCounts(knownListeners(listeners));

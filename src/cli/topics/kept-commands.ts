@@ -37,6 +37,8 @@ const RESTORE = [
 ] as const;
 const PURGE = [YES, DELETED, TOPIC_ID, DRY_RUN] as const;
 
+const WHO_KEEPS = 'Only a running `quorate server` with a Kafka broker keeps deleted topics';
+
 export const KEPT_COMMANDS = [
   command('kept', 'list the deleted topics that can be restored', [] as const, kept),
   command('restore', "bring back a deleted topic with its messages, configs and groups' offsets", RESTORE, restore),
@@ -57,7 +59,7 @@ function kept({ io, print }: CliContext, options: OptionsOf<readonly []>): Promi
     const { topics, keepMs, isComplete, silentBrokerIds } = await listKept(hostOf(io), admin);
     if (!isComplete) io.err('warning: some nodes have not reported all their files yet\n');
     if (silentBrokerIds.length > 0)
-      io.err(`warning: no node reports kept files for ${brokersText(silentBrokerIds)}, which may be down\n`);
+      io.err(`warning: no node reports kept files for ${brokersText(silentBrokerIds)}. ${WHO_KEEPS}\n`);
     const none =
       keepMs === 0 ? `Deleted topics are not kept, because ${KEEP_DELETED_TOPICS} is 0.` : 'No deleted topic is kept.';
     print({ topics, keepMs }, () =>

@@ -2,6 +2,7 @@
 
 import { usageError } from '../../base/common-errors.ts';
 import { QuorateError } from '../../base/error.ts';
+import { didYouMean } from '../../base/text/closest-name.ts';
 import type { Admin } from '../../client/admin.ts';
 import { queryOptionsOf } from '../../schema/commands/query.ts';
 import type { ReadOptions } from '../connection/consistency.ts';
@@ -28,8 +29,19 @@ export async function matchingTopics(
 ): Promise<readonly string[]> {
   if (PLAIN_NAME.test(text)) return [text];
   const pattern = topicPattern(text);
-  const { topics } = await admin.execute({ kind: 'ListTopics', ...queryOptionsOf(consistency) });
-  const names = topics.map(({ name }) => name).filter((name) => pattern.test(name));
+  const names = (await visibleNames(admin, consistency)).filter((name) => pattern.test(name));
   if (names.length === 0) throw new QuorateError('UNKNOWN_TOPIC_OR_PARTITION', `no topic matches '${text}'`);
   return names;
+}
+
+/** ` (did you mean x?)`, or nothing. Commands that destroy something suggest no other topic. */
+export async function suggestTopic(admin: Admin, typed: string, consistency: ReadOptions): Promise<string> {
+  // It may have been created meanwhile.
+  const others = (await visibleNames(admin, consistency)).filter((name) => name !== typed);
+  return didYouMean(typed, others);
+}
+
+async function visibleNames(admin: Admin, consistency: ReadOptions): Promise<readonly string[]> {
+  const { topics } = await admin.execute({ kind: 'ListTopics', ...queryOptionsOf(consistency) });
+  return topics.map(({ name }) => name);
 }

@@ -24,7 +24,7 @@ import { DRY_RUN, gather, option, outputFormat, storedAs, wholeNumber } from '..
 import { checkUnit } from './config-list.ts';
 import { KEPT_COMMANDS, keptNotice } from './kept-commands.ts';
 import { parseReplicaLists } from './replica-lists.ts';
-import { matchingTopics, topicPattern } from './topic-names.ts';
+import { matchingTopics, suggestTopic, topicPattern } from './topic-names.ts';
 import { keptPartitions, PARTITION_FILTERS, type PartitionFilter, topicData, topicLines } from './topic-text.ts';
 
 const INTERNAL_TOPICS: readonly string[] = ['__consumer_offsets', '__transaction_state', '__share_group_state'];
@@ -195,7 +195,11 @@ function partitionFilter(options: DescribeOptions): PartitionFilter | null {
 
 async function describedTopics(io: CliIo, admin: Admin, options: DescribeOptions): Promise<TopicDescription[]> {
   const selectors = await selectTopics(admin, options);
-  return (await askOn(io, admin, options, { kind: 'DescribeTopics', topics: selectors })).topics.map(succeeded);
+  const { topics } = await askOn(io, admin, options, { kind: 'DescribeTopics', topics: selectors });
+  const failure = topics.find((topic) => isFailure(topic));
+  if (failure?.code === 'UNKNOWN_TOPIC_OR_PARTITION' && options.topic !== undefined)
+    throw errorOf({ ...failure, message: `${failure.message}${await suggestTopic(admin, options.topic, options)}` });
+  return topics.map(succeeded);
 }
 
 async function selectTopics(admin: Admin, options: DescribeOptions): Promise<readonly TopicSelector[] | null> {
@@ -234,8 +238,10 @@ async function remove({ io, print }: CliContext, options: OptionsOf<typeof REMOV
       names.length === 0 ? { topics: [], keptForMs: undefined } : await admin.execute(command);
     const { done, error } = sortOut(names, topics, options, 'deleted');
     if (isPattern && error === null) io.err(`deleted ${done.length} topic(s): ${done.join(', ')}\n`);
-    if (done.length > 0 && keptForMs !== undefined && outputFormat(options) === 'text')
-      io.err(keptNotice(done, keptForMs));
+    if (done.length > 0 && outputFormat(options) === 'text') {
+      if (!isPattern) io.err(`Deleted topic ${options.topic}.\n`);
+      if (keptForMs !== undefined) io.err(keptNotice(done, keptForMs));
+    }
     if (done.length > 0 || error === null) print({ deleted: done, ...(keptForMs && { keptForMs }) }, () => []);
     if (error !== null) throw error;
   });

@@ -7,6 +7,7 @@ import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import type { RackRisk } from '../../schema/commands/rack-risk.ts';
 
 const MAX_NAMED = 5;
+const MAX_EXAMPLES = 3;
 const REBALANCE = 'quorate partitions rebalance';
 
 export function rackRemarks(
@@ -37,13 +38,17 @@ function quorumRemarks(brokers: readonly BrokerDescription[], voterIds: readonly
 function riskText(risk: RackRisk): string {
   const { racks, offlinePartitions, underMinIsrPartitions, examples } = risk;
   const count = offlinePartitions + underMinIsrPartitions;
-  const which = `${counted(count, 'partition')} (${examples.join(', ')}${count > examples.length ? ', …' : ''})`;
-  const where = `${racks.length === 1 ? 'rack' : 'one of the racks'} ${firstNames(racks, MAX_NAMED)}`;
+  const named = examples.slice(0, MAX_EXAMPLES);
+  const which = `${counted(count, 'partition')} (${named.join(', ')}${count > named.length ? ', …' : ''})`;
   const harms = [
     ...(offlinePartitions > 0 ? [`${offlinePartitions} would be offline`] : []),
     ...(underMinIsrPartitions > 0 ? [`${underMinIsrPartitions} would be under min ISR`] : []),
-  ];
-  return `${which} would not survive the loss of ${where}: ${harms.join(', and ')}; ${remedyText(risk)}`;
+  ].join(', and ');
+  if (racks.length === 1)
+    return `${which} would not survive the loss of rack ${racks[0]}: ${harms}; ${remedyText(risk)}`;
+  // The counts are sums over all these racks, so no single loss needs to hit every partition.
+  const cause = `each of ${which} depends on one of the racks ${firstNames(racks, MAX_NAMED)}`;
+  return `${cause}: without their own rack, ${harms}; ${remedyText(risk)}`;
 }
 
 function remedyText({ remedy, replicationFactor }: RackRisk): string {

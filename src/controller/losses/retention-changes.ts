@@ -198,7 +198,9 @@ export class RetentionChanges {
       if (typeof file === 'object') reported.set(broker.brokerId, file);
     }
     // Only Kafka's brokers have such files.
-    const [other = state.brokers.clusterKind() === 'kafka' ? null : new Map<string, string>()] = reported.values();
+    const unreported = state.brokers.clusterKind() === 'kafka' ? null : new Map<string, string>();
+    const [firstReported] = reported.values();
+    const other = firstReported ?? unreported;
     // Without brokers, the defaults are those of one that has yet to register.
     const all = [...(ids.length === 0 ? [-1] : ids), ...this.#namedBrokers];
     return new Map(all.map((brokerId) => [brokerId, reported.get(brokerId) ?? other]));

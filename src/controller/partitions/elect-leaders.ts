@@ -178,7 +178,7 @@ class LeaderElections {
     const replicas = partitions.replicasOf(row).join(', ');
     return failure(
       'ELIGIBLE_LEADERS_NOT_AVAILABLE',
-      `partition ${name}: none of its replicas (${replicas}) is on an active broker with its directory online`,
+      `partition ${name}: none of its replicas (${replicas}) is on an unfenced broker with its directory online`,
     );
   }
 }

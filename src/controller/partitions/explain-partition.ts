@@ -384,7 +384,7 @@ function uncleanElection(
     };
   }
   const leader = uncleanLeader(context, topic, partition, replicas);
-  if (leader === null) return noChange('no replica is on an active broker');
+  if (leader === null) return noChange('no replica is on an unfenced broker');
   const loss = electionLoss(leader, replicas);
   if (loss !== null) return loss;
   const others = replicas.flatMap(({ brokerId, isAvailable }) =>

@@ -91,8 +91,14 @@ async function examineClock(
   const beforeMs = wallMs();
   const history = await orWhy(() => admin.describeElectionHistory({ address }));
   if (typeof history === 'string') return [];
-  const aheadMs = Math.round(history.wallMs - (beforeMs + wallMs()) / 2);
-  const what = `the clock of ${who} is ${Math.abs(aheadMs)} ms ${aheadMs < 0 ? 'behind' : 'ahead'}`;
-  if (Math.abs(aheadMs) < SKEW_MS) return [ok('clock', what)];
-  return [warning('clock', `${what}: synchronise both with a time server, or logs are hard to compare`)];
+  return [checkClock(who, history.wallMs, beforeMs, wallMs())];
+}
+
+/** The other controller has read its clock at some time between `beforeMs` and `afterMs`. */
+export function checkClock(who: string, otherMs: number, beforeMs: number, afterMs: number): Finding {
+  const apartMs = Math.round(Math.max(otherMs - afterMs, beforeMs - otherMs));
+  if (apartMs <= 0) return ok('clock', `the clock of ${who} agrees to within ${Math.ceil(afterMs - beforeMs)} ms`);
+  const what = `the clock of ${who} is at least ${apartMs} ms ${otherMs < beforeMs ? 'behind' : 'ahead'}`;
+  if (apartMs < SKEW_MS) return ok('clock', what);
+  return warning('clock', `${what}: synchronise both with a time server, or logs are hard to compare`);
 }

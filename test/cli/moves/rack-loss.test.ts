@@ -40,7 +40,7 @@ test('names partitions and racks, and does not count on a replica that is being 
   const topics = [{ name: 't', partitions: [{ partition: 0, replicas: [1, 4, 6] }] }];
   cluster.world.run({ kind: 'AlterPartitionReassignments', topics, allowReplicationFactorChange: false });
   expect(await remarksOf(cluster)).toEqual([
-    '2 partitions (t-0, t-2) would not survive the loss of one of the racks a, b: 1 would be offline, and 1 would be under min ISR; run quorate partitions rebalance',
+    'each of 2 partitions (t-0, t-2) depends on one of the racks a, b: without their own rack, 1 would be offline, and 1 would be under min ISR; run quorate partitions rebalance',
   ]);
 });
 

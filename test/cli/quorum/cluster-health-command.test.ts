@@ -41,7 +41,7 @@ Voters:     1 in-step, 2 leader, 3 in-step
 Can lose:   1 more
 Observers:  none
 Proposal:   committed, took 0 ms
-Partitions: 12: 0 offline, 0 under-replicated, 0 under min ISR
+Partitions: 12 in all, 0 offline, 0 under-replicated, 0 under min ISR
 Brokers:    0 registered, 0 fenced
 `);
   expect(admin.asked.map(({ kind }) => kind)).toEqual(['CheckHealth', 'DescribeBrokers', 'DescribeListeners']);

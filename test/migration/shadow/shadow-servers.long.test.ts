@@ -52,7 +52,7 @@ Leader:     Kafka's controller 1, epoch 7
 Voters:     1 leader, 2 in-step, 3 in-step
 Can lose:   1 more
 Observers:  101, 102, 103
-Partitions: 3: 0 offline, 0 under-replicated, 0 under min ISR
+Partitions: 3 in all, 0 offline, 0 under-replicated, 0 under min ISR
 Brokers:    3 registered, 0 fenced
 `,
     });
