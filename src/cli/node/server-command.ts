@@ -17,6 +17,8 @@ const SERVER = [
   CONFIG_FILE,
   ...RUN,
   option('--daemon', 'run in the background, and write the output to LOG_DIR/kafkaServer.out; -daemon works too'),
+  // For `quorate dev`, where one process stands for a whole machine.
+  option('--dev-broker', 'stop when standard input ends, and let the broker die with this process').hideHelp(),
 ] as const;
 type ServerOptions = OptionsOf<typeof SERVER>;
 

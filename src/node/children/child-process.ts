@@ -24,6 +24,8 @@ export interface MetricsSender {
 export interface SupervisedProcessOptions {
   /** The command, program first. For JavaScript, the program is a file that Node runs. */
   readonly args: readonly string[];
+  /** They are added to those of this process. */
+  readonly variables?: Readonly<Record<string, string>>;
   /** The program is not JavaScript. It has no input, and a guard ends it when this process ends. */
   readonly foreign: boolean;
   /** The child gets {@link CHANNEL_FD}. */
@@ -57,8 +59,9 @@ export class SupervisedProcess {
     const metrics = options.metrics === undefined ? 'ignore' : 'pipe';
     const pipe = options.foreign ? openOutputPipe() : null;
     const output = pipe?.writeFd ?? 'pipe';
+    const env = { ...process.env, ...options.variables };
     try {
-      this.#process = spawn(command, args, { detached: true, stdio: ['pipe', output, output, channel, metrics] });
+      this.#process = spawn(command, args, { env, detached: true, stdio: ['pipe', output, output, channel, metrics] });
     } finally {
       if (pipe !== null) closeSync(pipe.writeFd);
     }

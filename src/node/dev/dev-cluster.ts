@@ -11,7 +11,7 @@ import type { Admin } from '../../client/admin.ts';
 import { withConnection } from '../../client/admin.ts';
 import { addressText } from '../../config/address.ts';
 import type { NodeHost } from '../node-host.ts';
-import { kafkaBrokerCommand, writeKafkaBroker } from './dev-kafka.ts';
+import { KAFKA_VARIABLES, writeKafkaBroker } from './dev-kafka.ts';
 import type { DevBroker, DevLayout } from './dev-layout.ts';
 import { DevProcess, STOP_TIMEOUT_MS } from './dev-process.ts';
 
@@ -23,8 +23,8 @@ const POLL_MS = 50;
 export interface DevClusterOptions {
   readonly io: NodeHost;
   readonly layout: DevLayout;
-  /** Class path of Kafka; null: use the example brokers. */
-  readonly classPath: string | null;
+  /** False: use the example brokers. */
+  readonly hasKafka: boolean;
   readonly isVerbose: boolean;
   /** The HTTP port of each controller, by id. */
   readonly httpPorts: ReadonlyMap<number, number>;
@@ -57,7 +57,7 @@ export class DevCluster {
       this.#add('controller', { id, port }, [...args, '--http', `127.0.0.1:${port}`, '--exit-with-parent']);
     }
     await this.#until('no active controller answers', async (admin) => Boolean(await admin.describeQuorum()));
-    if (this.#options.classPath === null && brokers.length > 0 && !existsSync(BROKER_FILE)) {
+    if (!this.#options.hasKafka && brokers.length > 0 && !existsSync(BROKER_FILE)) {
       throw usageError(`${BROKER_FILE} does not exist: use --brokers 0`);
     }
     for (const broker of brokers) this.#addBroker(broker);
@@ -84,11 +84,11 @@ export class DevCluster {
   }
 
   #addBroker(broker: DevBroker): void {
-    const { classPath, layout, io } = this.#options;
-    if (classPath === null) this.#add('broker', broker, this.#brokerArgs(broker));
+    const { hasKafka, layout, io } = this.#options;
+    if (!hasKafka) this.#add('broker', broker, this.#brokerArgs(broker));
     else {
       const file = writeKafkaBroker(layout, broker, io.random);
-      this.#add('broker', broker, kafkaBrokerCommand(classPath, file), true);
+      this.#add('broker', broker, [CLI_FILE, 'server', '-c', file, '--dev-broker'], KAFKA_VARIABLES);
     }
   }
 
@@ -105,7 +105,7 @@ export class DevCluster {
     kind: 'controller' | 'broker',
     { id, port }: Pick<DevBroker, 'id' | 'port'>,
     args: readonly string[],
-    foreign = false,
+    variables: Readonly<Record<string, string>> = {},
   ): void {
     const { io, layout, isVerbose } = this.#options;
     const name = `${kind}-${id}`;
@@ -115,12 +115,13 @@ export class DevCluster {
       id,
       port,
       args,
-      foreign,
+      variables,
+      foreign: false,
       logFile: layout.logFile(name),
       onLine: isVerbose ? (line) => io.err(`[${name}] ${line}\n`) : null,
       onLost: (how) => {
         if (this.#isStopping) return;
-        const own = args.filter((arg) => arg !== '--exit-with-parent');
+        const own = args.filter((arg) => arg !== '--exit-with-parent' && arg !== '--dev-broker');
         const where = `its output is in ${layout.logFile(name)}`;
         io.err(`${name} ${how}; ${where}; start it again with: ${commandLine(own)}\n`);
       },

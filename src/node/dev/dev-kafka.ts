@@ -1,17 +1,21 @@
-/** Writes the files of real Kafka brokers for `quorate dev --kafka`, and has the commands that run them. */
+/** The real Kafka brokers of `quorate dev --kafka`: their files, their variables and their JVMs. */
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Random } from '../../base/random.ts';
 import { formatForBroker } from '../../directories/broker-directories.ts';
 import { isFormatted } from '../../directories/format-node.ts';
-import { javaProgram } from '../../jvm/kafka-release.ts';
 import type { DevBroker, DevLayout } from './dev-layout.ts';
 
-/** Enough for a few thousand partitions; Kafka's own default is 1 GiB. */
-const HEAP = '-Xmx256m';
-/** For a quick start and little memory. */
-const JVM = ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-Dorg.slf4j.simpleLogger.showDateTime=true'];
+/** For `quorate server`, which runs each broker. */
+export const KAFKA_VARIABLES = {
+  // Always the release that Quorate fetches.
+  KAFKA_HOME: '',
+  // Enough for a few thousand partitions; Kafka's own default is 1 GiB.
+  KAFKA_HEAP_OPTS: '-Xmx256m',
+  // For a quick start and little memory.
+  KAFKA_JVM_PERFORMANCE_OPTS: '-XX:+UseSerialGC -XX:TieredStopAtLevel=1',
+} as const;
 
 /** Writes a broker's server.properties, and formats its directory on the first start. Returns the file. */
 export function writeKafkaBroker(layout: DevLayout, broker: DevBroker, random: Random): string {
@@ -42,7 +46,9 @@ export function writeKafkaBroker(layout: DevLayout, broker: DevBroker, random: R
   return file;
 }
 
-/** The command that runs a broker, program first. */
-export function kafkaBrokerCommand(classPath: string, propertiesFile: string): readonly string[] {
-  return [javaProgram(), HEAP, ...JVM, '-cp', classPath, 'kafka.Kafka', propertiesFile];
+/** Takes a line of a node's log. Returns the process id of its JVM from then on; null: none runs. */
+export function jvmAfter(line: string, pidBefore: number | null): number | null {
+  if (line.includes('"event":"kafka-broker-ended"')) return null;
+  const started = /"event":"kafka-broker-started","pid":(\d+)/.exec(line);
+  return started === null ? pidBefore : Number(started[1]);
 }

@@ -4,6 +4,7 @@ import { connect } from 'node:net';
 import { usageError } from '../../base/common-errors.ts';
 import type { LabProcess } from '../../server/console/api.ts';
 import { CUT_OFF, RECONNECT, SupervisedProcess, type SupervisedProcessOptions } from '../children/child-process.ts';
+import { jvmAfter } from './dev-kafka.ts';
 
 export const STOP_TIMEOUT_MS = 15_000;
 /** How often the port of a process that has ended is checked. */
@@ -26,6 +27,8 @@ export class DevProcess {
   #child: SupervisedProcess;
   /** How the process ended, as text; null: it is running. */
   #ended: string | null = null;
+  /** The Kafka broker that the child runs; null: none. */
+  #jvmPid: number | null = null;
   #isPaused = false;
   #isCutOff = false;
   #isWanted = true;
@@ -59,7 +62,9 @@ export class DevProcess {
 
   /** Pauses the process, as if the machine were suspended. */
   pause(isPaused: boolean): void {
-    this.#running().signal(isPaused ? 'SIGSTOP' : 'SIGCONT');
+    const [child, signal] = [this.#running(), isPaused ? 'SIGSTOP' : 'SIGCONT'] as const;
+    if (this.#jvmPid !== null) process.kill(this.#jvmPid, signal);
+    child.signal(signal);
     this.#isPaused = isPaused;
   }
 
@@ -106,7 +111,12 @@ export class DevProcess {
   #spawn(): SupervisedProcess {
     return new SupervisedProcess({
       ...this.#options,
+      onLine: (line) => {
+        this.#jvmPid = jvmAfter(line, this.#jvmPid);
+        this.#options.onLine?.(line);
+      },
       onEnd: (how) => {
+        this.#jvmPid = null;
         this.#ended = how;
         this.#isPaused = false;
         this.#isCutOff = false;

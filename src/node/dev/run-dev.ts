@@ -33,13 +33,14 @@ export async function runDev(
   checkPlaintext(layout);
   checkOwner(layout.config.controllers.map(({ id }) => nodeConfig(layout.config, id).dir).filter(isFormatted), 'start');
   await checkPorts(layout);
-  const classPath = flags.kafka === true ? await kafkaFor(io) : null;
+  const hasKafka = flags.kafka === true;
+  if (hasKafka) await fetchKafka(io);
   writeDevLayout(layout);
   formatControllers(io, layout);
   const { interrupted } = io;
   const httpPorts = await httpPortsOf(layout);
   const port = flags.consolePort ?? (await freePort(layout.basePort - 1));
-  const cluster = new DevCluster({ io, layout, classPath, isVerbose: flags.verbose === true, httpPorts });
+  const cluster = new DevCluster({ io, layout, hasKafka, isVerbose: flags.verbose === true, httpPorts });
   const console = await openConsole(io, cluster, port, httpPorts);
   try {
     await cluster.start();
@@ -65,11 +66,11 @@ async function freePort(wanted: number): Promise<number> {
   return typeof found === 'number' ? found : freePort(0);
 }
 
-/** The class path of Kafka. Kafka is fetched before anything is started, so that a failure shows first. */
-async function kafkaFor(io: Host): Promise<string> {
+/** Kafka is fetched before anything is started, so that a failure shows first. */
+async function fetchKafka(io: Host): Promise<void> {
   const problem = kafkaProblem();
   if (problem !== null) throw usageError(problem);
-  return kafkaClassPath(KAFKA_VERSION, () => io.err(`fetching Kafka ${KAFKA_VERSION} through Maven, once (55 MB)\n`));
+  await kafkaClassPath(KAFKA_VERSION, () => io.err(`fetching Kafka ${KAFKA_VERSION} through Maven, once (55 MB)\n`));
 }
 
 /** Formats the directories that are not formatted yet, with the cluster id in the cluster.yaml. */

@@ -57,8 +57,13 @@ type BrokerProgram = Pick<
   readonly metrics?: BrokerAgent;
 };
 
+interface DevOption {
+  /** `quorate dev` has started this node, which has only a broker. */
+  readonly devBroker?: true;
+}
+
 /** Returns the exit code when the node has stopped. */
-export function runServer(io: NodeHost, node: ConfiguredNode, options: StartOrCheck): Promise<number> {
+export function runServer(io: NodeHost, node: ConfiguredNode, options: StartOrCheck & DevOption): Promise<number> {
   return runRestartable(io, node, options, (own) => {
     const release = holdBrokerStores(node.broker?.stores ?? []);
     return runNode(io, node, options, own).finally(release);
@@ -68,7 +73,7 @@ export function runServer(io: NodeHost, node: ConfiguredNode, options: StartOrCh
 async function runNode(
   io: NodeHost,
   node: ConfiguredNode,
-  options: FirstStartOptions,
+  options: FirstStartOptions & DevOption,
   own: OwnRun | null,
 ): Promise<number> {
   const orphan = await untilUnusedOrOrphaned(io, node);
@@ -86,7 +91,7 @@ async function runNode(
     const kafka = await commandWithAdditions(io, env, { stores, javaOption: sockets.javaOption, metrics });
     return { sockets, orphan, ...kafka, isRestarted: own?.isRestarted ?? false, ...(metrics && { metrics }) };
   };
-  if (node.controller === null) return runBroker(io, node.broker, await program(), own);
+  if (node.controller === null) return runBroker(io, node.broker, await program(), own, options);
   if (node.broker === null) {
     const hasStopMarker = own !== null && node.controller.kafkaConfigs !== undefined;
     return runController(io, node.controller, { layout: localLayout(node.controller, null), own, hasStopMarker });
@@ -209,6 +214,7 @@ async function runBroker(
   broker: NodeBroker,
   program: BrokerProgram,
   own: OwnRun | null,
+  { devBroker }: DevOption,
 ): Promise<number> {
   const { interrupted } = io;
   const { nodeId, http, registrationTimeoutMs } = broker;
@@ -233,6 +239,11 @@ async function runBroker(
     onChange: (changed) => manager.update(changed),
   });
   io.reportStarted?.();
+  if (devBroker) supervisor.killWithNode();
+  // The controllers end with `dev` too, so a controlled shutdown would wait for minutes.
+  const parentGone = new Promise<void>((resolve) => {
+    if (devBroker) io.onParent({ gone: () => resolve(supervisor.kill()), onLine: () => undefined });
+  });
   const restart = new AbortController();
   const run = own?.of({
     condition: () => ({
@@ -248,7 +259,12 @@ async function runBroker(
   const stopWatch = watchBroker(broker, supervisor, controllers, log, run);
   const stopRequested = interrupted.aborted
     ? Promise.resolve()
-    : Promise.race([once(interrupted, 'abort'), once(restart.signal, 'abort'), supervisor.stoppedFromOutside]);
+    : Promise.race([
+        once(interrupted, 'abort'),
+        once(restart.signal, 'abort'),
+        supervisor.stoppedFromOutside,
+        parentGone,
+      ]);
   const failure = await Promise.race([stopRequested.then(() => null), supervisor.failed]);
   if (!restart.signal.aborted) manager.stopping();
   await supervisor.stop();

@@ -1,13 +1,10 @@
-/** The command with which `quorate dev --kafka` runs a broker. */
-import { afterEach, expect, test, vi } from 'vitest';
-import { kafkaBrokerCommand } from '../../../src/node/dev/dev-kafka.ts';
-
-afterEach(() => vi.unstubAllEnvs());
+import { expect, test } from 'vitest';
+import { jvmAfter } from '../../../src/node/dev/dev-kafka.ts';
 
 test.each([
-  ['/opt/jdk', '/opt/jdk/bin/java'],
-  ['', 'java'],
-])("with JAVA_HOME='%s', checks the version of %s and runs it", (home, program) => {
-  vi.stubEnv('JAVA_HOME', home);
-  expect(kafkaBrokerCommand('libs/*', 'server.properties')).toContain(program);
+  [{ event: 'kafka-broker-started', pid: 8 }, 8],
+  [{ event: 'kafka-broker-ended' }, null],
+  [{ event: 'kafka-log', line: '"event":"kafka-broker-started","pid":1' }, 7],
+])('after the line %j, the lab pauses the JVM %s', (fields, pid) => {
+  expect(jvmAfter(JSON.stringify({ nodeId: 101, ...fields }), 7)).toBe(pid);
 });
