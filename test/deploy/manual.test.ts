@@ -38,3 +38,10 @@ test('each decision that differs from Kafka names twin cases and tests that exis
   expect(page.match(/(?<=twin `)[^`]+/g)?.filter((name) => !cases.includes(name))).toEqual([]);
   expect(page.match(/[\w/.-]+\.(ts|txt)\b/g)?.filter((path) => !existsSync(`test/${path}`))).toEqual([]);
 });
+
+test('each guarantee names tests that exist', () => {
+  const page = readFileSync('docs/guarantees.md', 'utf8');
+  const promises = page.match(/^\| .*\..*/gm)?.filter((row) => !row.includes('Nothing is promised'));
+  expect(promises?.filter((row) => !row.includes('`test/'))).toEqual([]);
+  expect(page.match(/(?<=`)test\/[^`]+/g)?.filter((path) => !existsSync(path))).toEqual([]);
+});
