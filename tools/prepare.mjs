@@ -13,6 +13,8 @@ const isPacking = process.env.npm_command === 'pack' || process.env.npm_command 
 if (has('node_modules/typescript/bin/tsc')) {
   const cwd = fileURLToPath(new URL('..', import.meta.url));
   const flags = isPacking ? ['--clean', '--code-cache'] : [];
+  // The standard output of `npm pack --json` must stay JSON.
+  console.error('Building the library, the program, the console and the example broker. This takes up to a minute.');
   execFileSync(process.execPath, ['tools/build.mjs', ...flags], { cwd, stdio: 'inherit' });
 } else if (isGlobal && !has('dist')) {
   // With `npm install -g git+URL`, npm installs no compiler, and leaves a link to a temporary clone that it then
