@@ -2,6 +2,7 @@ import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 import { FORBIDS_SKIPS, NoSkips } from './test/setup/no-skips.ts';
+import { ShortReport } from './test/setup/short-report.ts';
 import { LIBRARY } from './test/setup/typescript-hooks.mjs';
 
 const resolve = { alias: { quorate: fileURLToPath(LIBRARY) } };
@@ -41,7 +42,12 @@ const quick = {
   // In a single run, Node imports the modules itself, which is faster. Watching needs Vite's graph of modules.
   experimental: { viteModuleRunner: !process.argv.includes('run'), nodeLoader: false },
   execArgv: ['--max-semi-space-size=32'],
-  setupFiles: ['test/setup/typescript.mjs', ...shared.setupFiles, 'test/setup/between-files.ts'],
+  setupFiles: [
+    'test/setup/typescript.mjs',
+    ...(process.env.TEST_CHANGED_SOURCES === undefined ? [] : ['test/mutation/note-reached.ts']),
+    ...shared.setupFiles,
+    'test/setup/between-files.ts',
+  ],
 };
 
 /** These timeouts only end tests that hang. On a busy machine, a test can take minutes. */
@@ -52,8 +58,12 @@ const report = process.env.TEST_REPORT_FILE;
 
 export default defineConfig({
   test: {
-    ...(report !== undefined && { reporters: ['default', 'json'], outputFile: report }),
-    ...(FORBIDS_SKIPS && { reporters: ['default', new NoSkips()] }),
+    reporters: [
+      process.env.TEST_SHORT_REPORT === '1' ? new ShortReport() : 'default',
+      ...(report === undefined ? [] : ['json']),
+      ...(FORBIDS_SKIPS ? [new NoSkips()] : []),
+    ],
+    ...(report !== undefined && { outputFile: report }),
     projects: [
       {
         resolve,

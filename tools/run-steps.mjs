@@ -13,6 +13,8 @@ import { delimiter, resolve } from 'node:path';
 
 /** Lets commands find the programs of the dependencies, also when npm has not started this process. */
 export const ENVIRONMENT = {
+  // Some tools write colour codes even into a file.
+  ...(!process.stdout.isTTY && process.env.FORCE_COLOR === undefined && { NO_COLOR: '1' }),
   ...process.env,
   PATH: `${resolve('node_modules', '.bin')}${delimiter}${process.env.PATH}`,
 };

@@ -43,11 +43,9 @@ export const CHECKS = [
 /** @type {Steps} */
 export const QUICK = [
   ...CHECKS,
-  [
-    // One run of vitest gives each of its processes its own ports.
-    ['unit and end-to-end tests', 'vitest run --project unit --project e2e'],
-    ['simulator', `${LARGE_HEAP} ${simulator('lite', FIRST_SEEDS, FIRST_SEED)} --jobs 1`],
-  ],
+  ['simulator', `${LARGE_HEAP} ${simulator('lite', FIRST_SEEDS, FIRST_SEED)} --jobs 1`, 'background'],
+  // One run of vitest gives each of its processes its own ports.
+  ['unit and end-to-end tests', 'TEST_SHORT_REPORT=1 vitest run --project unit --project e2e --silent=passed-only'],
 ];
 
 export const LONG = longSteps({ liteSeeds: COVERING_LITE_SEEDS, quorumRuns: setting('QUORATE_FAULT_RUNS', 3) });

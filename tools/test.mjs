@@ -52,6 +52,10 @@ await runTask('npm test', {
     help: 'checks that the simulator finds every planted bug, or the one in a given patch',
     steps: (args) => [COMPILE_TESTS, ['planted bugs', `${program('sim/mutants/main')} ${args}`]],
   },
+  mutation: {
+    help: 'counts how many random changes to the deciding code the unit tests notice; see test/mutation/README.md',
+    steps: (args) => [BUILD_FOR_TESTS, ['mutation', `${program('mutation/main')} ${args}`]],
+  },
   kafka: {
     help: 'real Kafka brokers on Quorate; the arguments go to vitest (needs Java and Maven)',
     steps: (args) => [BUILD, FETCH_KAFKA, ['Kafka brokers', `vitest run --project kafka ${args}`]],

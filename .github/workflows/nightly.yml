@@ -21,6 +21,8 @@ jobs:
             command: QUORATE_ALL_BUGS=1 npm test -- long
           - name: Planted bugs
             command: npm test -- mutants
+          - name: Mutation
+            command: npm test -- mutation --count 200 --seed "$GITHUB_RUN_NUMBER"
           - name: Examples of the manual
             command: npm test -- manual
           - name: Node releases

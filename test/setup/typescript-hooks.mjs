@@ -6,6 +6,10 @@ import { transformWithOxc } from 'vite';
 /** Tests of the examples run against the sources of the library that they import by its name. */
 export const LIBRARY = new URL('../../src/index.ts', import.meta.url).href;
 
+const { TEST_CHANGED_SOURCES } = process.env;
+/** The texts that test/mutation runs in place of some files. @type {Record<string, string>} */
+const CHANGED = TEST_CHANGED_SOURCES === undefined ? {} : JSON.parse(readFileSync(TEST_CHANGED_SOURCES, 'utf8'));
+
 /** @type {import('node:module').ResolveHook} */
 export function resolve(specifier, context, next) {
   // These paths are complete. Node would look at the disk, and vitest would send a message, for each of them.
@@ -17,7 +21,7 @@ export function resolve(specifier, context, next) {
 export async function load(url, context, next) {
   if (!/^file:.*\.ts(\?|$)/.test(url)) return next(url, context);
   const file = fileURLToPath(url);
-  const { code, map } = await transformWithOxc(readFileSync(file, 'utf8'), file);
+  const { code, map } = await transformWithOxc(CHANGED[file] ?? readFileSync(file, 'utf8'), file);
   const positions = Buffer.from(JSON.stringify({ ...map, sourcesContent: [] })).toString('base64');
   const source = `${code}\n//# sourceMappingURL=data:application/json;base64,${positions}`;
   return { format: 'module', source, shortCircuit: true };
