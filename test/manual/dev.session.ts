@@ -1,4 +1,6 @@
 /** The examples that run in a clone, with the example brokers. They use the ports of cluster.yaml. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { copyFileSync, symlinkSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -49,6 +51,31 @@ async function activeController(): Promise<number> {
 function untilOutOfIsrs(topic: string, brokerId: number): Promise<void> {
   return untilPartitions(CONTROLLERS, topic, ({ isr }) => !isr.includes(brokerId), `ISRs without ${brokerId}`);
 }
+
+test('the README starts controllers and a broker by hand', async () => {
+  makeClone();
+  let clusterId = '';
+  const typed: Shell = async (command) => {
+    if (command.includes('log-broker')) {
+      const broker = stoppedAfterTest(Program.node([LOG_BROKER, ...command.split(' ').slice(1)], { cwd }));
+      await broker.prints(/unfenced/);
+      return relative(broker.stdout + broker.stderr);
+    }
+    if (command.includes('&')) {
+      const terminal = spawn('bash', ['-c', `${command}; read -r; kill $(jobs -p); wait`], { cwd });
+      onTestFinished(async () => {
+        terminal.stdin.end();
+        await once(terminal, 'close');
+      });
+      return '';
+    }
+    const output = await shell(command);
+    clusterId ||= output.trim();
+    return output;
+  };
+  const output = await runExample('README.md', 'by hand', typed, (line) => line.replace(/-t \S+/, `-t ${clusterId}`));
+  expect(output).toContain('registered');
+});
 
 test('the README shows a fail-over', async () => {
   const page = 'README.md';

@@ -1,9 +1,11 @@
-/** The example of docs/outages.md, on the cluster of `quorate dev --kafka`. It uses the ports of `npm start`. */
-import { delimiter, resolve } from 'node:path';
+/** The examples on the cluster of `quorate dev --kafka`. They use the ports of `npm start`. */
+import { copyFileSync, symlinkSync } from 'node:fs';
+import { delimiter, join, resolve } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { Program } from '../e2e/program.ts';
 import { scratchForEachTest } from '../fixtures/scratch.ts';
+import { readMessages, writeMessages } from '../kafka/real/messages.ts';
 import { runExample } from './examples.ts';
 import { shellIn } from './shell.ts';
 
@@ -31,4 +33,17 @@ test('the page on outages measures the crash of a broker', { timeout: 2 * START_
   });
   expect(output).toContain('20000 records sent');
   expect(await runExample(PAGE, 'explain', shell)).toContain('Broker 102 is fenced');
+});
+
+test('the README restores a topic', { timeout: 2 * START_MS }, async () => {
+  copyFileSync('cluster.yaml', join(cwd, 'cluster.yaml'));
+  symlinkSync(resolve('bin'), join(cwd, 'bin'));
+  const dev = Program.quorate(['dev', '--kafka'], { cwd });
+  onTestFinished(async () => void (await dev.stop('SIGINT')));
+  await dev.prints(/^Kafka's clients and tools/m, START_MS);
+  const brokers = must(/--bootstrap-server (\S+)/.exec(dev.stdout)?.[1], 'dev names the brokers').split(',');
+  await shell('quorate topics create --topic orders --partitions 3 --replication-factor 3');
+  await writeMessages(brokers, 'orders', ['first', 'second']);
+  await runExample('README.md', 'restore', shell);
+  expect(await readMessages(brokers, ['orders'])).toEqual(new Set(['first', 'second']));
 });
