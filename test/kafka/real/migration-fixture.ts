@@ -35,12 +35,15 @@ export async function startOnQuorate(
   return withApplications(cluster);
 }
 
+/** The files of thousands of segments can take minutes to remove. */
+const DESTROY_MS = 600_000;
+
 export function destroyAfterTest(cluster: MigratingCluster): void {
   onTestFinished(async ({ task }) => {
     if (task.result?.state === 'fail')
       for (const id of cluster.ids) console.error(`node ${id}:\n${cluster.logTail(id)}`);
     await cluster.destroy();
-  });
+  }, DESTROY_MS);
 }
 
 async function withApplications(cluster: MigratingCluster): Promise<MigrationFixture> {

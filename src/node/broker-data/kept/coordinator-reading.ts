@@ -98,7 +98,7 @@ export class CoordinatorReading {
       copies.update(topic.topicId, {
         coordinators: factsAfter(manifest, rivals, found),
         hasFinalFacts,
-        marks: hasFinalFacts ? { offsets: [], transactions: Array.from(found.ends, (end) => end ?? 0) } : marks,
+        marks: hasFinalFacts ? { ...marks, transactions: Array.from(found.ends, (end) => end ?? 0) } : marks,
       });
       if (ageMs >= READS_MS.last) this.#finished.add(topic);
     }

@@ -5,12 +5,14 @@ import { loadManifests, saveManifests } from './manifests.ts';
 import { readCoordinators } from './read-coordinators.ts';
 import { inspectLogs } from './read-kept-log.ts';
 import { stageFolders } from './stage-folders.ts';
+import { findUndeletedOffsets } from './undeleted-offsets.ts';
 
 export const JOBS = {
   loadManifests,
   saveManifests,
   linkFolders,
   readCoordinators,
+  findUndeletedOffsets,
   inspectLogs,
   stageFolders,
   discardFolders,

@@ -7,6 +7,7 @@
 import { closeSync, readSync } from 'node:fs';
 import { type Uuid, ZERO_UUID } from '../../../base/uuid.ts';
 import {
+  type OffsetKey,
   offsetKeyOf,
   offsetValueOf,
   TRANSACTION_STATUS,
@@ -102,10 +103,52 @@ interface Wanted {
 function readOffsets({ path, partition: own }: ReplicaFolder, searches: ByName): void {
   const lowest = lowestMark(searches, 'offsets', own);
   const wanted = new Map<string, Wanted>();
+  const isDone = (batch: DataBatch): boolean => batch.endOffset <= lowest && wanted.size === 0;
+  for (const record of offsetRecordsBackwards(path, isDone)) {
+    const { batch, key, isCommitted } = record;
+    const named = searches.get(key.topic);
+    if (named === undefined) continue;
+    const { groupId, topic, partition } = key;
+    const name = `${topic} ${partition} ${groupId}`;
+    const tombstone = wanted.get(name);
+    if (record.value === null) {
+      const results = named.flatMap(({ marks, found }) => (batch.endOffset > (marks.offsets[own] ?? 0) ? found : []));
+      if (results.length === 0) wanted.delete(name);
+      else wanted.set(name, { logOffset: batch.baseOffset, results, hasAbortedValue: false });
+    } else if (tombstone !== undefined && isCommitted === true) {
+      const { offset, metadata, committedMs, topicId } = offsetValueOf(record.value);
+      const value = { offset, metadata, committedMs: Math.max(0, committedMs) };
+      const source = { logOffset: tombstone.logOffset, topicId: topicId === ZERO_UUID ? null : topicId };
+      if (offset >= 0)
+        for (const { offsets } of tombstone.results) offsets.push({ groupId, partition, ...value, ...source });
+      wanted.delete(name);
+    } else if (tombstone !== undefined) {
+      tombstone.hasAbortedValue = true;
+      if (isCommitted === undefined) for (const found of tombstone.results) found.hasUnclearOffsets = true;
+    }
+  }
+  for (const { results, hasAbortedValue } of wanted.values())
+    for (const found of results) found.hasUnclearOffsets ||= !hasAbortedValue;
+}
+
+interface OffsetRecord {
+  readonly batch: DataBatch;
+  readonly key: OffsetKey;
+  /** null: a tombstone. */
+  readonly value: Uint8Array | null;
+  /** undefined: its transaction has not ended. */
+  readonly isCommitted: boolean | undefined;
+}
+
+/** Ends before the first batch for which `isDone` holds. */
+export function* offsetRecordsBackwards(
+  folder: string,
+  isDone: (batch: DataBatch) => boolean,
+): Generator<OffsetRecord> {
   /** Whether the transaction that is being read backwards was committed, by producer id. */
   const committed = new Map<number, boolean>();
-  for (const { batch, bytes } of wholeBatchesBackwards(path)) {
-    if (batch.endOffset <= lowest && wanted.size === 0) return;
+  for (const { batch, bytes } of wholeBatchesBackwards(folder)) {
+    if (isDone(batch)) return;
     if (batch.isControl) {
       committed.set(batch.producerId, recordsOf(bytes).some(isCommit));
       continue;
@@ -113,30 +156,9 @@ function readOffsets({ path, partition: own }: ReplicaFolder, searches: ByName):
     const isCommitted = batch.isTransactional ? committed.get(batch.producerId) : true;
     for (const record of recordsOf(bytes).toReversed()) {
       const key = offsetKeyOf(record);
-      const named = key === null ? undefined : searches.get(key.topic);
-      if (key === null || named === undefined) continue;
-      const { groupId, topic, partition } = key;
-      const name = `${topic} ${partition} ${groupId}`;
-      const tombstone = wanted.get(name);
-      if (record.value === null) {
-        const results = named.flatMap(({ marks, found }) => (batch.endOffset > (marks.offsets[own] ?? 0) ? found : []));
-        if (results.length === 0) wanted.delete(name);
-        else wanted.set(name, { logOffset: batch.baseOffset, results, hasAbortedValue: false });
-      } else if (tombstone !== undefined && isCommitted === true) {
-        const { offset, metadata, committedMs, topicId } = offsetValueOf(record.value);
-        const value = { offset, metadata, committedMs: Math.max(0, committedMs) };
-        const source = { logOffset: tombstone.logOffset, topicId: topicId === ZERO_UUID ? null : topicId };
-        if (offset >= 0)
-          for (const { offsets } of tombstone.results) offsets.push({ groupId, partition, ...value, ...source });
-        wanted.delete(name);
-      } else if (tombstone !== undefined) {
-        tombstone.hasAbortedValue = true;
-        if (isCommitted === undefined) for (const found of tombstone.results) found.hasUnclearOffsets = true;
-      }
+      if (key !== null) yield { batch, key, value: record.value, isCommitted };
     }
   }
-  for (const { results, hasAbortedValue } of wanted.values())
-    for (const found of results) found.hasUnclearOffsets ||= !hasAbortedValue;
 }
 
 /** Returns the end of the log. */

@@ -15,6 +15,7 @@ import type {
 } from '../../../schema/commands/reports/kept-reports.ts';
 import type { StagedUse } from './discard-folders.ts';
 import type { KeptCopies } from './kept-copies.ts';
+import type { Manifest } from './kept-files.ts';
 import type { JobRunner } from './kept-jobs.ts';
 
 type TaskResult = Omit<KeptTaskResult, 'taskId'>;
@@ -148,9 +149,23 @@ export class RestoreTasks {
     await refreshFacts(topicId);
     const manifest = copies.get(topicId);
     if (manifest === undefined) throw new Error(GONE);
-    const { coordinators, stagedLogs } = manifest;
+    const { stagedLogs } = manifest;
+    const coordinators = await this.#withUndeletedOffsets(manifest);
     const { logs, error } = await jobs.run('inspectLogs', manifest);
     return { error: error ?? manifest.error, logs, coordinators, staged: stagedLogs };
+  }
+
+  async #withUndeletedOffsets({ topic, marks, coordinators }: Manifest): Promise<Manifest['coordinators']> {
+    if (marks === null || coordinators === null) return coordinators;
+    const { dirs, jobs, logError } = this.#parts;
+    const { offsets, isInDoubt } = await jobs
+      .run('findUndeletedOffsets', dirs, topic, marks)
+      .catch((thrown: unknown) => {
+        logError("the reading of groups' offsets", thrown);
+        return { offsets: [], isInDoubt: true };
+      });
+    const all = [...coordinators.offsets, ...offsets];
+    return { ...coordinators, offsets: all, ...(isInDoubt && { areOffsetsInDoubt: true }) };
   }
 
   async #stage(order: StageOrder, reservePercent: number): Promise<TaskResult> {
