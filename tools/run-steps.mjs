@@ -4,6 +4,7 @@ import { spawn } from 'node:child_process';
 import { existsSync, writeFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { delimiter, resolve } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
 
 /**
  * @typedef {readonly [name: string, command: string, mode?: 'background']} Step A step in the background runs beside
@@ -60,7 +61,8 @@ function run([name, command, mode], output) {
   return new Promise((done) => {
     child.once('close', (code, signal) => {
       running.delete(child);
-      if (output === 'pipe') process.stdout.write(`\n== ${name}:\n${Buffer.concat(printed)}`);
+      const text = `\n== ${name}:\n${Buffer.concat(printed)}`;
+      if (output === 'pipe') process.stdout.write(process.stdout.isTTY ? text : stripVTControlCharacters(text));
       if (code !== 0) {
         const how = `${signal ?? `exit code ${code}`}, ${secondsSince(started)} s`;
         console.error(`\n${[...times, `== ${name} FAILED (${how}): ${command}`].join('\n')}`);
