@@ -71,8 +71,10 @@ describe.skipIf(kafkaProblem() !== null)('the readiness of nodes with real broke
   const ready = ({ file }: TestNode): Promise<Outcome> => run(['ready', file]);
   const probe = async ({ http }: TestNode, query = ''): Promise<string> =>
     (await fetch(`http://${http}/readyz${query}`)).text();
-  const untilProbe = (node: TestNode, text: string): Promise<void> =>
-    until(async () => (await probe(node)).includes(text), `/readyz to say ${text}`, START_MS);
+  const untilProbe = async (node: TestNode, text: string): Promise<void> => {
+    await until(async () => (await ready(node)).stdout.includes(text), `quorate ready to say ${text}`, START_MS);
+    expect(await probe(node)).toContain('not ready');
+  };
   const explain = async ({ id, controller }: TestNode): Promise<string> =>
     (await run(['brokers', 'explain', `${id}`, '--bootstrap-controller', controller])).stdout;
 
