@@ -21,11 +21,11 @@ import { hasTls } from '../../brokers/probe/probe-port.ts';
 import { addressText } from '../../config/address.ts';
 import type { BrokerListener } from '../../metadata/records.ts';
 import type { BrokerSighting } from '../../schema/commands/node-reports.ts';
-import { DelayMeter, PROBE_PAUSE_MS, SLOW_PROBE_MS } from './delay-meter.ts';
+import { DelayMeter, PROBE_GAP_MS, SLOW_PROBE_MS } from './delay-meter.ts';
 import type { ProbeContext } from './probe-context.ts';
 
 /**
- * A second connection is opened after `PROBE_PAUSE_MS`, and replaced as often while it is not accepted. After a slow
+ * A second connection is opened after `PROBE_GAP_MS`, and replaced as often while it is not accepted. After a slow
  * response, that time is this multiple of the response's delay (invariant 7).
  */
 const SLOW_REDIAL_FACTOR = 2;
@@ -37,14 +37,14 @@ const GIVE_UP_MS = 10_000;
 const GIVE_UP_HANDSHAKE_MS = 120_000;
 /** For this long, a broker that closes connections may be in a lock-out, whose end must be seen at once. */
 const LOCK_OUT_MS = 120_000;
-/** The pause after a failed attempt, as a share of the time since the last response. */
+/** The gap after a failed attempt, as a share of the time since the last response. */
 const BACKOFFS = {
   neverResponded: { share: 0.25, maxMs: 60_000 },
-  unreachable: { share: 0.05, maxMs: PROBE_PAUSE_MS },
+  unreachable: { share: 0.05, maxMs: PROBE_GAP_MS },
   // A broker logs each connection that it closes because of a limit.
   closed: { share: 0.05, maxMs: 5_000 },
 };
-const REJECTED_PAUSE_MS = { first: 10_000, factor: 4, max: 3_600_000 };
+const REJECTED_BACKOFF_MS = { first: 10_000, factor: 4, max: 3_600_000 };
 const MAX_THROTTLE_MS = 30_000;
 const LOOK_UP_MS = 5_000;
 
@@ -54,8 +54,8 @@ export interface ProbedBroker {
   readonly listener: BrokerListener;
   /** Whether an earlier registration has responded at this address. */
   readonly isKnown: boolean;
-  /** The pause after a response. */
-  readonly pauseMs: number;
+  /** The gap after a response. */
+  readonly gapMs: number;
 }
 
 export interface BrokerProbeContext extends ProbeContext {
@@ -91,7 +91,7 @@ export class BrokerProbe {
   #closesSinceMs: number | null = null;
   /** Since the last response. */
   #rejections = 0;
-  #redialMs = PROBE_PAUSE_MS;
+  #redialMs = PROBE_GAP_MS;
 
   constructor(broker: ProbedBroker, context: BrokerProbeContext) {
     this.broker = broker;
@@ -197,7 +197,7 @@ export class BrokerProbe {
     for (const other of this.#attempts) if (other !== attempt) this.#drop(other);
     this.#heardMs = this.#context.clock.nowMs();
     const slowRedialMs = Math.min(SLOW_REDIAL_FACTOR * waitedMs(attempt, this.#heardMs), MAX_REDIAL_MS);
-    this.#redialMs = Math.max(PROBE_PAUSE_MS, slowRedialMs);
+    this.#redialMs = Math.max(PROBE_GAP_MS, slowRedialMs);
     attempt.sentMs = null;
     attempt.isInHandshake = false;
     this.#closesSinceMs = null;
@@ -208,7 +208,7 @@ export class BrokerProbe {
     this.#isKnown = true;
     this.#hasResponded = true;
     this.#isUnreachable = false;
-    this.#dueMs = this.#heardMs + Math.max(this.broker.pauseMs, Math.min(throttleMs, MAX_THROTTLE_MS));
+    this.#dueMs = this.#heardMs + Math.max(this.broker.gapMs, Math.min(throttleMs, MAX_THROTTLE_MS));
     this.#context.noteSuccess(this.#meter);
   }
 
@@ -227,7 +227,7 @@ export class BrokerProbe {
     this.close();
     this.#isKnown = false;
     this.#hasResponded = false;
-    const { first, factor, max } = REJECTED_PAUSE_MS;
+    const { first, factor, max } = REJECTED_BACKOFF_MS;
     this.#dueMs = nowMs + Math.min(first * factor ** this.#rejections, max);
     if (this.#rejections++ > 0) return;
     const error = "the listener does not accept this node's TLS, or is not a broker's";

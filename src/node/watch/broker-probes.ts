@@ -4,15 +4,15 @@ import { BoundedMap } from '../../net/bounded-map.ts';
 import type { BrokerSighting, WatchedBroker } from '../../schema/commands/node-reports.ts';
 import { TICK_MS } from '../../server/runtime/loop/shared-tick.ts';
 import { BrokerProbe, type BrokerProbeContext, type ProbedBroker } from './broker-probe.ts';
-import { PROBE_PAUSE_MS } from './delay-meter.ts';
+import { PROBE_GAP_MS } from './delay-meter.ts';
 import { clientListeners, type ListenerChoice, replicaListeners } from './replica-listeners.ts';
 
 /** A port for clients is probed at every third tick, because there may be several. */
-const PAUSES_MS = { replicas: PROBE_PAUSE_MS, clients: PROBE_PAUSE_MS + TICK_MS };
+const GAPS_MS = { replicas: PROBE_GAP_MS, clients: PROBE_GAP_MS + TICK_MS };
 /** A node does not learn that a broker is gone for good. It probes only a few brokers at a time. */
 const MAX_KNOWN = 1_000;
 
-type Users = keyof typeof PAUSES_MS;
+type Users = keyof typeof GAPS_MS;
 
 export class BrokerProbes {
   readonly #choice: ListenerChoice;
@@ -50,7 +50,7 @@ export class BrokerProbes {
     for (const [key, broker] of wanted) {
       if (this.#probes.has(key)) continue;
       const isKnown = this.#known.get(key) === addressText(broker.listener);
-      this.#probes.set(key, new BrokerProbe({ ...broker, isKnown, pauseMs: PAUSES_MS[this.#users] }, this.#context));
+      this.#probes.set(key, new BrokerProbe({ ...broker, isKnown, gapMs: GAPS_MS[this.#users] }, this.#context));
     }
   }
 

@@ -3,7 +3,7 @@
  *
  * Invariants:
  * 1. `waitingMs` counts from the start of the first probe that has not succeeded. Further attempts do not restart it.
- *    A stall began at some time between the last success and that start. So once the probe is slow, half of that pause
+ *    A stall began at some time between the last success and that start. So once the probe is slow, half of that gap
  *    is added, up to a tick. `waitingMs` is never more than a tick longer than the stall.
  * 2. One slow probe, however long it takes, is a stall, and leaves `slowForMs` at 0.
  * 3. Slowness begins with the second slow probe among three, and lasts while two of the last five were slow.
@@ -12,8 +12,8 @@
 import type { Delay } from '../../schema/commands/node-reports.ts';
 import { TICK_MS } from '../../server/runtime/loop/shared-tick.ts';
 
-/** The pause between two probes. It ends between two ticks, so that a probe begins at every second one. */
-export const PROBE_PAUSE_MS = 1.5 * TICK_MS;
+/** The gap between two probes. It ends between two ticks, so that a probe begins at every second one. */
+export const PROBE_GAP_MS = 1.5 * TICK_MS;
 /** A request or an append that takes longer is slow. */
 export const SLOW_PROBE_MS = 250;
 
@@ -66,8 +66,8 @@ export class DelayMeter {
   #stallMs(nowMs: number): number {
     const waitingMs = this.#waitingMs(nowMs);
     if (waitingMs <= this.#slowMs || this.#succeededMs === null) return waitingMs;
-    const pauseMs = nowMs - waitingMs - this.#succeededMs;
-    return waitingMs + Math.min(pauseMs / 2, TICK_MS);
+    const gapMs = nowMs - waitingMs - this.#succeededMs;
+    return waitingMs + Math.min(gapMs / 2, TICK_MS);
   }
 
   #waitingMs(nowMs: number): number {

@@ -1,13 +1,13 @@
 /** Probes one directory of the broker with one kind of write. An error is no delay: Kafka handles errors. */
 import { messageOf } from '../../base/error.ts';
 import type { DiskOperation, DiskSighting } from '../../schema/commands/node-reports.ts';
-import { DelayMeter, PROBE_PAUSE_MS, SLOW_PROBE_MS } from './delay-meter.ts';
+import { DelayMeter, PROBE_GAP_MS, SLOW_PROBE_MS } from './delay-meter.ts';
 import { DeviceActivity, sectorCounterOf } from './device-activity.ts';
 import { DiskWriter } from './disk-writer.ts';
 import type { ProbeContext } from './probe-context.ts';
 
 const TIMES: Readonly<Record<DiskOperation, { readonly intervalMs: number; readonly slowMs: number }>> = {
-  APPEND: { intervalMs: PROBE_PAUSE_MS, slowMs: SLOW_PROBE_MS },
+  APPEND: { intervalMs: PROBE_GAP_MS, slowMs: SLOW_PROBE_MS },
   // Only a very long flush is reported, and each one costs the disk time.
   FLUSH: { intervalMs: 5_000, slowMs: 1_000 },
 };
@@ -48,8 +48,8 @@ export class DiskProbe {
     this.#activity?.sample(this.#meter.delay(nowMs), nowMs);
     const isAppend = this.#operation === 'APPEND';
     const hurriedMs = isAppend ? 0 : slowMs;
-    const pauseMs = isInDoubt ? hurriedMs : intervalMs;
-    if (this.#isWaiting || nowMs < (this.#writer === null ? this.#reopenMs : this.#startedMs + pauseMs)) return;
+    const gapMs = isInDoubt ? hurriedMs : intervalMs;
+    if (this.#isWaiting || nowMs < (this.#writer === null ? this.#reopenMs : this.#startedMs + gapMs)) return;
     this.#isWaiting = true;
     if (this.#writer === null) {
       opening = opening.then(() => this.#open());

@@ -13,8 +13,8 @@ import { AppliedOffset } from './applied-offset.ts';
 
 /** A broker that has not responded for this long does not work. */
 const HUNG_MS = 500;
-/** A query may cost the broker a TLS handshake. So the pause after one is as long as it took, up to a limit. */
-const QUERY_PAUSE_MS = { min: 40, max: 400 };
+/** A query may cost the broker a TLS handshake. So the gap after one is as long as it took, up to a limit. */
+const QUERY_GAP_MS = { min: 40, max: 400 };
 
 /** The means of a node. Each `done` is called once. */
 export interface LockOutMeans {
@@ -125,8 +125,8 @@ export class LockOut {
       const isWokenUp = tookMs >= HUNG_MS;
       // The time of the first query is that of the hang.
       const costMs = running.offset.shown === 0 ? 0 : tookMs;
-      const pauseMs = offset === null ? QUERY_PAUSE_MS.max : Math.max(QUERY_PAUSE_MS.min, costMs);
-      running.query = { kind: 'due', atMs: nowMs + Math.min(pauseMs, QUERY_PAUSE_MS.max) };
+      const gapMs = offset === null ? QUERY_GAP_MS.max : Math.max(QUERY_GAP_MS.min, costMs);
+      running.query = { kind: 'due', atMs: nowMs + Math.min(gapMs, QUERY_GAP_MS.max) };
       if (offset === null || running !== this.#running) return;
       this.#respondedMs = nowMs;
       running.offset.noteShown(offset);

@@ -5,7 +5,7 @@
 
 import { hasNews, paceOf } from '../../../src/node/reports/report-pace.ts';
 import { Reporter } from '../../../src/node/reports/reporter.ts';
-import { DelayMeter, PROBE_PAUSE_MS, SLOW_PROBE_MS } from '../../../src/node/watch/delay-meter.ts';
+import { DelayMeter, PROBE_GAP_MS, SLOW_PROBE_MS } from '../../../src/node/watch/delay-meter.ts';
 import { isStillStalled } from '../../../src/node/watch/own-stall.ts';
 import { RemovalOrders } from '../../../src/node/watch/removal-orders.ts';
 import { RunningClock } from '../../../src/node/watch/running-clock.ts';
@@ -112,13 +112,13 @@ export class Watch {
     const report = this.#report();
     this.#removal.step(report);
     this.#reporter.step(paceOf(report), this.#sent === null || hasNews(this.#sent, report));
-    for (const { probe } of [...this.#disks, ...this.#brokers.values()]) this.#start(probe, PROBE_PAUSE_MS);
-    for (const { probe } of this.#clientPorts.values()) this.#start(probe, PROBE_PAUSE_MS + TICK_MS);
+    for (const { probe } of [...this.#disks, ...this.#brokers.values()]) this.#start(probe, PROBE_GAP_MS);
+    for (const { probe } of this.#clientPorts.values()) this.#start(probe, PROBE_GAP_MS + TICK_MS);
   }
 
-  #start(probe: Probe, pauseMs: number): void {
+  #start(probe: Probe, gapMs: number): void {
     if (probe.met === 'queued') probe.busyUntilMs = this.#clock.nowMs() + BUSY_MS;
-    if (probe.isWaiting || this.#clock.nowMs() < probe.startedMs + pauseMs) return;
+    if (probe.isWaiting || this.#clock.nowMs() < probe.startedMs + gapMs) return;
     probe.isWaiting = true;
     probe.startedMs = this.#clock.nowMs();
     probe.meter.noteStart(this.#clock.nowMs());

@@ -31,7 +31,7 @@ export interface Server {
   readonly incarnation: string;
   readonly listeners: readonly BrokerListener[];
   /** Why it is not expected to serve, as a clause; null: it is. */
-  readonly pause: string | null;
+  readonly whyUnchecked: string | null;
   /** The report of its own node. */
   readonly node: NodeListeners | null;
 }
@@ -69,7 +69,9 @@ export class ListenerPlan {
     return {
       clusterId: options.clusterId,
       check: servers
-        .flatMap((server) => (server.pause === null ? server.listeners.map((one) => this.#target(server, one)) : []))
+        .flatMap((server) =>
+          server.whyUnchecked === null ? server.listeners.map((one) => this.#target(server, one)) : [],
+        )
         .filter((target) => this.exclusionOf(target) === null),
       forget: [...node.sightings.values()]
         .filter((sighting) => sighting.hasWorked && !this.isRemembered(sighting))
@@ -127,11 +129,11 @@ export class ListenerPlan {
   #brokerServer(broker: BrokerRegistration): Server {
     const { brokerId: nodeId, brokerEpoch } = broker;
     const node = this.#context.listeners.ofBroker(nodeId);
-    const [listeners, pause] = [checkable(broker.listeners), this.#pauseOf(broker)];
-    return { nodeId, role: 'BROKER', incarnation: String(brokerEpoch), listeners, pause, node };
+    const [listeners, whyUnchecked] = [checkable(broker.listeners), this.#whyUnchecked(broker)];
+    return { nodeId, role: 'BROKER', incarnation: String(brokerEpoch), listeners, whyUnchecked, node };
   }
 
-  #pauseOf({ brokerId, fenced, inControlledShutdown }: BrokerRegistration): string | null {
+  #whyUnchecked({ brokerId, fenced, inControlledShutdown }: BrokerRegistration): string | null {
     if (fenced) return 'the broker is fenced';
     if (inControlledShutdown) return 'the broker is shutting down';
     return this.#context.sickness.reports.isLockedOut(brokerId) ? "the sick broker's clients are locked out" : null;
@@ -140,8 +142,8 @@ export class ListenerPlan {
   #controllerServers(): readonly Server[] {
     return this.#controllers.map((node) => {
       const { nodeId, runId: incarnation, controllerListeners: listeners } = node;
-      const pause = node.isStopping || node.expiresMs < this.#nowMs ? 'the node is stopping or silent' : null;
-      return { nodeId, role: 'CONTROLLER', incarnation, listeners, pause, node };
+      const whyUnchecked = node.isStopping || node.expiresMs < this.#nowMs ? 'the node is stopping or silent' : null;
+      return { nodeId, role: 'CONTROLLER', incarnation, listeners, whyUnchecked, node };
     });
   }
 
@@ -157,8 +159,8 @@ export class ListenerPlan {
       const twin = fenced ? undefined : listeners.find(isTwin);
       if (twin !== undefined) return listenerText({ nodeId: brokerId, role: 'BROKER', name: twin.name });
     }
-    for (const { nodeId, role, listeners, pause } of this.#controllerServers()) {
-      const twin = pause === null ? listeners.find(isTwin) : undefined;
+    for (const { nodeId, role, listeners, whyUnchecked } of this.#controllerServers()) {
+      const twin = whyUnchecked === null ? listeners.find(isTwin) : undefined;
       if (twin !== undefined) return listenerText({ nodeId, role, name: twin.name });
     }
     return null;

@@ -58,7 +58,7 @@ function ofAdvertised(
     const current = checks.filter(({ node }) => node.expiresMs >= nowMs);
     const finding =
       withoutCheck('UNCHECKED', plan.exclusionOf(id)) ??
-      withoutCheck('PAUSED', server.pause) ??
+      withoutCheck('PAUSED', server.whyUnchecked) ??
       weigh(
         current.filter(({ node }) => node !== server.node),
         server,
@@ -75,8 +75,8 @@ function ofAdvertised(
 }
 
 function ofDropped(plan: ListenerPlan, server: Server): readonly ListenerVerdict[] {
-  const { nodeId, role, listeners, pause } = server;
-  if (pause !== null) return [];
+  const { nodeId, role, listeners, whyUnchecked } = server;
+  if (whyUnchecked !== null) return [];
   const names = plan
     .checkersOf(server)
     .flatMap(({ sightings }) => [...sightings.values()])

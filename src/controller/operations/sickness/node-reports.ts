@@ -3,7 +3,7 @@
  *
  * Invariants:
  * 1. A report expires, so a node that is gone neither accuses nor defends a broker.
- * 2. A response that a node has seen stays a fact. Reports pause while slow disks delay the replies to them.
+ * 2. A response that a node has seen stays a fact. No reports come while slow disks delay the replies to them.
  */
 import type { Delay, ReportNodeCommand } from '../../../schema/commands/commands.ts';
 import type { Now } from '../../outcome.ts';

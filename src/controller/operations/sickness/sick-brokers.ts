@@ -38,8 +38,8 @@ import { type Finding, isHang, isOnLinks, isSlow, MANDATES, RECOVERY_SPREAD_MS }
 import { reportIntervalMs } from './watch-plan.ts';
 
 /** The shortest time between two examinations, and the longest while a broker is sick. */
-const MIN_PAUSE_MS = 25;
-const MAX_PAUSE_MS = 250;
+const MIN_GAP_MS = 25;
+const MAX_GAP_MS = 250;
 /** A new active controller waits this long for the reports of all nodes, so that it does not hear only one side. */
 const SETTLE_MS = 300;
 const NEVER = Number.POSITIVE_INFINITY;
@@ -177,8 +177,8 @@ export class SickBrokers implements SicknessView {
       if (sick.isOver(nowMs)) this.#release(sick, nowMs);
     }
     this.#sidelineWithinLimit([...findings.values()], now);
-    this.#notBeforeMs = Math.max(this.#notBeforeMs, nowMs + MIN_PAUSE_MS);
-    this.#dueMs = this.#cases.size === 0 ? NEVER : nowMs + MAX_PAUSE_MS; // invariant 5
+    this.#notBeforeMs = Math.max(this.#notBeforeMs, nowMs + MIN_GAP_MS);
+    this.#dueMs = this.#cases.size === 0 ? NEVER : nowMs + MAX_GAP_MS; // invariant 5
   }
 
   #examineSoon(nowMs: number): void {

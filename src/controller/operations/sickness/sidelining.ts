@@ -21,11 +21,11 @@ import { removalSteps, unfencingSteps } from './sick-changes.ts';
 import type { Measure } from './step-back.ts';
 import { type Survey, survey } from './survey.ts';
 
-/** The pauses between two surveys: at rest, and while a removal is under way. */
+/** The gaps between two surveys: at rest, and while a removal is under way. */
 const REST_MS = 1_000;
 const POLL_MS = 100;
-/** The pause between two steps of a survey, so that commands can run. */
-const STEP_PAUSE_MS = 2;
+/** The gap between two steps of a survey, so that commands can run. */
+const STEP_GAP_MS = 2;
 const NEVER = Number.POSITIVE_INFINITY;
 
 export class Sidelining {
@@ -71,7 +71,7 @@ export class Sidelining {
     const steps = running?.steps ?? survey(decision, sick);
     const step = steps.next();
     if (step.done === true) this.#surveys.delete(sick);
-    else this.#surveys.set(sick, { steps, dueMs: nowMs + STEP_PAUSE_MS });
+    else this.#surveys.set(sick, { steps, dueMs: nowMs + STEP_GAP_MS });
     return step.done === true ? step.value : null;
   }
 

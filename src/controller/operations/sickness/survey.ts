@@ -13,7 +13,7 @@ const VISIT_COST = 100;
 /** The order to read these logs must fit into one message. Further ones are not compared. */
 const MAX_COMPARED_LOGS = 10_000;
 
-/** It yields only pauses. */
+/** It yields between its steps, so that commands can run. */
 export type Survey = Generator<readonly MetadataRecord[], Dependents, void>;
 
 export function* survey(decision: Decision, sick: SickCase): Survey {

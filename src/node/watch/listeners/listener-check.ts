@@ -16,9 +16,9 @@ import type { ListenerMemory } from './listener-memory.ts';
 import type { Visit, visitListener } from './visit-listener.ts';
 
 const INTERVAL_MS = 30_000;
-/** The pause after a failure is a share of the time for which the listener has not worked. */
+/** The gap after a failure is a share of the time for which the listener has not worked. */
 const RETRY = { share: 0.2, minMs: 1_000, maxWhileFailingMs: 10_000 };
-const REJECTED_PAUSE_MS = { first: 10_000, factor: 4, max: 3_600_000 };
+const REJECTED_BACKOFF_MS = { first: 10_000, factor: 4, max: 3_600_000 };
 /** A visit that waits is reported after this time, and again as often. */
 const SILENCE_STEP_MS = 5_000;
 const GIVE_UP_MS = 60_000;
@@ -48,7 +48,7 @@ export class ListenerCheck {
   #dueMs = 0;
   /** When the first of the visits began that have not worked; null: the last one worked. */
   #badSinceMs: number | null = null;
-  #rejection: { readonly visit: Visit; readonly pauseMs: number; readonly untilMs: number } | null = null;
+  #rejection: { readonly visit: Visit; readonly gapMs: number; readonly untilMs: number } | null = null;
 
   constructor(target: ListenerTarget, context: CheckContext) {
     this.target = target;
@@ -104,9 +104,9 @@ export class ListenerCheck {
 
   /** Invariant 2. */
   #noteRejection(visit: Visit): void {
-    const { first, factor, max } = REJECTED_PAUSE_MS;
-    const pauseMs = this.#rejection === null ? first : Math.min(this.#rejection.pauseMs * factor, max);
-    this.#rejection = { visit, pauseMs, untilMs: this.#context.nowMs() + pauseMs };
+    const { first, factor, max } = REJECTED_BACKOFF_MS;
+    const gapMs = this.#rejection === null ? first : Math.min(this.#rejection.gapMs * factor, max);
+    this.#rejection = { visit, gapMs, untilMs: this.#context.nowMs() + gapMs };
   }
 
   #noteWait(startMs: number, nowMs: number): void {
@@ -123,7 +123,7 @@ export class ListenerCheck {
     const badForMs = Math.round(endMs - (this.#badSinceMs ?? endMs));
     const failingForMs = isFailing ? Math.min(badForMs, MAX_FAILING_MS) : 0;
     this.#result = { incarnation: this.target.incarnation, failingForMs, ...found };
-    const pauseMs = found.outcome === 'WORKS' ? INTERVAL_MS : Math.max(RETRY.minMs, badForMs * RETRY.share);
-    this.#dueMs = endMs + Math.min(pauseMs, isFailing ? RETRY.maxWhileFailingMs : INTERVAL_MS);
+    const gapMs = found.outcome === 'WORKS' ? INTERVAL_MS : Math.max(RETRY.minMs, badForMs * RETRY.share);
+    this.#dueMs = endMs + Math.min(gapMs, isFailing ? RETRY.maxWhileFailingMs : INTERVAL_MS);
   }
 }
