@@ -42,16 +42,14 @@ const quick = {
   // In a single run, Node imports the modules itself, which is faster. Watching needs Vite's graph of modules.
   experimental: { viteModuleRunner: !process.argv.includes('run'), nodeLoader: false },
   execArgv: ['--max-semi-space-size=32'],
-  setupFiles: [
-    'test/setup/typescript.mjs',
-    ...(process.env.TEST_CHANGED_SOURCES === undefined ? [] : ['test/mutation/note-reached.ts']),
-    ...shared.setupFiles,
-    'test/setup/between-files.ts',
-  ],
+  setupFiles: ['test/setup/typescript.mjs', ...shared.setupFiles, 'test/setup/between-files.ts'],
 };
 
 /** These timeouts only end tests that hang. On a busy machine, a test can take minutes. */
 const processTimeouts = { testTimeout: 400_000, hookTimeout: 180_000 };
+
+/** See test/mutation/README.md. vitest loads a runner before the hooks for TypeScript. */
+const mutation = { runner: 'dist-test/test/mutation/runner.js', maxWorkers: availableParallelism() };
 
 /** From this file, tools/test-as-new-user.mjs learns which tests were skipped. */
 const report = process.env.TEST_REPORT_FILE;
@@ -74,6 +72,7 @@ export default defineConfig({
           exclude: ['test/e2e/**', KAFKA, KUBERNETES, PODS, CONTAINERS, STRIMZI, LONG],
           testTimeout: 300_000,
           hookTimeout: processTimeouts.hookTimeout,
+          ...(process.env.TEST_MUTATION_DIR !== undefined && mutation),
         },
       },
       {

@@ -1,19 +1,21 @@
 /** `npm test -- mutation`: measures how many random changes to the deciding code the tests notice. See README.md. */
-import { readdirSync, readFileSync } from 'node:fs';
-import { join, relative, resolve } from 'node:path';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { positiveInteger } from '../../bench/options.ts';
 import { Draw } from '../../src/checker/faults/draw.ts';
-import { type Mutant, mutantsOf, mutantText, withMutant, withProbes } from './mutants.ts';
-import { runTests, type TestFile } from './run-tests.ts';
+import { Journal } from './journal.ts';
+import { type Mutant, mutantsOf, mutantText, withSwitches } from './mutants.ts';
+import { type Round, runTests } from './run-tests.ts';
 
 const OF_CONTROLLER = ['access', 'partitions', 'brokers', 'losses', 'operations/sickness', 'operations/kept'];
 const FOLDERS = ['raft', ...OF_CONTROLLER.map((name) => `controller/${name}`)];
-/** Most mutants fail one of the first few files, so those run alone. */
-const FIRST_FILES = 4;
-const FIRST_RUN_MS = 3_600_000;
-/** Tests that take this much longer than without the mutant count as hung. */
-const HUNG = { factor: 5, marginMs: 60_000 };
+/** The quick tests of the core kill most mutants. Slow tests, and those with sockets, then try only the rest. */
+const ROUNDS: readonly Round[] = [
+  { args: ['test/raft/', 'test/controller/'], maxTestMs: 100 },
+  { args: [], maxTestMs: Number.POSITIVE_INFINITY },
+];
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -21,64 +23,76 @@ const { values, positionals } = parseArgs({
     count: { type: 'string', default: '500' },
     seed: { type: 'string', default: '1' },
     folders: { type: 'string', default: FOLDERS.join() },
+    'survivors-of': { type: 'string' },
+    'max-test-ms': { type: 'string' },
   },
 });
 const read = (file: string): string => readFileSync(file, 'utf8');
+const textOf = (mutant: Mutant): string => mutantText(read(mutant.file), mutant);
+const folders = values.folders.split(',');
+
+function mutantsIn(folder: string): readonly Mutant[] {
+  const names = readdirSync(join('src', folder), { recursive: true, encoding: 'utf8' }).sort();
+  const files = names.flatMap((name) => (name.endsWith('.ts') ? join('src', folder, name) : []));
+  return files.flatMap((file) => mutantsOf(file, read(file)));
+}
 
 /** Each folder gets the same share, so that a small one has a figure too. */
-function drawMutants(folders: readonly string[], count: number, seed: number): readonly Mutant[] {
-  return folders.flatMap((folder) => {
-    const names = readdirSync(join('src', folder), { recursive: true, encoding: 'utf8' }).sort();
-    const files = names.flatMap((name) => (name.endsWith('.ts') ? join('src', folder, name) : []));
-    const all = files.flatMap((file) => mutantsOf(file, read(file)));
-    return new Draw(seed, folder).shuffled(all).slice(0, Math.ceil(count / folders.length));
-  });
+function drawFrom(folder: string): readonly Mutant[] {
+  const all = mutantsIn(folder);
+  if (values.count === 'all') return all;
+  const share = Math.ceil(positiveInteger('--count', values.count) / folders.length);
+  const drawn = new Set(new Draw(positiveInteger('--seed', values.seed), folder).shuffled(all).slice(0, share));
+  return all.filter((mutant) => drawn.has(mutant));
 }
 
-async function runWithProbes(mutants: readonly Mutant[]): Promise<readonly TestFile[]> {
-  const sources = [...new Set(mutants.map(({ file }) => file))].map((file) => {
-    const own = [...mutants.entries()].filter(([, mutant]) => mutant.file === file);
-    return [resolve(file), withProbes(read(file), new Map(own))];
-  });
-  const files = await runTests(Object.fromEntries(sources), positionals, FIRST_RUN_MS);
-  const failed = files?.flatMap(({ name, hasFailed }) => (hasFailed ? name : [])) ?? [];
-  if (files === null || failed.length > 0)
-    throw new Error(`the tests fail even without a mutant, so run \`npm test -- unit\` first. ${failed.join(' ')}`);
-  return files;
+function survivorsOf(output: string): readonly Mutant[] {
+  const texts = new Set(output.match(/(?<=^(SURVIVED|NOT REACHED): ).*/gm));
+  return folders.flatMap(mutantsIn).filter((mutant) => texts.has(textOf(mutant)));
 }
 
-/** Returns what has noticed the mutant; null: nothing. */
-async function findKiller(mutant: Mutant, folder: string, tests: readonly TestFile[]): Promise<string | null> {
-  const isNear = ({ name }: TestFile): number => Number(name.startsWith(resolve('test', folder)));
-  const ordered = tests.toSorted((a, b) => isNear(b) - isNear(a) || a.tookMs - b.tookMs);
-  const sources = { [resolve(mutant.file)]: withMutant(read(mutant.file), mutant) };
-  for (let from = 0, to = FIRST_FILES; from < ordered.length; from = to, to *= FIRST_FILES) {
-    const some = ordered.slice(from, to);
-    const timeoutMs = HUNG.marginMs + HUNG.factor * some.reduce((sum, { tookMs }) => sum + tookMs, 0);
-    const files = await runTests(sources, ['--bail=1', ...some.map(({ name }) => name)], timeoutMs);
-    if (files === null) return 'a hang or a crash';
-    const failed = files.find(({ hasFailed }) => hasFailed);
-    if (failed !== undefined) return relative('.', failed.name);
+function chosenRounds(): readonly Round[] {
+  const limit = values['max-test-ms'];
+  const maxTestMs = limit === undefined ? Number.POSITIVE_INFINITY : positiveInteger('--max-test-ms', limit);
+  return positionals.length === 0 && limit === undefined ? ROUNDS : [{ args: positionals, maxTestMs }];
+}
+
+/** By absolute path. */
+function sourcesWith(mutants: readonly [number, Mutant][]): Record<string, string> {
+  const sources = [...new Set(mutants.map(([, { file }]) => file))].map((file) => {
+    const own = mutants.filter(([, mutant]) => mutant.file === file);
+    return [resolve(file), withSwitches(read(file), new Map(own))];
+  });
+  return Object.fromEntries(sources);
+}
+
+function printResults(mutants: readonly [number, Mutant][], { killers, reached, states }: Journal): void {
+  for (const [number, mutant] of mutants) {
+    const killer = killers.get(number);
+    if (killer !== undefined) console.log(`killed: ${textOf(mutant)} ← ${killer}`);
+    else console.log(`${reached.has(number) ? 'SURVIVED' : 'NOT REACHED'}: ${textOf(mutant)}`);
   }
-  return null;
+  for (const [test, state] of states) {
+    if (state === 'unusable') console.log(`not counted, because it has failed without a mutant: ${test}`);
+    if (state === 'started') console.log(`not counted, because it has not ended: ${test}`);
+  }
+  for (const folder of folders) {
+    const own = mutants.filter(([, { file }]) => file.startsWith(join('src', folder, '/')));
+    const killed = own.filter(([number]) => killers.has(number));
+    if (own.length > 0) console.log(`${folder}: ${killed.length} of ${own.length} killed`);
+  }
 }
 
+const earlier = values['survivors-of'];
+const mutants = [...(earlier === undefined ? folders.flatMap(drawFrom) : survivorsOf(read(earlier))).entries()];
+const dir = mkdtempSync(join(tmpdir(), 'quorate-mutation-'));
+process.once('exit', () => rmSync(dir, { recursive: true }));
 for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.exit(130));
-const folders = values.folders.split(',');
-const mutants = drawMutants(folders, positiveInteger('--count', values.count), positiveInteger('--seed', values.seed));
-console.log(`finding the tests that reach ${mutants.length} mutants`);
-const tests = await runWithProbes(mutants);
-const summary: string[] = [];
-for (const folder of folders) {
-  const own = [...mutants.entries()].filter(([, { file }]) => file.startsWith(join('src', folder, '/')));
-  let killed = 0;
-  for (const [number, mutant] of own) {
-    const reaching = tests.filter(({ reached }) => reached.includes(number));
-    const killer = await findKiller(mutant, folder, reaching);
-    if (killer !== null) killed++;
-    const verdict = killer === null ? `SURVIVED ${reaching.length} files` : `killed by ${killer}`;
-    console.log(`${verdict}: ${mutantText(read(mutant.file), mutant)}`);
-  }
-  summary.push(`${folder}: ${killed} of ${own.length} killed`);
+const journal = new Journal(dir);
+for (const round of chosenRounds()) {
+  const alive = mutants.filter(([number]) => !journal.killers.has(number));
+  console.log(`trying ${alive.length} mutants on ${round.args.join(' ') || 'all unit tests'}`);
+  writeFileSync(join(dir, 'sources.json'), JSON.stringify(sourcesWith(alive)));
+  await runTests(dir, journal, round);
 }
-console.log(`\n${summary.join('\n')}`);
+printResults(mutants, journal);

@@ -61,19 +61,16 @@ export function mutantsOf(file: string, source: string): readonly Mutant[] {
   return mutants.filter((mutant) => isWithin(mutant, functions) && !isWithin(mutant, checks));
 }
 
-export function withMutant(source: string, { start, end, replacement }: Mutant): string {
-  return `${source.slice(0, start)}(${replacement})${source.slice(end)}`;
-}
-
-/** The source behaves as before, but calls `noteReached` with the number of each mutant whose place it reaches. */
-export function withProbes(source: string, mutants: ReadonlyMap<number, Mutant>): string {
-  const insertions = [...mutants].flatMap(([number, { start, end }]) => [
-    { at: start, text: `(noteReached(${number}), ` },
-    { at: end, text: ')' },
+/** At the place of each mutant, the source calls `isMutantOn` with its number, and behaves as the result says. */
+export function withSwitches(source: string, mutants: ReadonlyMap<number, Mutant>): string {
+  const outerFirst = [...mutants].sort(([, a], [, b]) => b.end - a.end);
+  const insertions = outerFirst.flatMap(([number, { start, end, replacement }]) => [
+    { at: start, text: `(isMutantOn(${number}) ? (${replacement}) : (` },
+    { at: end, text: '))' },
   ]);
   return insertions
-    .sort((a, b) => b.at - a.at)
-    .reduce((result, { at, text }) => `${result.slice(0, at)}${text}${result.slice(at)}`, source);
+    .sort((a, b) => a.at - b.at)
+    .reduceRight((result, { at, text }) => `${result.slice(0, at)}${text}${result.slice(at)}`, source);
 }
 
 export function mutantText(source: string, { file, start, end, replacement }: Mutant): string {

@@ -6,9 +6,10 @@ import { transformWithOxc } from 'vite';
 /** Tests of the examples run against the sources of the library that they import by its name. */
 export const LIBRARY = new URL('../../src/index.ts', import.meta.url).href;
 
-const { TEST_CHANGED_SOURCES } = process.env;
+const { TEST_MUTATION_DIR } = process.env;
 /** The texts that test/mutation runs in place of some files. @type {Record<string, string>} */
-const CHANGED = TEST_CHANGED_SOURCES === undefined ? {} : JSON.parse(readFileSync(TEST_CHANGED_SOURCES, 'utf8'));
+const CHANGED =
+  TEST_MUTATION_DIR === undefined ? {} : JSON.parse(readFileSync(`${TEST_MUTATION_DIR}/sources.json`, 'utf8'));
 
 /** @type {import('node:module').ResolveHook} */
 export function resolve(specifier, context, next) {
