@@ -14,6 +14,8 @@ const MAX_SIGHTINGS = 512;
 const MAX_TEXT_LENGTH = 1_000;
 const WORD = /^\S{1,255}$/;
 
+type ListenersPart = Pick<ReportNodeCommand, 'nodeId' | 'hasBroker' | 'isOverloaded' | 'run' | 'listeners'>;
+
 export interface NodeListeners {
   readonly nodeId: number;
   readonly hasBroker: boolean;
@@ -41,7 +43,7 @@ export class ListenerReports {
     this.#activeSinceMs = nowMs;
   }
 
-  note(report: ReportNodeCommand, nowMs: number): NodeListeners | null {
+  note(report: ListenersPart, nowMs: number): NodeListeners | null {
     const { nodeId, hasBroker, listeners } = report;
     const node = this.#read(report, nowMs);
     if (hasBroker) this.#ofBrokers.set(nodeId, node);
@@ -65,7 +67,7 @@ export class ListenerReports {
     return nowMs - this.#activeSinceMs < reportIntervalMs(this.#state.brokers) + SEARCH_MS;
   }
 
-  #read({ nodeId, hasBroker, isOverloaded, run, listeners }: ReportNodeCommand, nowMs: number): NodeListeners | null {
+  #read({ nodeId, hasBroker, isOverloaded, run, listeners }: ListenersPart, nowMs: number): NodeListeners | null {
     if (listeners === undefined) return null;
     const before = (hasBroker ? this.#ofBrokers : this.#ofControllers).get(nodeId);
     const readySinceMs = Math.min(before?.readySinceMs ?? Number.NEGATIVE_INFINITY, nowMs);

@@ -20,7 +20,7 @@ export class MachineReports implements MachinesView {
   note(
     broker: BrokerRegistration,
     replicas: number,
-    { strayPartitions, savedTails, nearLimits, brokerFiles }: ReportNodeCommand,
+    { strayPartitions, savedTails, nearLimits, brokerFiles }: MachineReport & Pick<ReportNodeCommand, 'brokerFiles'>,
   ): void {
     // Every report repeats the last measurement.
     if (brokerFiles?.used !== this.filesOf(broker)?.used || brokerFiles?.limit !== this.filesOf(broker)?.limit)

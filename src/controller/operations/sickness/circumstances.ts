@@ -14,13 +14,14 @@
 import { FETCH_OVERDUE_MS } from '../../../base/broker-silence.ts';
 import type { BrokerRegistration } from '../../../metadata/brokers.ts';
 import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
-import type { BrokerSighting, ReportNodeCommand } from '../../../schema/commands/commands.ts';
+import type { BrokerSighting } from '../../../schema/commands/commands.ts';
 import type { BrokerSessions } from '../../brokers/broker-sessions.ts';
 import type { CrashDetector } from '../../brokers/crash-detector.ts';
 import type { ControllerOptions } from '../../options.ts';
 import { areMostOverloaded } from './node-reports.ts';
 import type { RecentPast } from './recent-past.ts';
 import type { Circumstances } from './views.ts';
+import type { WatchReport } from './watch-report.ts';
 
 const OVERLOAD_FACTOR = 5;
 const FIND_CONTROLLER_MS = 3_000;
@@ -42,7 +43,7 @@ export interface Memory {
 }
 
 /** Invariant 4. */
-export function limitFactorOf(reports: readonly ReportNodeCommand[]): number {
+export function limitFactorOf(reports: readonly WatchReport[]): number {
   return areMostOverloaded(reports) ? OVERLOAD_FACTOR : 1;
 }
 

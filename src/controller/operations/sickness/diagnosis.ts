@@ -7,13 +7,13 @@
  *    the most such links that are still unexplained. So a cut between two zones is blamed on one of them.
  * 3. Between equals, the broker that is sidelined already is blamed, so the blame does not wander.
  */
-import type { ReportNodeCommand } from '../../../schema/commands/commands.ts';
 import { findOnClientPorts, findOnLinks, isCredible, peersOf } from './link-faults.ts';
 import { findLongWait, findOnOwnNode } from './node-faults.ts';
 import type { Finding } from './symptoms.ts';
 import { type Circumstances, collectViews, isMissing, type Link, type Views } from './views.ts';
+import type { WatchReport } from './watch-report.ts';
 
-export function diagnose(reports: readonly ReportNodeCommand[], around: Circumstances): readonly Finding[] {
+export function diagnose(reports: readonly WatchReport[], around: Circumstances): readonly Finding[] {
   const views = collectViews(reports, around);
   const findings = new Map<number, Finding>();
   for (const report of reports) {

@@ -8,10 +8,11 @@
  * 3. Leaderships move only if connections fail, and if the machine is lost or no broker at the ends may have paused.
  * 4. If only two nodes are left, nothing shows which end of their slow link is at fault.
  */
-import type { BrokerSighting, ReportNodeCommand } from '../../../schema/commands/commands.ts';
+import type { BrokerSighting } from '../../../schema/commands/commands.ts';
 import { NOTABLE } from './severity.ts';
 import { type Finding, observation, type Symptom } from './symptoms.ts';
 import { type Circumstances, collectViews, type Link, linkText, MAX_SEEN, type Views } from './views.ts';
+import type { WatchReport } from './watch-report.ts';
 
 export function isCredible(
   { witness, severity, sighting }: Link,
@@ -62,8 +63,8 @@ export function findOnLinks(views: Views, around: Circumstances): Finding {
 }
 
 /** A port for clients is blocked if at least two nodes cannot connect to it, and only its own node gets responses. */
-export function findOnClientPorts(reports: readonly ReportNodeCommand[], around: Circumstances): readonly Finding[] {
-  const byAddress = new Map<string, ReportNodeCommand[]>();
+export function findOnClientPorts(reports: readonly WatchReport[], around: Circumstances): readonly Finding[] {
+  const byAddress = new Map<string, WatchReport[]>();
   for (const { clientPorts = [] } of reports)
     for (const sighting of clientPorts) if (isWaiting(sighting, around)) byAddress.set(sighting.address, []);
   for (const report of reports)

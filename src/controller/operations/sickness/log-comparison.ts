@@ -7,15 +7,10 @@
  * 2. The leader's ends hold only during that same lock-out, and only while its node confirms it.
  * 3. An end holds only for the leadership in which it was read.
  */
-import type {
-  ComparedLog,
-  ComparedLogEnd,
-  LogTail,
-  ReportNodeCommand,
-  ReportNodeReply,
-} from '../../../schema/commands/commands.ts';
+import type { ComparedLog, ComparedLogEnd, LogTail, ReportNodeReply } from '../../../schema/commands/commands.ts';
 import { LOCK_OUT_LEASE_MS } from '../../../schema/stalls.ts';
 import type { TailStart } from './successor.ts';
+import type { WatchReport } from './watch-report.ts';
 
 /** A disk that hangs may block reads too. So a node gets this long to read logs or to save tails. */
 const ORDER_TIMEOUT_MS = 1_500;
@@ -119,7 +114,7 @@ export class LogComparison {
   }
 
   /** Returns whether the report has new evidence. */
-  noteReport({ nodeId, lockOutId, logEnds, savedOrderId }: ReportNodeCommand, nowMs: number): boolean {
+  noteReport({ nodeId, lockOutId, logEnds, savedOrderId }: WatchReport, nowMs: number): boolean {
     const wasLockedOut = this.isLockedOut(nowMs);
     if (nodeId === this.#leaderId && this.readsLeader) {
       this.#isBroken ||= this.#lockOut !== null && this.#lockOut.id !== lockOutId; // invariant 2

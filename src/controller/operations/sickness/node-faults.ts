@@ -9,17 +9,14 @@
  * 4. Appends that are slow while a flush waits at an idle device count as stuck. Linux still lets a few writes through.
  * 5. A slow disk never hides a hang, because only a hang lets the controller act.
  */
-import type { DiskSighting, ReportNodeCommand } from '../../../schema/commands/commands.ts';
+import type { DiskSighting } from '../../../schema/commands/commands.ts';
 import { allDisksHungMs, isStallOfDisk, LASTING_MS } from '../../../schema/stalls.ts';
 import { NOTABLE, type Severity, severityOfHang } from './severity.ts';
 import { type Finding, isSlow, observation, type Symptom, secondsText } from './symptoms.ts';
 import { type Circumstances, linkText, MAX_SEEN, type Views } from './views.ts';
+import type { WatchReport } from './watch-report.ts';
 
-export function findOnOwnNode(
-  report: ReportNodeCommand,
-  views: Views | undefined,
-  around: Circumstances,
-): Finding | null {
+export function findOnOwnNode(report: WatchReport, views: Views | undefined, around: Circumstances): Finding | null {
   const { nodeId: brokerId } = report;
   const stallMs = around.ownStallMs(brokerId);
   const disks = around.checksDisks(report) ? report.disks.map((disk) => withThrottling(disk, report.disks)) : [];
@@ -72,11 +69,7 @@ function stallOf(disk: DiskSighting, brokerStuckMs: number): DiskSighting | null
 }
 
 /** A wait that is no reason to act, but so long that an operator must know. */
-export function findLongWait(
-  report: ReportNodeCommand,
-  views: Views | undefined,
-  around: Circumstances,
-): Finding | null {
+export function findLongWait(report: WatchReport, views: Views | undefined, around: Circumstances): Finding | null {
   const { nodeId, hasBroker, disks } = report;
   if (!hasBroker) return null;
   const disk = around.checksDisks(report) ? disks.find(({ waitingMs }) => waitingMs >= LASTING_MS) : undefined;

@@ -9,13 +9,14 @@
  * 3. The other brokers' connections are ended only when their requests have another broker to go to.
  * 4. When a cut link is mended, the fenced broker's old connections are ended. TCP would retry them only much later.
  */
-import type { LetInOrder, ReportNodeCommand, ReportNodeReply } from '../../../schema/commands/commands.ts';
+import type { LetInOrder, ReportNodeReply } from '../../../schema/commands/commands.ts';
 import { LASTING_MS } from '../../../schema/stalls.ts';
 import type { Decision } from '../context.ts';
 import { LATE_LOCK_OUT_MS } from './next-step.ts';
 import type { Removal } from './removal.ts';
 import type { SickCase } from './sick-case.ts';
 import { isHang } from './symptoms.ts';
+import type { WatchReport } from './watch-report.ts';
 
 /** Brokers connect to the old leader again until they have applied the change. */
 const DISCONNECT_FOR_MS = 5_000;
@@ -26,7 +27,7 @@ export type NodeOrders = Pick<
 >;
 
 /** For a node with a broker. */
-export function nodeOrders(decision: Decision, { nodeId, lockOutId }: ReportNodeCommand): NodeOrders {
+export function nodeOrders(decision: Decision, { nodeId, lockOutId }: WatchReport): NodeOrders {
   const { state, sickness } = decision;
   const own = sickness.caseOf(nodeId);
   const cases = sickness.sidelinedIds.flatMap((brokerId) => sickness.caseOf(brokerId) ?? []);

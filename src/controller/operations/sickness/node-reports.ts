@@ -5,9 +5,10 @@
  * 1. A report expires, so a node that is gone neither accuses nor defends a broker.
  * 2. A response that a node has seen stays a fact. No reports come while slow disks delay the replies to them.
  */
-import type { Delay, ReportNodeCommand } from '../../../schema/commands/commands.ts';
+import type { Delay } from '../../../schema/commands/commands.ts';
 import type { Now } from '../../outcome.ts';
 import { RECOVERY_SPREAD_MS } from './symptoms.ts';
+import type { WatchReport } from './watch-report.ts';
 
 /** A report without a delay is valid for this many of its intervals. */
 const VALID_INTERVALS = 3;
@@ -17,13 +18,13 @@ const NOTABLE_MS = 150;
 const KEEP_MS = 60_000;
 
 interface Entry {
-  readonly report: ReportNodeCommand;
+  readonly report: WatchReport;
   readonly untilMs: number;
 }
 
 export class NodeReports {
   readonly #entries = new Map<number, Entry>();
-  readonly #last = new Map<number, { readonly report: ReportNodeCommand; readonly atMs: number }>();
+  readonly #last = new Map<number, { readonly report: WatchReport; readonly atMs: number }>();
   #lastOrderId = 0;
 
   /** A node reports a result with the id of its order. An earlier controller's orders have other ids too. */
@@ -33,7 +34,7 @@ export class NodeReports {
   }
 
   /** `intervalMs`: when the node reports again if it sees no delay. */
-  note(report: ReportNodeCommand, intervalMs: number, nowMs: number): void {
+  note(report: WatchReport, intervalMs: number, nowMs: number): void {
     // A node that sees a delay reports five times a second, and soon notices when the fault has ended.
     const validMs = hasDelay(report) ? RECOVERY_SPREAD_MS : VALID_INTERVALS * intervalMs;
     this.#entries.set(report.nodeId, { report, untilMs: nowMs + validMs });
@@ -41,7 +42,7 @@ export class NodeReports {
   }
 
   /** The reports that have not expired. */
-  current(nowMs: number): readonly ReportNodeCommand[] {
+  current(nowMs: number): readonly WatchReport[] {
     return [...this.#entries.values()].flatMap(({ report, untilMs }) => (untilMs > nowMs ? [report] : []));
   }
 
@@ -78,7 +79,7 @@ export class NodeReports {
   }
 }
 
-export function hasDelay({ disks, brokers, clientPorts = [] }: ReportNodeCommand): boolean {
+export function hasDelay({ disks, brokers, clientPorts = [] }: WatchReport): boolean {
   return disks.some(isDelayed) || brokers.some(isDelayed) || clientPorts.some(isDelayed);
 }
 
@@ -86,6 +87,6 @@ export function isDelayed({ waitingMs, slowForMs }: Delay): boolean {
   return waitingMs >= NOTABLE_MS || slowForMs > 0;
 }
 
-export function areMostOverloaded(reports: readonly ReportNodeCommand[]): boolean {
+export function areMostOverloaded(reports: readonly WatchReport[]): boolean {
   return 2 * reports.filter(({ isOverloaded }) => isOverloaded).length > reports.length;
 }

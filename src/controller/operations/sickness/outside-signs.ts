@@ -7,10 +7,10 @@
  *    if it has responded to no node for so long that its clients have given up.
  */
 import type { BrokerRegistration } from '../../../metadata/brokers.ts';
-import type { ReportNodeCommand } from '../../../schema/commands/commands.ts';
 import { LASTING_MS } from '../../../schema/stalls.ts';
 import { type LifeContext, wouldServe } from './circumstances.ts';
 import { type Finding, observation, QUIET_MS, secondsText } from './symptoms.ts';
+import type { WatchReport } from './watch-report.ts';
 
 /** A short session says nothing about how long a healthy broker may take between two fetches. */
 const MIN_STALL_MS = 5_000;
@@ -35,7 +35,7 @@ export class OutsideSigns {
     this.#noticedMs.delete(brokerId);
   }
 
-  findings(reports: readonly ReportNodeCommand[], nowMs: number): readonly Finding[] {
+  findings(reports: readonly WatchReport[], nowMs: number): readonly Finding[] {
     const { state, sessions } = this.#context;
     return [...this.#noticedMs].flatMap(([brokerId, noticedMs]): Finding[] => {
       const broker = state.brokers.get(brokerId);

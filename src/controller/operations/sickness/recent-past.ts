@@ -1,7 +1,7 @@
 /** What one active controller remembers of the last moments of each broker. One report alone can mislead. */
-import type { ReportNodeCommand } from '../../../schema/commands/commands.ts';
 import { isDelayed } from './node-reports.ts';
 import { type Finding, isHang, QUIET_MS } from './symptoms.ts';
+import type { WatchReport } from './watch-report.ts';
 
 /** The queue of a busy broker is empty now and then. */
 const BUSY_MS = 5_000;
@@ -57,7 +57,7 @@ export class RecentPast {
     this.#arrivedMs.set(brokerId, nowMs);
   }
 
-  noteReport({ nodeId, hasBroker, brokers, lockOutId }: ReportNodeCommand, nowMs: number): void {
+  noteReport({ nodeId, hasBroker, brokers, lockOutId }: WatchReport, nowMs: number): void {
     if (lockOutId !== undefined) this.#lockedOutMs.set(nodeId, nowMs);
     const own = brokers.find(({ brokerId }) => hasBroker && brokerId === nodeId);
     if (own === undefined) this.#slowMs.delete(nodeId);

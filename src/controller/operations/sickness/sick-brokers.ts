@@ -13,7 +13,7 @@
  */
 
 import type { BrokerRegistration } from '../../../metadata/brokers.ts';
-import type { ReportNodeCommand, Sickness } from '../../../schema/commands/commands.ts';
+import type { Sickness } from '../../../schema/commands/commands.ts';
 import type { BrokerReturns } from '../../brokers/broker-returns.ts';
 import { maxSidelined } from '../../brokers/common-faults.ts';
 import type { SicknessView } from '../../operations-view.ts';
@@ -36,6 +36,7 @@ import { endAfterMs, type Restraint, SickCase, type Treatment } from './sick-cas
 import { storyOf } from './story.ts';
 import { type Finding, isHang, isOnLinks, isSlow, MANDATES, RECOVERY_SPREAD_MS } from './symptoms.ts';
 import { reportIntervalMs } from './watch-plan.ts';
+import type { WatchReport } from './watch-report.ts';
 
 /** The shortest time between two examinations, and the longest while a broker is sick. */
 const MIN_GAP_MS = 25;
@@ -123,7 +124,7 @@ export class SickBrokers implements SicknessView {
     return this.#past.hasNewStall(nowMs) || [...this.#cases.values()].some(({ isAtRest }) => !isAtRest);
   }
 
-  noteReport(report: ReportNodeCommand, now: Now): void {
+  noteReport(report: WatchReport, now: Now): void {
     const nowMs = now.monotonicMs;
     this.reports.note(report, reportIntervalMs(this.#context.state.brokers), nowMs);
     for (const { removal } of this.#cases.values())
@@ -186,7 +187,7 @@ export class SickBrokers implements SicknessView {
   }
 
   /** One finding for each broker: the one that permits most. Among equals, the probes say more than the signs. */
-  #find(reports: readonly ReportNodeCommand[], nowMs: number): ReadonlyMap<number, Finding> {
+  #find(reports: readonly WatchReport[], nowMs: number): ReadonlyMap<number, Finding> {
     const memory = {
       isSick: (brokerId: number) => this.#cases.has(brokerId),
       isSidelined: (brokerId: number) => this.isSidelined(brokerId),

@@ -1,7 +1,8 @@
 /** Sorts the sightings in the nodes' reports by the broker that they are about. */
-import type { BrokerSighting, ReportNodeCommand } from '../../../schema/commands/commands.ts';
+import type { BrokerSighting } from '../../../schema/commands/commands.ts';
 import { NOTABLE, type Severity, severityOfLink } from './severity.ts';
 import { secondsText } from './symptoms.ts';
+import type { WatchReport } from './watch-report.ts';
 
 /** A story names at most this many witnesses. */
 export const MAX_SEEN = 8;
@@ -17,7 +18,7 @@ export interface Circumstances {
   /** The part of a sighting that counts; null: none, because the broker is not expected to respond. */
   weigh(sighting: BrokerSighting, isOwn: boolean): BrokerSighting | null;
   /** Whether the broker's disks count. They do not while it recovers its logs. */
-  checksDisks(report: ReportNodeCommand): boolean;
+  checksDisks(report: WatchReport): boolean;
   /** Whether the broker runs, so that its node's delays towards others can be blamed on it. */
   isRunning(brokerId: number): boolean;
   /** Whether the controller has stopped getting its fetches and heartbeats. */
@@ -38,7 +39,7 @@ export interface Circumstances {
 
 /** What one node sees of a broker on another node. */
 export interface Link {
-  readonly witness: ReportNodeCommand;
+  readonly witness: WatchReport;
   readonly sighting: BrokerSighting;
   readonly severity: Severity;
 }
@@ -54,7 +55,7 @@ export interface Views {
   defenders: number[];
 }
 
-export function collectViews(reports: readonly ReportNodeCommand[], around: Circumstances): ReadonlyMap<number, Views> {
+export function collectViews(reports: readonly WatchReport[], around: Circumstances): ReadonlyMap<number, Views> {
   const views = new Map<number, Views>();
   const viewsOf = (brokerId: number): Views => {
     const found = views.get(brokerId) ?? {

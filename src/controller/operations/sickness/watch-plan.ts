@@ -8,7 +8,7 @@
  * 3. While all is well, the controller gets a limited number of reports per second.
  */
 import type { BrokerRegistration, BrokersView } from '../../../metadata/brokers.ts';
-import type { ReportNodeCommand } from '../../../schema/commands/commands.ts';
+import type { WatchReport } from './watch-report.ts';
 
 /** The brokers form a ring in the order of their ids. A node probes this many on each side of its own. */
 const NEIGHBOURS = 4;
@@ -22,7 +22,7 @@ type Brokers = Pick<BrokersView, 'all' | 'clusterKind' | 'size'>;
 
 export function watchedBy(
   brokers: Brokers,
-  { nodeId, hasBroker }: Pick<ReportNodeCommand, 'nodeId' | 'hasBroker'>,
+  { nodeId, hasBroker }: Pick<WatchReport, 'nodeId' | 'hasBroker'>,
 ): readonly BrokerRegistration[] {
   // The probes use Kafka's protocol.
   if (brokers.clusterKind() !== 'kafka') return [];

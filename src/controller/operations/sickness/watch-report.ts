@@ -1,0 +1,8 @@
+/** The part of a node's report that is about sick brokers. Types only. */
+import type { ReportNodeCommand } from '../../../schema/commands/node-reports.ts';
+
+type Sender = 'nodeId' | 'hasBroker';
+type Sightings = 'isOverloaded' | 'hasBusyDisk' | 'disks' | 'brokers' | 'clientPorts';
+type ResultsOfOrders = 'canLockOut' | 'lockOutId' | 'logEnds' | 'savedOrderId';
+
+export type WatchReport = Pick<ReportNodeCommand, Sender | Sightings | ResultsOfOrders>;
