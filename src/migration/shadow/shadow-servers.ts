@@ -3,7 +3,8 @@
 import { errorOf } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
 import { BrokerQueries } from '../../brokers/broker-queries.ts';
-import { MinimumWatch, requestFromBroker } from '../../brokers/minimum-watch.ts';
+import { minimumRequest, watchMinimums } from '../../brokers/file-watch.ts';
+import { requestFileConfigs } from '../../brokers/request-file-configs.ts';
 import type { MetricsConfig, NodeConfig } from '../../config/config.ts';
 import { FileMinimums } from '../../controller/configs/file-minimums.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
@@ -114,10 +115,10 @@ export class ShadowServers {
     });
     this.#checkReadiness();
     // Kafka's controllers do not know the values in the brokers' files, so each follower of theirs asks by itself.
-    const minimums = new MinimumWatch(fileMinimums, log);
-    const requestMinimum = requestFromBroker(new BrokerQueries(this.#stopped), config);
+    const request = minimumRequest(requestFileConfigs(new BrokerQueries(this.#stopped), config));
+    const minimums = watchMinimums(fileMinimums, request, log);
     const learnMinimums = (): void => {
-      if (view.hasMetadata()) minimums.update(view.state(), requestMinimum);
+      if (view.hasMetadata()) minimums.update(view.state());
     };
     this.#timers = [
       setInterval(learnMinimums, READINESS_CHECK_MS).unref(),

@@ -9,11 +9,11 @@ import { BrokerQueries } from '../../brokers/broker-queries.ts';
 import { controllerLogin } from '../../brokers/choose-login.ts';
 import type { TriedChange } from '../../brokers/config-trial.ts';
 import { ConfigWatch } from '../../brokers/config-watch.ts';
-import { DefaultsWatch } from '../../brokers/defaults-watch.ts';
-import { type RequestMinimum, requestFromBroker } from '../../brokers/minimum-watch.ts';
+import { type FileWatch, minimumRequest, type RequestValue, watchDefaults } from '../../brokers/file-watch.ts';
 import { requestFileConfigs } from '../../brokers/request-file-configs.ts';
 import { requestLogEnds } from '../../brokers/request-log-ends.ts';
 import type { NodeConfig } from '../../config/config.ts';
+import type { DefaultsInFile } from '../../controller/configs/file-defaults.ts';
 import type { DiskRequest, DiskResult } from '../../controller/operations/moves/disk-reports.ts';
 import type { SpaceResult } from '../../controller/operations/space/space-reports.ts';
 import type { LogEndRequest, LogEndResult } from '../../controller/partitions/log-end-reports.ts';
@@ -39,8 +39,8 @@ export interface BrokerAccessOptions {
 export class BrokerAccess implements ReplicaLogs {
   /** null: all brokers may have the metadata. */
   readonly restore: RestoreWatch | null;
-  readonly requestMinimum: RequestMinimum;
-  readonly defaultsWatch: DefaultsWatch;
+  readonly requestMinimum: RequestValue<number>;
+  readonly defaultsWatch: FileWatch<DefaultsInFile>;
   readonly configWatch: ConfigWatch;
   readonly #options: BrokerAccessOptions;
   readonly #brokers: BrokerQueries;
@@ -60,8 +60,8 @@ export class BrokerAccess implements ReplicaLogs {
     this.#brokers = new BrokerQueries(stopped);
     this.#spaceQueries = new BrokerQueries(stopped);
     this.#trialQueries = new BrokerQueries(stopped);
-    this.requestMinimum = requestFromBroker(this.#brokers, config);
-    this.defaultsWatch = new DefaultsWatch(requestFileConfigs(new BrokerQueries(stopped), config));
+    this.requestMinimum = minimumRequest(requestFileConfigs(this.#brokers, config));
+    this.defaultsWatch = watchDefaults(requestFileConfigs(new BrokerQueries(stopped), config));
     const configQueries = new BrokerQueries(stopped);
     this.configWatch = new ConfigWatch(async (broker, names) => {
       const resources = [{ resourceType: 'BROKER', resourceName: String(broker.brokerId) }] as const;

@@ -5,20 +5,20 @@
 
 import { succeeded } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
-import type { DefaultsWatch } from '../../brokers/defaults-watch.ts';
-import { MinimumWatch, type RequestMinimum } from '../../brokers/minimum-watch.ts';
+import { type FileWatch, type RequestValue, watchMinimums } from '../../brokers/file-watch.ts';
 import type { AdminClient } from '../../client/admin-client.ts';
+import type { DefaultsInFile } from '../../controller/configs/file-defaults.ts';
 import type { FileMinimums } from '../../controller/configs/file-minimums.ts';
 import type { DriverInspection } from '../../engine/driver/inspection.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
 
 export interface MinimumLearnerParts {
   readonly minimums: FileMinimums;
-  readonly requestFromBroker: RequestMinimum;
+  readonly requestFromBroker: RequestValue<number>;
   /** The client for the active controller; null: this controller needs no values until it is active. */
   readonly client: { get(): Pick<AdminClient, 'execute'> } | null;
   /** The active controller also asks for the other defaults in the files. */
-  readonly defaultsWatch?: DefaultsWatch;
+  readonly defaultsWatch?: FileWatch<DefaultsInFile>;
   readonly log: Log;
 }
 
@@ -28,21 +28,21 @@ type Node = Pick<DriverInspection, 'active' | 'state'> & {
 
 export class MinimumLearner {
   readonly #parts: MinimumLearnerParts;
-  readonly #watch: MinimumWatch;
+  readonly #watch: FileWatch<number>;
   #epoch = -1;
 
   constructor(parts: MinimumLearnerParts) {
     this.#parts = parts;
-    this.#watch = new MinimumWatch(parts.minimums, parts.log);
+    this.#watch = watchMinimums(parts.minimums, parts.requestFromBroker, parts.log);
   }
 
   /** Call this several times a second. */
   update({ active, raft, state }: Node): void {
-    const { minimums, requestFromBroker, client } = this.#parts;
+    const { minimums, client } = this.#parts;
     if (raft.epoch !== this.#epoch) minimums.resetBackoffs(performance.now());
     this.#epoch = raft.epoch;
     if (active) this.#parts.defaultsWatch?.update(state);
-    if (active) this.#watch.update(state, requestFromBroker);
+    if (active) this.#watch.update(state);
     else if (client !== null && raft.leader !== null && raft.role !== 'leader')
       this.#watch.update(state, async (broker) => requestFromLeader(client.get(), broker));
   }

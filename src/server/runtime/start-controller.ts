@@ -217,7 +217,7 @@ export async function startHoldingController(
   const fileMinimums = new FileMinimums();
   const parts = { transport, scheduler, clock: systemClock, random, observer, replicaLogs: brokers, fileMinimums };
   const { configWatch } = brokers;
-  const reported = { fileDefaults: brokers.defaultsWatch.defaults, configChecks: configWatch.checks };
+  const reported = { fileDefaults: brokers.defaultsWatch.values, configChecks: configWatch.checks };
   const driver: Driver = await onceThereIsSpace(
     () => Driver.start({ ...parts, disk, ...reported }, driverOptions(config)),
     logger,

@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import { DefaultsWatch } from '../../src/brokers/defaults-watch.ts';
+import { watchDefaults } from '../../src/brokers/file-watch.ts';
 import { topicConfigConflict } from '../../src/controller/configs/topic-conflicts.ts';
 import { changeSettings, startKafkaBroker, worldOf } from '../controller/requests.ts';
 
@@ -15,7 +15,7 @@ async function problemOf(files: readonly Configs[], topic: Configs, ofAll: Confi
   startKafkaBroker(world, 2);
   changeSettings(world, { resourceType: 'BROKER', resourceName: '' }, ofAll);
   const { state, options } = world;
-  const watch = new DefaultsWatch(async ({ brokerId }, names) => {
+  const watch = watchDefaults(async ({ brokerId }, names) => {
     const file = files[brokerId - 1];
     if (file === undefined) throw new Error('no route');
     return new Map(Object.entries(file).filter(([name]) => names.includes(name)));
@@ -26,7 +26,7 @@ async function problemOf(files: readonly Configs[], topic: Configs, ofAll: Confi
     name,
     value,
   }));
-  return topicConfigConflict({ state, options, fileDefaults: watch.defaults }, new Map(), changes)?.message;
+  return topicConfigConflict({ state, options, fileDefaults: watch.values }, new Map(), changes)?.message;
 }
 
 test("checks a tiered topic against the brokers' files", async () => {
