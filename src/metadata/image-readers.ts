@@ -1,11 +1,9 @@
 /** Queries over the whole state, for the controller and for clients. */
-import { must } from '../base/assert.ts';
 import { DEFAULT_BROKER_RESOURCE } from './configs.ts';
 import type { PartitionRows } from './partitions/partition-rows.ts';
 import type { PartitionRecord } from './records.ts';
-import type { StateParts } from './state-parts.ts';
 import type { StateView } from './state-view.ts';
-import { partitionOf, type Topic } from './topics.ts';
+import type { Topic } from './topics.ts';
 
 /** One partition as a value, with sets in replica order. */
 export type PartitionView = Omit<PartitionRecord, 'kind' | 'topicId'>;
@@ -45,25 +43,11 @@ export function partitionsOf(
   return partitions;
 }
 
-/** The partition in a live row, for example after a scan. */
-export function locate(state: StateParts, row: number): { readonly topic: Topic; readonly partition: number } {
-  const topic = must(state.topics.byNumber(state.partitions.topicNumberOf(row)), `row ${row} belongs to no topic`);
-  return { topic, partition: partitionOf(topic, row) };
-}
-
 /**
  * The topic's own value of a config, else the default of all brokers, else null: the caller then uses its own default.
  */
 export function effectiveTopicConfig(view: StateView, topicName: string, name: string): string | null {
   return (
     view.configs.valueOf('TOPIC', topicName, name) ?? view.configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, name)
-  );
-}
-
-/** The broker's own value of a config, else the default of all brokers, else null. */
-export function effectiveBrokerConfig(view: StateView, brokerId: number, name: string): string | null {
-  return (
-    view.configs.valueOf('BROKER', String(brokerId), name) ??
-    view.configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, name)
   );
 }

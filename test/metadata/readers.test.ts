@@ -4,7 +4,7 @@ import { SeededRandom } from '../../src/base/random.ts';
 import { randomUuid } from '../../src/base/uuid.ts';
 import { brokerKindOf } from '../../src/metadata/brokers.ts';
 import { CowMap } from '../../src/metadata/cow-map.ts';
-import { effectiveBrokerConfig, effectiveTopicConfig, partitionsOf } from '../../src/metadata/image-readers.ts';
+import { effectiveTopicConfig, partitionsOf } from '../../src/metadata/image-readers.ts';
 import { MetadataState } from '../../src/metadata/metadata-state.ts';
 import type { RegisterBrokerRecord } from '../../src/metadata/records.ts';
 import { RunMerge } from '../../src/metadata/run-merge.ts';
@@ -87,7 +87,6 @@ describe('state readers', () => {
     state.apply({ kind: 'Config', resourceType: 'TOPIC', resourceName: 'a.b', name: 'k', value: '2' }, 9);
     state.apply({ kind: 'Config', resourceType: 'BROKER', resourceName: '5', name: 'k', value: '3' }, 10);
     expect(effectiveTopicConfig(state, 'a.b', 'k')).toBe('2');
-    expect([effectiveBrokerConfig(state, 5, 'k'), effectiveBrokerConfig(state, 6, 'k')]).toEqual(['3', '1']);
     state.apply({ kind: 'RemoveTopic', topicId }, 11);
     expect(state.configs.configsOf('TOPIC', 'a.b').size).toBe(0);
   });

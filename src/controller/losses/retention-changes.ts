@@ -31,8 +31,6 @@ const RETENTION_CONFIGS = Object.keys(POLICY_OF) as readonly RetentionConfig[];
 
 /** The value of a retention without a limit. */
 export const UNLIMITED = '-1';
-/** How many topics are looked at between two pauses. */
-const TOPICS_PER_STEP = 2_000;
 
 export interface RetentionContext {
   readonly state: Pick<StateView, 'brokers' | 'configs' | 'topics'>;
@@ -59,10 +57,6 @@ export interface RetentionChange {
   readonly assumed: 'before' | 'after' | null;
 }
 
-export interface TopicRetentionChange extends RetentionChange {
-  readonly topic: string;
-}
-
 /** null: Kafka's default must be assumed. */
 type Value = string | null;
 type Side = 'before' | 'after';
@@ -78,20 +72,7 @@ export function concernsRetention({ resourceType, name }: Pick<ConfigWrite, 'res
   return isRetentionConfig(name) && (resourceType === 'TOPIC' || resourceType === 'BROKER');
 }
 
-/** Every change of every topic, for writes that are not applied yet. null: a pause, which a caller may skip. */
-export function* retentionChanges(
-  context: RetentionContext,
-  writes: Iterable<ConfigWrite>,
-): Generator<TopicRetentionChange | null, void, void> {
-  const changes = new RetentionChanges(context, writes);
-  let seen = 0;
-  for (const topic of changes.candidates()) {
-    if (++seen % TOPICS_PER_STEP === 0) yield null;
-    for (const change of changes.ofTopic(topic)) yield { ...change, topic };
-  }
-}
-
-/** The same for single topics. The time for one topic does not depend on the number of topics. */
+/** What writes that are not applied yet do to topics. The time for one topic does not depend on the number of topics. */
 export class RetentionChanges {
   /** The topics whose own retention or cleanup policy is written. */
   readonly namedTopics = new Set<string>();

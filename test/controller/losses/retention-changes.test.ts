@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { ConfigWrite, RetentionContext } from '../../../src/controller/losses/retention-changes.ts';
-import { RetentionChanges, retentionChanges } from '../../../src/controller/losses/retention-changes.ts';
+import { RetentionChanges } from '../../../src/controller/losses/retention-changes.ts';
 import { changeSettings, createTopics, startKafkaBroker, topic } from '../requests.ts';
 import { activeWorld, type World } from '../world.ts';
 
@@ -31,7 +31,8 @@ function ofBroker(resourceName: string, name: string, value: string | null): Con
 }
 
 function changesOf(context: RetentionContext, ...writes: readonly ConfigWrite[]): readonly object[] {
-  return [...retentionChanges(context, writes)].filter((change) => change !== null);
+  const changes = new RetentionChanges(context, writes);
+  return [...changes.candidates()].flatMap((name) => changes.ofTopic(name).map((one) => ({ ...one, topic: name })));
 }
 
 describe("a topic's own config", () => {

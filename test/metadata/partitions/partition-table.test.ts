@@ -1,13 +1,15 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { must } from '../../../src/base/assert.ts';
 import { SeededRandom } from '../../../src/base/random.ts';
 import { randomUuid, type Uuid, ZERO_UUID } from '../../../src/base/uuid.ts';
 import { formatImageHash, imageHash } from '../../../src/metadata/image-hash.ts';
-import { locate, partitionsOf } from '../../../src/metadata/image-readers.ts';
+import { partitionsOf } from '../../../src/metadata/image-readers.ts';
 import { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { PartitionRows, ScanStep } from '../../../src/metadata/partitions/partition-rows.ts';
 import { PartitionTable } from '../../../src/metadata/partitions/partition-table.ts';
 import type { FrozenState } from '../../../src/metadata/state-view.ts';
+import { partitionOf } from '../../../src/metadata/topics.ts';
 import { partitionsRecord } from '../../fixtures/records.ts';
 import { countsAreRecounts } from '../invariants.ts';
 import { RecordSource } from '../random-records.ts';
@@ -45,8 +47,8 @@ test('scanning in steps of any size finds the same partitions as a full scan', (
       );
       const named = (found: readonly number[]): string[] => {
         return found
-          .map((row) => locate(state, row))
-          .map(({ topic, partition }) => `${topic.id} ${partition}`)
+          .map((row) => ({ row, topic: must(state.topics.byNumber(rows.topicNumberOf(row)), 'the row is live') }))
+          .map(({ row, topic }) => `${topic.id} ${partitionOf(topic, row)}`)
           .sort();
       };
       const expected = (wanted: (entry: (typeof all)[number]) => boolean): string[] => {
