@@ -2,16 +2,23 @@
 import { stateError, usageError } from '../../base/common-errors.ts';
 import { KEEP_DELETED_TOPICS } from '../../base/settings/kept-topics.ts';
 import { bytesText, timeSpanText } from '../../base/text/amount-text.ts';
-import { counted, firstNames, sentence } from '../../base/text/sentences.ts';
+import { counted, firstNames } from '../../base/text/sentences.ts';
 import { shellWord } from '../../base/text/shell-word.ts';
 import { textTable } from '../../base/text/text-table.ts';
 import { timeText } from '../../base/text/time-text.ts';
 import { parseUuid, uuidProblem } from '../../base/uuid.ts';
 import { groupRequests, logRequests } from '../../client/broker-requests.ts';
-import { groupLines, restoredLines } from '../../client/kept/group-lines.ts';
+import { restoredLines } from '../../client/kept/group-lines.ts';
 import { type KeptSelector, listKept, purgeKept } from '../../client/kept/kept-topics.ts';
 import { carryOutRestore, planRestore, type RestorePlan } from '../../client/kept/restore-topic.ts';
-import { failureText, outcomeText, uncheckedAdvice, uncheckedLines } from '../../client/kept/result-texts.ts';
+import {
+  failureText,
+  lackLines,
+  needsConsent,
+  offsetLines,
+  outcomeText,
+  uncheckedAdvice,
+} from '../../client/kept/result-texts.ts';
 import type { WaitingHost } from '../../client/kept/waiting.ts';
 import type { KeptTopic } from '../../schema/commands/kept-topics.ts';
 import type { CliContext } from '../cli-context.ts';
@@ -91,28 +98,19 @@ async function restore({ io, print }: CliContext, options: OptionsOf<typeof REST
     const plan = await planRestore(access, { ...selector, newName, ...(retentionMs !== undefined && { retentionMs }) });
     const { topic, gaps, gapCodes } = plan;
     const data = { topic: topic.name, topicId: topic.topicId, restoredAs: newName, gaps, gapCodes };
-    const lacks = [...gaps.map(sentence), ...groupLines(plan.groups, 'will not get'), ...uncheckedLines(plan)];
     if (options.dryRun === true) {
-      const lines = [
-        `${headOf(plan)} can be restored as ${newName}.`,
-        ...restoredLines(plan.groups, 'will get'),
-        ...lacks,
-      ];
+      const head = `${headOf(plan)} can be restored as ${newName}.`;
+      const lines = [head, ...restoredLines(plan.groups, 'will get'), ...lackLines(plan)];
       return print({ ...data, groups: plan.groups, dryRun: true }, () => lines);
     }
-    if (lacks.length > 0 && !plan.exists) await acceptLacks(io, options, lacks);
+    if (needsConsent(plan)) await acceptLacks(io, options, lackLines(plan));
     const result = await carryOutRestore(access, plan);
     const { groups, missedGroups } = result;
     const failure = failureText(plan, result);
     if (failure !== null) throw stateError(failure);
-    const missed = groupLines(groups, 'did not get');
-    const again =
-      missed.length === 0
-        ? []
-        : ['Correct that, and run the same command again. It then only sets the missing offsets.'];
     const first = `${headOf(plan)} ${outcomeText(plan, result)}.`;
     const outcome = { ...data, groups, isChecked: result.whyUnchecked === null, dryRun: false };
-    print(outcome, () => [first, ...restoredLines(groups, 'got'), ...missed, ...again]);
+    print(outcome, () => [first, ...offsetLines(result)]);
     if (missedGroups > 0)
       throw stateError(`the topic is restored, but not the offsets of ${counted(missedGroups, 'group')}`);
   });

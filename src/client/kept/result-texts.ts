@@ -1,14 +1,28 @@
-/** The words for a restored topic that differs from the kept one, or that could not be compared with it. */
-import { firstNames } from '../../base/text/sentences.ts';
+/** What the user must know about a restore: what it will lack, and how it has ended. */
+import { firstNames, sentence } from '../../base/text/sentences.ts';
 import { shellWord } from '../../base/text/shell-word.ts';
 import type { KeptTopic } from '../../schema/commands/kept-topics.ts';
+import { groupLines, restoredLines } from './group-lines.ts';
 import type { RestorePlan, RestoreResult } from './restore-topic.ts';
 
 const MAX_NAMED = 10;
 
-/** For the user's consent, before the restore begins. */
-export function uncheckedLines({ whyUnchecked }: RestorePlan): readonly string[] {
-  return whyUnchecked === null ? [] : [`The result cannot be checked: ${whyUnchecked}.`];
+/** What the user must accept before the restore begins, in sentences. */
+export function lackLines({ gaps, groups, whyUnchecked }: RestorePlan): readonly string[] {
+  const unchecked = whyUnchecked === null ? [] : [`The result cannot be checked: ${whyUnchecked}.`];
+  return [...gaps.map(sentence), ...groupLines(groups, 'will not get'), ...unchecked];
+}
+
+/** If the topic exists, the user has agreed before. */
+export function needsConsent(plan: RestorePlan): boolean {
+  return !plan.exists && lackLines(plan).length > 0;
+}
+
+/** Which groups have their offsets, and what to do about the others. */
+export function offsetLines({ groups }: RestoreResult): readonly string[] {
+  const missed = groupLines(groups, 'did not get');
+  const again = 'Correct that, and run the same command again. It then only sets the missing offsets.';
+  return [...restoredLines(groups, 'got'), ...missed, ...(missed.length === 0 ? [] : [again])];
 }
 
 /** Why the command fails; null: the logs are as they were kept, or the user has accepted that nobody checks them. */

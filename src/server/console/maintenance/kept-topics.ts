@@ -2,11 +2,11 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { stateError } from '../../../base/common-errors.ts';
 import { bytesText } from '../../../base/text/amount-text.ts';
-import { counted, sentence } from '../../../base/text/sentences.ts';
+import { counted } from '../../../base/text/sentences.ts';
 import { groupLines, restoredLines } from '../../../client/kept/group-lines.ts';
 import { purgeKept } from '../../../client/kept/kept-topics.ts';
 import { carryOutRestore, planRestore, type RestoredGroup } from '../../../client/kept/restore-topic.ts';
-import { failureText, outcomeText, uncheckedLines } from '../../../client/kept/result-texts.ts';
+import { failureText, lackLines, outcomeText } from '../../../client/kept/result-texts.ts';
 import type { WaitingHost } from '../../../client/kept/waiting.ts';
 import type { ChangeResult, KeptTopicList } from '../api.ts';
 import type { Change, ChangeContext } from '../change-context.ts';
@@ -33,7 +33,7 @@ export async function restoreTopic(change: Change<'restore-topic'>, context: Cha
   const access = { host: HOST, admin: context, groups: context.groups, logs: context.logs };
   const plan = await planRestore(access, { name, topicId, newName });
   const planned = await visibleGroups(context, plan.groups);
-  const lacks = [...plan.gaps.map(sentence), ...groupLines(planned, 'will not get'), ...uncheckedLines(plan)];
+  const lacks = lackLines({ ...plan, groups: planned });
   const lackCodes = [
     ...plan.gapCodes,
     ...planned.flatMap(({ groupId, problem }) => (problem === null ? [] : `group:${groupId}`)),
