@@ -13,6 +13,7 @@
 import { assertNever, must } from '../base/assert.ts';
 import { type Failure, isFailure } from '../base/error.ts';
 import type { Random } from '../base/random.ts';
+import type { Uuid } from '../base/uuid.ts';
 import type { BrokerRegistration } from '../metadata/brokers.ts';
 import { ELR_FEATURE } from '../metadata/features.ts';
 import { offlineCount } from '../metadata/partitions/offline-partitions.ts';
@@ -96,6 +97,7 @@ import { newContext, Term } from './term.ts';
 import { createPartitions } from './topics/create-partitions.ts';
 import { createTopics } from './topics/create-topics.ts';
 import { deleteTopics } from './topics/delete-topics.ts';
+import { DeletedNames } from './topics/deleted-names.ts';
 import { describeTopics, listTopics } from './topics/describe-topics.ts';
 
 type Decide<C> = (decision: Decision, command: C) => Outcome;
@@ -157,6 +159,7 @@ export class ControllerCore {
   readonly #lasting: LastingContext;
   readonly #standbyContext: ControllerContext;
   /** null while another node is the active controller. */
+  readonly #deletedNames = new DeletedNames();
   #term: Term | null = null;
 
   constructor(
@@ -198,7 +201,15 @@ export class ControllerCore {
    * `now` is that of the record's batch.
    */
   beforeApplying(record: MetadataRecord, offset: number, now: Now): void {
-    if (record.kind === 'RemoveTopic') this.#lasting.deletions.note(record.topicId, offset, now);
+    if (record.kind !== 'RemoveTopic') return;
+    const topic = this.#lasting.state.topics.byId(record.topicId);
+    if (topic !== undefined) this.#deletedNames.note(topic);
+    this.#lasting.deletions.note(record.topicId, offset, now);
+  }
+
+  /** Also of a topic that was deleted lately. */
+  topicName(topicId: Uuid): string | null {
+    return this.#lasting.state.topics.byId(topicId)?.name ?? this.#deletedNames.get(topicId);
   }
 
   /** By broker id. Empty while this controller is not active. */

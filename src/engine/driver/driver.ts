@@ -15,6 +15,7 @@
 
 import { type Epoch, type Offset, offset } from '../../base/ids.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
+import type { Uuid } from '../../base/uuid.ts';
 import type { Lag } from '../../controller/access/client.ts';
 import type { BrokerEvidence, FetchEvidence } from '../../controller/brokers/broker-evidence.ts';
 import { CrashDetector } from '../../controller/brokers/crash-detector.ts';
@@ -312,6 +313,10 @@ export class Driver implements ControllerService {
     const [{ controller }, { clock }] = [this.#machine, this.#ports];
     const diskSpaces = controller.diskSpaces({ monotonicMs: clock.monotonicMs(), wallMs: clock.wallMs() });
     return { sickBrokers: controller.sickBrokers(), diskSpaces, keptBytes: controller.keptBytes() };
+  }
+
+  topicName(topicId: Uuid): string | null {
+    return this.#machine.controller.topicName(topicId);
   }
 
   listeners(): readonly ListenerVerdict[] {

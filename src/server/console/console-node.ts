@@ -1,5 +1,6 @@
 /** The parts of its controller, shadow or stand-in that the console may use. */
 import type { Log } from '../../base/log.ts';
+import type { Uuid } from '../../base/uuid.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import type { DriverInspection } from '../../engine/driver/inspection.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
@@ -35,7 +36,7 @@ export interface ConsoleNode {
 
 /** A controller also has a log, snapshots and an audit log. */
 export interface ControllerNode extends ConsoleNode {
-  readonly driver: { inspect(): DriverInspection };
+  readonly driver: { inspect(): DriverInspection; topicName(topicId: Uuid): string | null };
   readonly audit: Pick<AuditLog, 'add' | 'describe'>;
   readonly metrics: Pick<NodeMetrics, 'survey' | 'samples' | 'snapshotMs'>;
 }

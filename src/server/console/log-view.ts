@@ -37,7 +37,7 @@ export async function logPage(
     from: Math.min(to, Math.max(query.number('after') ?? 0, logStartOffset)),
     to,
   };
-  const found = new FoundRecords(wanted, (topicId) => node.driver.inspect().state.topics.byId(topicId)?.name ?? null);
+  const found = new FoundRecords(wanted, (topicId) => node.driver.topicName(topicId));
   const reader = new BackwardReader(log);
   const giveUpMs = performance.now() + TIMEOUT_MS;
   let end = to > wanted.from ? await reader.endOfBatch(to - 1) : wanted.from;

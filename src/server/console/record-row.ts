@@ -8,7 +8,7 @@ import { fieldsText, plain, recordData } from '../../schema/bytes/record-text.ts
 
 export type AnyRecord = MetadataRecord | AnyControlRecord;
 
-/** The name of a topic; null: it was deleted. */
+/** The name of a topic; null: it was deleted, and its name is forgotten. */
 export type NameOf = (topicId: Uuid) => string | null;
 
 const MAX_ITEMS = 50;
@@ -24,7 +24,7 @@ export function holdsText(value: unknown, text: string): boolean {
   return Object.values(value).some((inner) => holdsText(inner, text));
 }
 
-/** The topics of a record, by name if they still exist. */
+/** The topics of a record, by name if that is known. */
 export function topicsOf(record: AnyRecord, nameOf: NameOf): readonly string[] {
   const ids = 'topicIds' in record ? record.topicIds : 'topicId' in record ? [record.topicId] : [];
   return ids.map((id) => nameOf(id) ?? `topic ${id}`);

@@ -5,7 +5,7 @@ import type { AnyRecord, NameOf } from '../record-row.ts';
 
 /** The compiler demands an entry for each new kind of record. */
 export function needsOfRecord(record: AnyRecord, nameOf: NameOf): readonly Need[] {
-  // The name of a deleted topic is not known any more, so its records need the right to describe any topic.
+  // If the name of a deleted topic is forgotten, its records need the right to describe any topic.
   const ofId = (topicId: Uuid): Need => onTopic('DESCRIBE', nameOf(topicId));
   const ofName = (name: string): Need => onTopic('DESCRIBE', name);
   switch (record.kind) {
