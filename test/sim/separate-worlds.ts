@@ -40,7 +40,7 @@ export const SEPARATE_WORLDS: Readonly<Record<SeparateProfile, SeparateWorld>> =
     const plan = reduced(drawSickness(seed), keep);
     tracing?.write(JSON.stringify(plan));
     const world = runSickness(plan, tracing?.write);
-    return runOf(seed, plan.story, world, world.invariants.violation);
+    return runOf(seed, plan.story, world, world.violation);
   },
   async comparison(seed, keep, tracing) {
     const drawn = drawComparison(seed);

@@ -1,20 +1,10 @@
 /** Controllers that run production code on simulated disks, clocks and network, and the log that they commit. */
-import { randomUuid, type Uuid } from '../../../src/base/uuid.ts';
-import { Counters } from '../counters.ts';
-import { LeaderRemovals } from '../oracles/leader-removals.ts';
+import type { Uuid } from '../../../src/base/uuid.ts';
 import { LogMirror } from '../oracles/log-mirror.ts';
 import { Violation } from '../oracles/oracle.ts';
 import { type Scenario, scenarioSchema } from '../scenario.ts';
-import { RAFT_CODEC, UNWATCHED } from '../world/connection.ts';
-import { driverOptions } from '../world/driver-options.ts';
-import { formatDisks } from '../world/format-disks.ts';
-import { Links } from '../world/links.ts';
-import { SimNetwork } from '../world/network.ts';
-import { type NodeHost, SimNode } from '../world/node.ts';
-import { RandomStreams } from '../world/random-streams.ts';
-import { NO_CLIENTS, RpcLinks } from '../world/rpc.ts';
-import { SimDisk } from '../world/sim-disk.ts';
-import { Timeline } from '../world/timeline.ts';
+import type { SimNode } from '../world/node.ts';
+import { SmallWorld } from '../world/small-world.ts';
 import { BusyClock } from './busy-clock.ts';
 import type { Visit } from './calls.ts';
 import { History } from './history.ts';
@@ -23,58 +13,35 @@ import { FETCH_TIMEOUT_MS, type Plan } from './plan.ts';
 import type { User } from './users.ts';
 import { WriteOracle } from './write-oracle.ts';
 
-export class AccessWorld implements NodeHost {
+export class AccessWorld extends SmallWorld {
   readonly plan: Plan;
-  readonly timeline = new Timeline();
-  readonly counters = new Counters();
-  readonly removals: LeaderRemovals = new LeaderRemovals(this.timeline, this.counters, (violation) => {
-    this.violation ??= violation;
-  });
-  readonly streams: RandomStreams;
-  readonly links: Links;
   readonly history: History;
   readonly writes: WriteOracle;
   readonly nodes: readonly SimNode[];
-  readonly clusterId: string;
   readonly directories: ReadonlyMap<number, Uuid>;
   readonly trace: ((line: string) => void) | null;
-  violation: Violation | null = null;
   /** Called after each start of a controller. */
   onStart: (node: SimNode) => void = () => {};
   readonly #mirrors = new Map<number, LogMirror>();
   readonly #startOffsets = new Map<number, number>();
 
   constructor(plan: Plan, write: ((line: string) => void) | null) {
-    const { timeline, counters } = this;
+    super(scenarioOf(plan));
     this.plan = plan;
-    this.trace = write && ((line) => write(`${timeline.nowMs.toFixed(1)} ms: ${line}`));
-    this.streams = new RandomStreams(plan.seed);
+    this.trace = write && ((line) => write(`${this.timeline.nowMs.toFixed(1)} ms: ${line}`));
     this.history = new History(plan.allowsEveryone);
-    this.writes = new WriteOracle(this.history, counters, plan.voters);
-    this.clusterId = randomUuid(this.streams.stream('cluster'));
-    const scenario = scenarioOf(plan);
-    this.links = new Links(scenario.config.network, this.streams, counters);
-    const network = new SimNetwork(timeline, this.links, RAFT_CODEC, UNWATCHED);
-    const rpc = new RpcLinks(timeline, this.links, () => null, NO_CLIENTS);
-    this.nodes = Array.from({ length: plan.voters }, (_, index) => this.#newNode(index + 1, scenario, network, rpc));
-    const disks = new Map(this.nodes.map(({ id, disk }) => [id, disk]));
-    const { clusterId, streams } = this;
-    this.directories = formatDisks({ timeline, disks, clusterId, config: scenario.config, streams });
+    this.writes = new WriteOracle(this.history, this.counters, plan.voters);
+    this.nodes = Array.from({ length: plan.voters }, (_, index) => this.#newNode(index + 1));
+    this.directories = this.formatAll(this.nodes);
   }
 
-  #newNode(id: number, scenario: Scenario, network: SimNetwork, rpc: RpcLinks): SimNode {
-    const { timeline, counters, streams, plan } = this;
-    const [latency, platter] = [streams.stream(`disk ${id}`), streams.stream(`platter ${id}`)];
-    const disk = new SimDisk(timeline, scenario.config.disk, latency, platter, counters);
+  #newNode(id: number): SimNode {
     const mirror = new LogMirror((batch) => this.history.noteWritten(batch));
     this.#mirrors.set(id, mirror);
-    disk.beforeOp = (op) => mirror.note(op);
-    return new SimNode({
-      ...{ id, timeline, disk, mirror, network, rpc, counters, seed: plan.seed, turnMs: plan.turnMs },
-      ...{ formerStarts: [], isLucky: null, removals: this.removals, host: this },
-      clock: new BusyClock(timeline, streams.stream(`clock ${id}`), plan.hiccupChance),
-      options: () => driverOptions(scenario, id),
-    });
+    const clock = new BusyClock(this.timeline, this.streams.stream(`clock ${id}`), this.plan.hiccupChance);
+    const node = this.newController(id, { mirror, clock, turnMs: this.plan.turnMs });
+    node.disk.beforeOp = (op) => mirror.note(op);
+    return node;
   }
 
   /** The active controller of the highest epoch. */
@@ -106,10 +73,6 @@ export class AccessWorld implements NodeHost {
 
   // --- callbacks of the nodes ---
 
-  mayStart(): boolean {
-    return true;
-  }
-
   started(node: SimNode): void {
     const inspection = node.driver?.inspect();
     this.#mirrors.get(node.id)?.rebuild(node.disk.names, inspection?.raft.logEndOffset ?? 0);
@@ -131,12 +94,6 @@ export class AccessWorld implements NodeHost {
     return Math.min(endOffset, ...deposed.map(({ highWatermark }) => highWatermark ?? endOffset));
   }
 
-  died(): void {}
-
-  fatal(node: SimNode, error: Error): void {
-    this.failed(node, error);
-  }
-
   failed(node: SimNode, error: unknown): void {
     this.violation ??= broken('A9', `controller ${node.id}: ${error instanceof Error ? error.stack : String(error)}`);
   }
@@ -145,8 +102,6 @@ export class AccessWorld implements NodeHost {
     const { process } = node;
     this.timeline.after(0, 'exit', node.id, () => node.process === process && node.kill(null, false));
   }
-
-  powerLost(): void {}
 
   log(node: SimNode, _level: string, event: string, detail: Readonly<Record<string, unknown>>): void {
     this.trace?.(`controller ${node.id}: ${event} ${JSON.stringify(detail)}`);

@@ -20,7 +20,7 @@ export function runComparison(plan: ComparisonPlan, print: (line: string) => voi
   assert(on.start === off.start, `the runs begin in different states:\n${on.start}\n${off.start}`);
   assert(on.world.committed.view.partitions.size === plan.topics.length * plan.nodes.length, 'a topic is missing');
   const violations = [
-    ...[on, off].flatMap(({ world }) => world.invariants.violation ?? []),
+    ...[on, off].flatMap(({ world }) => world.violation ?? []),
     ...compareRuns(on, off, plan.incidents.length),
   ];
   addCosts(on.world.counters, on, off, plan.incidents.length);

@@ -11,40 +11,25 @@ import { walkLog } from '../../../src/engine/storage/log/log-inspection.ts';
 import { readBatchHeader } from '../../../src/schema/bytes/batch.ts';
 import { registerCommand } from '../../fixtures/records.ts';
 import { format } from '../../fixtures/stored.ts';
-import { Counters } from '../counters.ts';
-import { LeaderRemovals } from '../oracles/leader-removals.ts';
-import { LogMirror } from '../oracles/log-mirror.ts';
 import { Violation } from '../oracles/oracle.ts';
 import { scenarioSchema } from '../scenario.ts';
-import { SimClock } from '../world/clock.ts';
-import { RAFT_CODEC, UNWATCHED } from '../world/connection.ts';
 import { SimDiskPort } from '../world/disk.ts';
-import { driverOptions } from '../world/driver-options.ts';
-import { Links } from '../world/links.ts';
-import { SimNetwork, simEndpoint } from '../world/network.ts';
-import { type NodeHost, SimNode } from '../world/node.ts';
+import { simEndpoint } from '../world/network.ts';
+import type { SimNode } from '../world/node.ts';
 import { SimProcess } from '../world/process.ts';
-import { RandomStreams } from '../world/random-streams.ts';
-import { NO_CLIENTS, RpcLinks } from '../world/rpc.ts';
 import { SimDisk } from '../world/sim-disk.ts';
-import { Timeline } from '../world/timeline.ts';
+import { SmallWorld } from '../world/small-world.ts';
 import { violation } from './invariants.ts';
 import { NodeLedger } from './node-ledger.ts';
 import type { Plan } from './plan.ts';
 
 const FIRST_CHANGE = 1_000;
 
-export class ForgettingWorld implements NodeHost {
-  readonly timeline = new Timeline();
-  readonly counters = new Counters();
-  readonly streams: RandomStreams;
-  readonly clusterId: string;
-  readonly links: Links;
+export class ForgettingWorld extends SmallWorld {
   readonly nodes: readonly SimNode[];
   /** The processes that have got a fetch of a Kafka broker. */
   readonly fetchedAt = new WeakSet<Driver>();
   readonly acknowledged: number[] = [];
-  violation: Violation | null = null;
   readonly #ledgers: readonly NodeLedger[];
   /** For each change, the one that it followed. */
   readonly #parents = new Map<number, number | undefined>();
@@ -52,19 +37,10 @@ export class ForgettingWorld implements NodeHost {
   readonly #trace: ((line: string) => void) | undefined;
 
   constructor({ seed, voters, limits }: Plan, trace?: (line: string) => void) {
-    const { timeline, counters } = this;
-    this.#trace = trace;
-    this.streams = new RandomStreams(seed);
-    this.clusterId = randomUuid(this.streams.stream('cluster'));
     const config = { voters, limits: { ...limits, preallocateBytes: 2_048 } };
-    const scenario = scenarioSchema.parse({ profile: 'lite', seed, config });
-    this.links = new Links(scenario.config.network, this.streams, counters);
-    const shared = {
-      ...{ timeline, counters, seed, turnMs: 0, formerStarts: [], isLucky: null, host: this },
-      network: new SimNetwork(timeline, this.links, RAFT_CODEC, UNWATCHED),
-      rpc: new RpcLinks(timeline, this.links, () => null, NO_CLIENTS),
-      removals: new LeaderRemovals(timeline, counters, (found) => this.fail(found)),
-    };
+    super(scenarioSchema.parse({ profile: 'lite', seed, config }));
+    const { timeline, counters, scenario } = this;
+    this.#trace = trace;
     const first = Array.from({ length: voters }, (_, at) => ({
       id: at + 1,
       directoryId: randomUuid(this.streams.stream('directories')),
@@ -76,9 +52,7 @@ export class ForgettingWorld implements NodeHost {
       const port = new SimDiskPort(timeline, new SimProcess(timeline, id, 0), disk);
       format(port, { clusterId: this.clusterId, nodeId: id, directoryId }, first);
       disk.beforeOp = (op) => this.check(() => this.ledger(id).beforeOp(op));
-      const clock = new SimClock(timeline, 1, 1000 * id, 0);
-      const options = driverOptions(scenario, id);
-      return new SimNode({ ...shared, id, disk, clock, mirror: new LogMirror(), options: () => options });
+      return this.newController(id, { disk });
     });
     this.#ledgers = this.nodes.map((node) => new NodeLedger(node));
   }
@@ -152,10 +126,6 @@ export class ForgettingWorld implements NodeHost {
 
   // --- callbacks of the nodes ---
 
-  mayStart(): boolean {
-    return true;
-  }
-
   mayForget({ id }: SimNode, event: string): boolean {
     return event === 'files-gone' ? this.ledger(id).hasLostFiles : this.hasForgotten;
   }
@@ -164,19 +134,15 @@ export class ForgettingWorld implements NodeHost {
     this.check(() => this.ledger(id).noteStart());
   }
 
-  died({ id }: SimNode): void {
+  override died({ id }: SimNode): void {
     this.ledger(id).noteDeath();
   }
 
-  powerLost({ id }: SimNode): void {
+  override powerLost({ id }: SimNode): void {
     this.ledger(id).notePowerLoss();
   }
 
   stopped(): void {}
-
-  fatal(node: SimNode, error: Error): void {
-    this.failed(node, error);
-  }
 
   /** A controller may end, or refuse to start, if it needs a file that is gone. */
   failed(node: SimNode, error: unknown): void {

@@ -8,82 +8,42 @@ import { randomUuid, type Uuid } from '../../../src/base/uuid.ts';
 import { tryReadBatchHeader } from '../../../src/schema/bytes/batch.ts';
 import { registerCommand } from '../../fixtures/records.ts';
 import { format } from '../../fixtures/stored.ts';
-import { Counters } from '../counters.ts';
-import { LeaderRemovals } from '../oracles/leader-removals.ts';
-import { LogMirror } from '../oracles/log-mirror.ts';
 import { Violation } from '../oracles/oracle.ts';
-import { type Scenario, scenarioSchema } from '../scenario.ts';
-import { SimClock } from '../world/clock.ts';
-import { RAFT_CODEC, UNWATCHED } from '../world/connection.ts';
+import { scenarioSchema } from '../scenario.ts';
 import { SimDiskPort } from '../world/disk.ts';
 import { driverOptions } from '../world/driver-options.ts';
-import { Links } from '../world/links.ts';
-import { SimNetwork, simEndpoint } from '../world/network.ts';
-import { type NodeHost, SimNode } from '../world/node.ts';
+import { simEndpoint } from '../world/network.ts';
+import type { SimNode } from '../world/node.ts';
 import { SimProcess } from '../world/process.ts';
-import { RandomStreams } from '../world/random-streams.ts';
-import { NO_CLIENTS, RpcLinks } from '../world/rpc.ts';
-import { SimDisk } from '../world/sim-disk.ts';
-import { Timeline } from '../world/timeline.ts';
+import { SmallWorld } from '../world/small-world.ts';
 import { Ledger } from './ledger.ts';
 import { type Plan, WAIT_MS } from './plan.ts';
 
-export class FormationWorld implements NodeHost {
+export class FormationWorld extends SmallWorld {
   readonly plan: Plan;
-  readonly timeline = new Timeline();
-  readonly counters = new Counters();
-  readonly removals: LeaderRemovals = new LeaderRemovals(this.timeline, this.counters, (violation) => {
-    this.violation ??= violation;
-  });
   readonly ledger: Ledger;
   readonly nodes: ReadonlyMap<NodeId, SimNode>;
   /** Controllers that have logged the problem, with advice. */
   readonly reported = new Set<NodeId>();
-  violation: Violation | null = null;
   /** A test has removed records from the disks on purpose. */
   isDamaged = false;
-  readonly #clusterId: string;
-  readonly #streams: RandomStreams;
   readonly #directories = new Map<NodeId, Uuid>();
   #brokers = 0;
 
   constructor(plan: Plan) {
+    super(scenarioSchema.parse({ profile: 'lite', seed: plan.seed, config: { voters: plan.voters } }));
     this.plan = plan;
     this.ledger = new Ledger(plan);
-    this.#streams = new RandomStreams(plan.seed);
-    this.#clusterId = randomUuid(this.#streams.stream('cluster'));
-    const scenario = scenarioSchema.parse({ profile: 'lite', seed: plan.seed, config: { voters: plan.voters } });
-    const { timeline, counters } = this;
-    const links = new Links(scenario.config.network, this.#streams, counters);
-    const network = new SimNetwork(timeline, links, RAFT_CODEC, UNWATCHED);
-    const rpc = new RpcLinks(timeline, links, () => null, NO_CLIENTS);
     const ids = plan.firstStartsMs.map((_, index) => index + 1);
-    this.nodes = new Map(ids.map((id) => [id, this.#newNode(id, scenario, links, network, rpc)]));
-    for (const id of ids) this.#directories.set(id, randomUuid(this.#streams.stream('directories')));
+    this.nodes = new Map(ids.map((id) => [id, this.#newNode(id)]));
+    for (const id of ids) this.#directories.set(id, randomUuid(this.streams.stream('directories')));
     for (const id of ids) this.#format(id);
   }
 
-  #newNode(id: NodeId, scenario: Scenario, links: Links, network: SimNetwork, rpc: RpcLinks): SimNode {
-    const { timeline, counters } = this;
-    const [latency, diskRandom] = [this.#streams.stream(`disk ${id}`), this.#streams.stream(`platter ${id}`)];
-    const options = driverOptions(scenario, id);
-    return new SimNode({
-      id,
-      timeline,
-      disk: new SimDisk(timeline, scenario.config.disk, latency, diskRandom, links.counters),
-      mirror: new LogMirror(),
-      clock: new SimClock(timeline, 1, 1000 * id, 0),
-      network,
-      rpc,
-      counters,
-      removals: this.removals,
-      seed: this.plan.seed,
-      options: () => ({ ...options, timers: { ...options.timers, firstLeaderWaitMs: WAIT_MS } }),
-      turnMs: 0,
-      formerStarts: [],
-      isLucky: null,
-      host: this,
-    });
+  #newNode(id: NodeId): SimNode {
+    const usual = driverOptions(this.scenario, id);
+    const options = { ...usual, timers: { ...usual.timers, firstLeaderWaitMs: WAIT_MS } };
+    return this.newController(id, { options: () => options });
   }
 
   /** Formats a directory like `storage format` for the controllers of a configuration. */
@@ -92,7 +52,7 @@ export class FormationWorld implements NodeHost {
     const disk = this.node(id).disk;
     format(
       new SimDiskPort(this.timeline, process, disk),
-      { clusterId: this.#clusterId, nodeId: id, directoryId: this.#directories.get(id) as Uuid },
+      { clusterId: this.clusterId, nodeId: id, directoryId: this.#directories.get(id) as Uuid },
       [...this.nodes.keys()].map((voter) => ({
         id: voter,
         directoryId: this.plan.knownDirectories ? (this.#directories.get(voter) ?? null) : null,
@@ -113,7 +73,7 @@ export class FormationWorld implements NodeHost {
     this.ledger.disksLost(this.timeline.nowMs);
     for (const id of emptied) {
       this.node(id).disk.names.clear();
-      if (!sameDirectoryIds) this.#directories.set(id, randomUuid(this.#streams.stream('directories')));
+      if (!sameDirectoryIds) this.#directories.set(id, randomUuid(this.streams.stream('directories')));
     }
     for (const id of emptied) this.#format(id);
   }
@@ -139,11 +99,11 @@ export class FormationWorld implements NodeHost {
     if (leader?.driver === undefined || leader.driver === null) return;
     const { driver, process } = leader;
     const brokerId = 100 + ++this.#brokers;
-    const stream = this.#streams.stream('brokers');
+    const stream = this.streams.stream('brokers');
     process?.run(() =>
       driver.submit(
         registerCommand({
-          clusterId: this.#clusterId,
+          clusterId: this.clusterId,
           brokerId,
           incarnationId: randomUuid(stream),
           logDirs: [randomUuid(stream)],
@@ -166,10 +126,6 @@ export class FormationWorld implements NodeHost {
 
   // --- callbacks of the nodes ---
 
-  mayStart(): boolean {
-    return true;
-  }
-
   mayForget(): boolean {
     return this.isDamaged;
   }
@@ -178,13 +134,9 @@ export class FormationWorld implements NodeHost {
     this.ledger.lives.push({ node: node.id, fromMs: this.timeline.nowMs, toMs: null });
   }
 
-  died(node: SimNode): void {
+  override died(node: SimNode): void {
     const life = this.ledger.lives.findLast((each) => each.node === node.id);
     if (life !== undefined) life.toMs = this.timeline.nowMs;
-  }
-
-  fatal(node: SimNode, error: Error): void {
-    this.failed(node, error);
   }
 
   failed(node: SimNode, error: unknown): void {
@@ -195,8 +147,6 @@ export class FormationWorld implements NodeHost {
   stopped(node: SimNode): void {
     this.timeline.after(0, 'exit', node.id, () => node.kill(null, false));
   }
-
-  powerLost(): void {}
 
   log(node: SimNode, _level: string, event: string, detail: Readonly<Record<string, unknown>>): void {
     if (event === 'quorum-stands-still' && String(detail.why).includes('A majority was emptied'))

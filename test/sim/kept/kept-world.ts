@@ -2,24 +2,12 @@
 import { must } from '../../../src/base/assert.ts';
 import type { Failure } from '../../../src/base/error.ts';
 import type { Random } from '../../../src/base/random.ts';
-import { randomUuid } from '../../../src/base/uuid.ts';
 import type { Command, Reply } from '../../../src/schema/commands/commands.ts';
-import { Counters } from '../counters.ts';
-import { LeaderRemovals } from '../oracles/leader-removals.ts';
-import { LogMirror } from '../oracles/log-mirror.ts';
-import type { Violation } from '../oracles/oracle.ts';
 import { scenarioSchema } from '../scenario.ts';
 import { SimClock } from '../world/clock.ts';
-import { RAFT_CODEC, UNWATCHED } from '../world/connection.ts';
-import { driverOptions } from '../world/driver-options.ts';
-import { formatDisks } from '../world/format-disks.ts';
-import { Links } from '../world/links.ts';
-import { SimNetwork } from '../world/network.ts';
-import { type NodeHost, SimNode } from '../world/node.ts';
-import { chance, pick, RandomStreams, uniform } from '../world/random-streams.ts';
-import { NO_CLIENTS, RpcLinks } from '../world/rpc.ts';
-import { SimDisk } from '../world/sim-disk.ts';
-import { Timeline } from '../world/timeline.ts';
+import type { SimNode } from '../world/node.ts';
+import { chance, pick, uniform } from '../world/random-streams.ts';
+import { SmallWorld } from '../world/small-world.ts';
 import { CommittedTopics } from './committed-topics.ts';
 import { broken, type InvariantId } from './invariants.ts';
 import { Node } from './node.ts';
@@ -35,60 +23,29 @@ function wallErrorMs(id: number): number {
   return id * 8 * 3_600_000;
 }
 
-export class KeptWorld implements NodeHost {
+export class KeptWorld extends SmallWorld {
   readonly plan: Plan;
-  readonly timeline = new Timeline();
-  readonly counters = new Counters();
-  readonly removals: LeaderRemovals = new LeaderRemovals(this.timeline, this.counters, (violation) => {
-    this.violation ??= violation;
-  });
   readonly random: Random;
-  readonly clusterId: string;
-  readonly links: Links;
   readonly controllers: readonly SimNode[];
   readonly nodes: readonly Node[];
   readonly operators: readonly Operator[];
   readonly metadata: CommittedTopics = new CommittedTopics(this);
   readonly oracle: Oracle = new Oracle(this);
   readonly trace: ((line: string) => void) | null;
-  violation: Violation | null = null;
   /** Called each time that a step happens. */
   onStep: (step: Step) => void = () => {};
 
   constructor(plan: Plan, write: ((line: string) => void) | null) {
-    const { timeline, counters } = this;
+    const config = { elr: plan.hasElr, metadataVersion: 27, timers: { fetchTimeoutMs: 1_200, electionTimeoutMs: 200 } };
+    super(scenarioSchema.parse({ profile: 'lite', seed: plan.seed, config }));
+    const { timeline } = this;
     this.plan = plan;
     this.trace = write && ((line) => write(`${(timeline.nowMs / 1000).toFixed(3).padStart(8)} ${line}`));
-    const streams = new RandomStreams(plan.seed);
-    this.random = streams.stream('models');
-    this.clusterId = randomUuid(streams.stream('cluster'));
-    const timers = { fetchTimeoutMs: 1_200, electionTimeoutMs: 200 };
-    const settings = { elr: plan.hasElr, metadataVersion: 27, timers };
-    const scenario = scenarioSchema.parse({ profile: 'lite', seed: plan.seed, config: settings });
-    const { config } = scenario;
-    const links = new Links(config.network, streams, counters);
-    this.links = links;
-    const network = new SimNetwork(timeline, links, RAFT_CODEC, UNWATCHED);
-    const rpc = new RpcLinks(timeline, links, () => null, NO_CLIENTS);
-    const newDisk = (id: number): SimDisk =>
-      new SimDisk(timeline, config.disk, streams.stream(`disk ${id}`), streams.stream(`platter ${id}`), counters);
-    const disks = new Map(VOTERS.map((id) => [id, newDisk(id)]));
-    formatDisks({ timeline, disks, clusterId: this.clusterId, config, streams });
-    const shared = {
-      removals: this.removals,
-      timeline,
-      network,
-      rpc,
-      counters,
-      seed: plan.seed,
-      turnMs: 0,
-      formerStarts: [],
-      isLucky: null,
-    };
-    this.controllers = Array.from(disks, ([id, disk]) => {
-      const own = { id, disk, mirror: new LogMirror(), clock: new SimClock(timeline, 1, 1000 * id, wallErrorMs(id)) };
-      return new SimNode({ ...shared, ...own, options: () => driverOptions(scenario, id), host: this });
-    });
+    this.random = this.streams.stream('models');
+    this.controllers = VOTERS.map((id) =>
+      this.newController(id, { clock: new SimClock(timeline, 1, 1000 * id, wallErrorMs(id)) }),
+    );
+    this.formatAll(this.controllers);
     this.nodes = NODE_IDS.map((id) => new Node(this, id));
     this.operators = plan.jobs.map((job) => new Operator(this, job));
   }
@@ -145,24 +102,12 @@ export class KeptWorld implements NodeHost {
 
   // --- callbacks of the controllers ---
 
-  mayStart(): boolean {
-    return true;
-  }
-
   started({ driver, process }: SimNode): void {
     process?.run(() => driver?.follow({ position: null, followerName: 'model' }, this.metadata.sink));
   }
 
-  died(): void {}
-
-  powerLost(): void {}
-
   stopped(node: SimNode): void {
     this.failed(node, 'it has stopped');
-  }
-
-  fatal(node: SimNode, error: Error): void {
-    this.failed(node, error);
   }
 
   failed(node: SimNode, error: unknown): void {

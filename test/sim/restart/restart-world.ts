@@ -36,7 +36,7 @@ export class RestartWorld {
   }
 
   get violation(): Violation | null {
-    return this.invariants.violation ?? this.cluster.invariants.violation;
+    return this.invariants.violation ?? this.cluster.violation;
   }
 
   /** Whether the node has this obstacle now. */

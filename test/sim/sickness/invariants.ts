@@ -52,7 +52,6 @@ const LET_IN_MS = 3_000;
 const AFTERMATH_MS = 10_000;
 
 export class Invariants {
-  violation: Violation | null = null;
   /** From the last description of the brokers. */
   sidelinedIds: readonly number[] = [];
   readonly #world: SicknessWorld;
@@ -78,7 +77,7 @@ export class Invariants {
   }
 
   fail(id: keyof typeof INVARIANTS, what: string): void {
-    this.violation ??= new Violation(id, INVARIANTS[id], `at ${Math.round(this.#nowMs)} ms: ${what}`);
+    this.#world.violation ??= new Violation(id, INVARIANTS[id], `at ${Math.round(this.#nowMs)} ms: ${what}`);
   }
 
   noteCommand(command: Command): void {

@@ -26,7 +26,7 @@ export function runSickness(plan: Plan, print: (line: string) => void = () => {}
   const mendedMs = schedulePlan(world);
   const deadlineMs = mendedMs + (plan.story === 'oneSick' ? RETURN_MS.once : RETURN_MS.otherwise);
   let sick: string | null = null;
-  for (let nowMs = LOOK_MS; invariants.violation === null; nowMs += LOOK_MS) {
+  for (let nowMs = LOOK_MS; world.violation === null; nowMs += LOOK_MS) {
     playUntil(world, nowMs);
     world.messages.produce();
     world.transactions.step();
@@ -56,9 +56,10 @@ export function schedulePlan(world: SicknessWorld): number {
   return Math.max(FIRST_FAULT_MS, ...plan.faults.map(({ atMs, durationMs }) => atMs + durationMs));
 }
 
-function playUntil({ timeline, invariants }: SicknessWorld, untilMs: number): void {
+function playUntil(world: SicknessWorld, untilMs: number): void {
+  const { timeline } = world;
   const end = timeline.at(untilMs, 'look', 0, () => {});
-  while (invariants.violation === null && timeline.step() !== end);
+  while (world.violation === null && timeline.step() !== end);
 }
 
 function createTopics(world: SicknessWorld): void {

@@ -4,28 +4,17 @@
  */
 
 import { failure } from '../../../src/base/error.ts';
-import { randomUuid } from '../../../src/base/uuid.ts';
 import { SETTINGS } from '../../../src/config/settings.ts';
 import type { DriverOptions } from '../../../src/engine/driver/options.ts';
 import type { ReplicaLogs } from '../../../src/engine/driver/ports.ts';
 import type { Command } from '../../../src/schema/commands/commands.ts';
 import type { CommandResult } from '../../../src/schema/descriptions.ts';
-import { Counters } from '../counters.ts';
-import { LeaderRemovals } from '../oracles/leader-removals.ts';
-import { LogMirror } from '../oracles/log-mirror.ts';
 import { type Scenario, scenarioSchema } from '../scenario.ts';
-import { SimClock } from '../world/clock.ts';
-import { RAFT_CODEC, UNWATCHED } from '../world/connection.ts';
 import { driverOptions } from '../world/driver-options.ts';
-import { formatDisks } from '../world/format-disks.ts';
-import { Links } from '../world/links.ts';
-import { SimNetwork } from '../world/network.ts';
-import { type NodeHost, SimNode } from '../world/node.ts';
+import type { SimNode } from '../world/node.ts';
 import type { SimProcess } from '../world/process.ts';
-import { RandomStreams, uniform } from '../world/random-streams.ts';
-import { NO_CLIENTS, RpcLinks } from '../world/rpc.ts';
-import { SimDisk } from '../world/sim-disk.ts';
-import { Timeline } from '../world/timeline.ts';
+import { uniform } from '../world/random-streams.ts';
+import { SmallWorld } from '../world/small-world.ts';
 import { Committed } from './committed.ts';
 import { Invariants } from './invariants.ts';
 import type { KafkaBroker } from './kafka-broker.ts';
@@ -38,16 +27,8 @@ import { Transactions } from './transactions.ts';
 import { Truth } from './truth.ts';
 import type { WatchedRun } from './watch.ts';
 
-export class SicknessWorld implements NodeHost {
+export class SicknessWorld extends SmallWorld {
   readonly plan: Plan;
-  readonly timeline = new Timeline();
-  readonly counters = new Counters();
-  readonly removals: LeaderRemovals = new LeaderRemovals(this.timeline, this.counters, (violation) => {
-    this.invariants.violation ??= violation;
-  });
-  readonly streams: RandomStreams;
-  readonly clusterId: string;
-  readonly links: Links;
   readonly truth: Truth;
   readonly controllers: ReadonlyMap<number, SimNode>;
   /** The brokers whose process exists. */
@@ -64,47 +45,18 @@ export class SicknessWorld implements NodeHost {
   readonly beginRun: (process: SimProcess) => WatchedRun | null;
 
   constructor(plan: Plan, print: (line: string) => void, beginRun: SicknessWorld['beginRun'] = () => null) {
-    const { timeline, counters } = this;
+    super(scenarioOf(plan));
+    const { timeline, scenario } = this;
     this.plan = plan;
     this.beginRun = beginRun;
     this.trace = (line) => print(`${(timeline.nowMs / 1000).toFixed(3).padStart(8)} ${line}`);
-    const streams = new RandomStreams(plan.seed);
-    this.streams = streams;
-    this.clusterId = randomUuid(streams.stream('cluster'));
     this.truth = new Truth(timeline, plan.faults);
     this.committed = new Committed(plan.topics, (before, after) => this.invariants.checkChange(before, after));
-    // With one sick broker, the regular election must not hide that its leaderships fail to return.
-    // A site has the default of five minutes too.
-    const leaderImbalanceMs = plan.story === 'oneSick' || plan.site !== undefined ? 300_000 : 20_000;
-    const timers = { noOpIntervalMs: 500, brokerSessionTimeoutMs: SESSION_MS, leaderImbalanceMs };
-    const scenario = scenarioSchema.parse({ profile: 'lite', seed: plan.seed, config: { elr: plan.hasElr, timers } });
-    const { config } = scenario;
-    this.links = new Links(config.network, streams, counters);
-    const network = new SimNetwork(timeline, this.links, RAFT_CODEC, UNWATCHED);
-    const rpc = new RpcLinks(timeline, this.links, () => null, NO_CLIENTS);
-    const newDisk = (id: number): SimDisk =>
-      new SimDisk(timeline, config.disk, streams.stream(`disk ${id}`), streams.stream(`platter ${id}`), counters);
-    const disks = new Map(VOTERS.map((id) => [id, newDisk(id)]));
-    formatDisks({ timeline, disks, clusterId: this.clusterId, config, streams });
-    const shared = {
-      removals: this.removals,
-      timeline,
-      network,
-      rpc,
-      counters,
-      seed: plan.seed,
-      turnMs: 0,
-      formerStarts: [],
-      isLucky: null,
-    };
+    const replicaLogs = (process: SimProcess): ReplicaLogs => simulatedReplicaLogs(this, process);
     this.controllers = new Map(
-      [...disks].map(([id, disk]) => {
-        const own = { id, disk, mirror: new LogMirror(), clock: new SimClock(timeline, 1, 1000 * id, 0) };
-        const options = (): ReturnType<typeof optionsOf> => optionsOf(plan, scenario, id);
-        const replicaLogs = (process: SimProcess): ReplicaLogs => simulatedReplicaLogs(this, process);
-        return [id, new SimNode({ ...shared, ...own, options, replicaLogs, host: this })];
-      }),
+      VOTERS.map((id) => [id, this.newController(id, { options: () => optionsOf(plan, scenario, id), replicaLogs })]),
     );
+    this.formatAll(this.controllers.values());
   }
 
   /** The active controller of the newest epoch, unless it is paused; null: there is none. */
@@ -153,26 +105,14 @@ export class SicknessWorld implements NodeHost {
 
   // --- callbacks of the controllers ---
 
-  mayStart(): boolean {
-    return true;
-  }
-
   started({ driver, process }: SimNode): void {
     driver?.noteBusyTopics(this.plan.busyTopics);
     process?.run(() => driver?.follow({ position: null, followerName: 'ledger' }, this.committed.sink));
   }
 
-  died(): void {}
-
-  powerLost(): void {}
-
   stopped(node: SimNode): void {
     if (node.isStopping) this.machines.finishStop(node.id);
     else this.failed(node, 'it has stopped');
-  }
-
-  fatal(node: SimNode, error: Error): void {
-    this.failed(node, error);
   }
 
   failed(node: SimNode, error: unknown): void {
@@ -183,6 +123,14 @@ export class SicknessWorld implements NodeHost {
     this.counters.add(`log.${event}`);
     this.trace(`controller ${node.id}: ${event} ${JSON.stringify(detail)}`);
   }
+}
+
+function scenarioOf({ story, site, seed, hasElr }: Plan): Scenario {
+  // With one sick broker, the regular election must not hide that its leaderships fail to return.
+  // A site has the default of five minutes too.
+  const leaderImbalanceMs = story === 'oneSick' || site !== undefined ? 300_000 : 20_000;
+  const timers = { noOpIntervalMs: 500, brokerSessionTimeoutMs: SESSION_MS, leaderImbalanceMs };
+  return scenarioSchema.parse({ profile: 'lite', seed, config: { elr: hasElr, timers } });
 }
 
 function optionsOf(

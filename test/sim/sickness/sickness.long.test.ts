@@ -36,7 +36,7 @@ test('the controllers keep all invariants about sick brokers', () => {
   const chosen = [CUT_OFF_SEED, HUNG_DEVICE_SEED, THROTTLED_SEED, TRANSACTIONS_SEED, UNSAVED_SEED];
   for (const seed of [...seedsOfEachKind(), ...chosen]) {
     const world = runSickness(drawPlan(seed));
-    expect(world.invariants.violation, `seed ${seed}`).toBeNull();
+    expect(world.violation, `seed ${seed}`).toBeNull();
     counters.merge(world.counters);
   }
   expect(REACHED.filter((name) => counters.get(name) === 0)).toEqual([]);
