@@ -2,15 +2,15 @@
  * Three nodes that are broker and controller in one, each with Kafka's server.properties, run by Quorate or by Kafka
  * alone.
  */
-import { type ChildProcess, execFile, type SpawnOptions, spawn } from 'node:child_process';
+import { type ChildProcess, execFile, type SpawnOptions } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { KAFKA_VERSION, kafkaClassPath } from '../../../src/jvm/kafka-release.ts';
 import { freePorts, quorate } from '../../e2e/cluster.ts';
-import { signalNode } from '../../e2e/crash.ts';
+import { ProcessTable } from './process-table.ts';
 
 const run = promisify(execFile);
 const QUORATE = join(process.cwd(), 'bin', 'quorate');
@@ -30,7 +30,7 @@ export class CombinedNodes {
   readonly dir: string = mkdtempSync(join(tmpdir(), 'quorate-nodes-'));
   readonly #classPath: string;
   readonly #addresses: ReadonlyMap<number, NodeAddress>;
-  readonly #processes = new Map<number, ChildProcess>();
+  readonly #processes = new ProcessTable<number>((id) => join(this.dir, `node-${id}.log`));
 
   /** Uses the files of Kafka's own release. Only addresses, replication and settings for small brokers differ. */
   static async create(more: MoreLines = () => [], count = 3): Promise<CombinedNodes> {
@@ -126,12 +126,8 @@ export class CombinedNodes {
   }
 
   /** Sends the signal, and returns the exit code after the end of the process; null: the signal has ended it. */
-  async stop(id: number, signal: NodeJS.Signals): Promise<number | null> {
-    const child = this.#processes.get(id);
-    if (child === undefined || child.exitCode !== null || child.signalCode !== null) return child?.exitCode ?? null;
-    const gone = new Promise<number | null>((resolve) => child.once('exit', resolve));
-    signalNode(child, signal);
-    return gone;
+  stop(id: number, signal: NodeJS.Signals): Promise<number | null> {
+    return this.#processes.stop(id, signal);
   }
 
   log(id: number): string {
@@ -144,11 +140,7 @@ export class CombinedNodes {
   }
 
   protected spawn(id: number, command: string, args: readonly string[], options: SpawnOptions = {}): ChildProcess {
-    const log = openSync(join(this.dir, `node-${id}.log`), 'a');
     const env = { ...process.env, KAFKA_HEAP_OPTS: JVM[0], KAFKA_JVM_PERFORMANCE_OPTS: JVM.slice(1).join(' ') };
-    const child = spawn(command, args, { stdio: ['ignore', log, log], env, ...options });
-    this.#processes.set(id, child);
-    closeSync(log);
-    return child;
+    return this.#processes.start(id, command, args, { env, ...options });
   }
 }

@@ -2,19 +2,9 @@
  * Runs real Apache Kafka brokers and tools with a cluster of Quorate controllers, all as processes on this machine.
  * Controllers use Kafka's own controller.properties, like those of users.
  */
-import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import {
-  closeSync,
-  mkdirSync,
-  mkdtempSync,
-  openSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -24,6 +14,7 @@ import { KAFKA_VERSION, kafkaClassPath } from '../../../src/jvm/kafka-release.ts
 import type { TopicDescription } from '../../../src/schema/commands/commands.ts';
 import { freePorts, quorate } from '../../e2e/cluster.ts';
 import { until } from '../../e2e/until.ts';
+import { ProcessTable } from './process-table.ts';
 
 const run = promisify(execFile);
 const QUORATE = join(process.cwd(), 'bin', 'quorate');
@@ -63,7 +54,7 @@ export class KafkaProcesses {
   /** Class path of the tools. */
   readonly #classPath: string;
   readonly #controllerPorts: readonly number[];
-  readonly #processes = new Map<string, ChildProcess>();
+  readonly #processes = new ProcessTable<string>((name) => join(this.dir, 'logs', name));
   readonly #brokers = new Map<number, { readonly port: number; readonly version: string }>();
 
   /** One controller, configured by a cluster.yaml with this `security:`, in JSON or on one line. */
@@ -391,11 +382,7 @@ export class KafkaProcesses {
 
   /** Sends the signal and waits until the process (`controller-1`, `broker-101`) has ended. */
   async kill(name: string, signal: NodeJS.Signals = 'SIGKILL'): Promise<void> {
-    const child = this.#processes.get(name);
-    if (child === undefined || !this.isRunning(name)) return;
-    const gone = new Promise((resolve) => child.once('exit', resolve));
-    child.kill(signal);
-    await gone;
+    await this.#processes.stopParent(name, signal);
   }
 
   /** The number of partitions in the first log directory of a broker, with the metadata log. */
@@ -405,17 +392,16 @@ export class KafkaProcesses {
 
   /** Resident memory of a running process. */
   residentBytes(name: string): number {
-    const status = readFileSync(`/proc/${this.#processes.get(name)?.pid}/status`, 'utf8');
+    const status = readFileSync(`/proc/${this.#processes.pid(name)}/status`, 'utf8');
     return Number(/VmRSS:\s+(\d+) kB/.exec(status)?.[1] ?? Number.NaN) * 1024;
   }
 
   signal(name: string, signal: NodeJS.Signals): void {
-    this.#processes.get(name)?.kill(signal);
+    this.#processes.signal(name, signal);
   }
 
   isRunning(name: string): boolean {
-    const child = this.#processes.get(name);
-    return child !== undefined && child.exitCode === null && child.signalCode === null;
+    return this.#processes.isRunning(name);
   }
 
   /** Writes a file to the cluster's directory, and returns its path. */
@@ -461,14 +447,12 @@ export class KafkaProcesses {
   }
 
   async destroy(): Promise<void> {
-    await Promise.all([...this.#processes.keys()].map((name) => this.kill(name)));
+    await Promise.all(this.#processes.nodes.map((name) => this.kill(name)));
     rmSync(this.dir, { recursive: true, force: true, maxRetries: 5 });
   }
 
   #spawn(name: string, command: string, args: readonly string[]): void {
-    const log = openSync(join(this.dir, 'logs', name), 'a');
-    this.#processes.set(name, spawn(command, args, { stdio: ['ignore', log, log], cwd: this.dir }));
-    closeSync(log);
+    this.#processes.start(name, command, args, { cwd: this.dir });
   }
 
   #file(name: string): string {

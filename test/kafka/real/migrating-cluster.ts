@@ -1,17 +1,7 @@
 /** A cluster that begins with Kafka's own controllers. Each of its nodes can run Kafka or `quorate server`. */
-import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { once } from 'node:events';
-import {
-  closeSync,
-  createReadStream,
-  mkdtempSync,
-  openSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { createReadStream, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
@@ -19,10 +9,10 @@ import { promisify } from 'node:util';
 import { must } from '../../../src/base/assert.ts';
 import { KAFKA_VERSION } from '../../../src/jvm/kafka-release.ts';
 import { freePorts } from '../../e2e/cluster.ts';
-import { signalNode } from '../../e2e/crash.ts';
 import { QUORATE } from '../../e2e/program.ts';
 import { until } from '../../e2e/until.ts';
 import { installKafka, startScriptIn } from './kafka-home.ts';
+import { ProcessTable } from './process-table.ts';
 import { type ListenerUser, SecuredListener } from './secured-listener.ts';
 
 const run = promisify(execFile);
@@ -77,7 +67,7 @@ export class MigratingCluster {
   readonly #shape: ClusterShape;
   readonly #home = join(this.dir, 'kafka');
   readonly #ports = new Map<number, NodePorts>();
-  readonly #processes = new Map<number, ChildProcess>();
+  readonly #processes = new ProcessTable<number>((id) => this.#logFile(id));
   #secured: SecuredListener | null = null;
 
   /** Formats the nodes with Kafka's own tool, starts them with Kafka, and waits until they serve. */
@@ -214,28 +204,25 @@ export class MigratingCluster {
   }
 
   pid(id: number): number {
-    return must(this.#processes.get(id)?.pid, `node ${id} was not started`);
+    return this.#processes.pid(id);
   }
 
   isRunning(id: number): boolean {
-    const child = this.#processes.get(id);
-    return child !== undefined && child.exitCode === null && child.signalCode === null;
+    return this.#processes.isRunning(id);
   }
 
   signal(id: number, signal: NodeJS.Signals): void {
-    this.#processes.get(id)?.kill(signal);
+    this.#processes.signal(id, signal);
   }
 
   /** Sends the signal, and waits until the process has ended. */
   async stop(id: number, signal: NodeJS.Signals = 'SIGTERM'): Promise<void> {
-    const child = this.#processes.get(id);
-    if (child !== undefined && this.isRunning(id) && signalNode(child, signal)) await once(child, 'exit');
+    await this.#processes.stop(id, signal);
   }
 
   /** Kills only the node's own process, so that its broker is an orphan. */
   async orphanBroker(id: number): Promise<void> {
-    const child = this.#processes.get(id);
-    if (child?.kill('SIGKILL')) await once(child, 'exit');
+    await this.#processes.stopParent(id, 'SIGKILL');
   }
 
   /** The output of all processes that have run on a node. */
@@ -331,14 +318,7 @@ export class MigratingCluster {
 
   #spawn(id: number, command: string, args: readonly string[], variables: NodeJS.ProcessEnv = {}): void {
     if (this.isRunning(id)) throw new Error(`node ${id} is still running`);
-    const log = openSync(this.#logFile(id), 'a');
-    this.#processes.set(
-      id,
-      spawn(command, args, {
-        stdio: ['ignore', log, log],
-        env: { ...this.environment, ...this.#shape.variablesOf?.(id), ...variables },
-      }),
-    );
-    closeSync(log);
+    const env = { ...this.environment, ...this.#shape.variablesOf?.(id), ...variables };
+    this.#processes.start(id, command, args, { env });
   }
 }
