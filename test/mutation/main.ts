@@ -32,6 +32,7 @@ const textOf = (mutant: Mutant): string => mutantText(read(mutant.file), mutant)
 const folders = values.folders.split(',');
 
 function mutantsIn(folder: string): readonly Mutant[] {
+  if (folder.endsWith('.ts')) return mutantsOf(join('src', folder), read(join('src', folder)));
   const names = readdirSync(join('src', folder), { recursive: true, encoding: 'utf8' }).sort();
   const files = names.flatMap((name) => (name.endsWith('.ts') ? join('src', folder, name) : []));
   return files.flatMap((file) => mutantsOf(file, read(file)));
@@ -77,7 +78,7 @@ function printResults(mutants: readonly [number, Mutant][], { killers, reached, 
     if (state === 'started') console.log(`not counted, because it has not ended: ${test}`);
   }
   for (const folder of folders) {
-    const own = mutants.filter(([, { file }]) => file.startsWith(join('src', folder, '/')));
+    const own = mutants.filter(([, { file }]) => `${file}/`.startsWith(join('src', folder, '/')));
     const killed = own.filter(([number]) => killers.has(number));
     if (own.length > 0) console.log(`${folder}: ${killed.length} of ${own.length} killed`);
   }

@@ -6,10 +6,11 @@ import { must } from '../../src/base/assert.ts';
 import { Journal } from './journal.ts';
 import { Search, type Trials } from './search.ts';
 
-/** A test that takes this much longer than without mutants counts as hung, and so as failed. */
-const HUNG = { factor: 10, marginMs: 1_000 };
+/** A test counts as hung, and so as failed, if it takes this much longer, or passes this many more switches. */
+const HUNG = { factor: 10, marginMs: 1_000, marginCalls: 100_000 };
+/** If several mutants seem to hang, they are only tried again in halves. */
+const HUNG_TOGETHER = { factor: 3, marginMs: 50 };
 const MAX_MUTANTS = 1 << 16;
-const CALLS_BETWEEN_CLOCKS = 10_000;
 
 const journal = new Journal(must(process.env.TEST_MUTATION_DIR, 'run-tests.ts sets the directory'));
 const maxTestMs = Number(process.env.TEST_MUTATION_MAX_MS);
@@ -24,17 +25,13 @@ const isOn = new Uint8Array(MAX_MUTANTS);
 const isReached = new Uint8Array(MAX_MUTANTS);
 let reached = new Set<number>();
 let calls = 0;
-let deadlineMs = Number.POSITIVE_INFINITY;
+let maxCalls = Number.POSITIVE_INFINITY;
 
 Object.assign(globalThis, {
   isMutantOn(number: number): boolean {
     if (isReached[number] === 0) reached.add(number);
     isReached[number] = 1;
-    if (++calls > CALLS_BETWEEN_CLOCKS) {
-      // This ends a loop that began after an `await`.
-      if (nowMs() > deadlineMs) throw new Error('the test hangs');
-      calls = 0;
-    }
+    if (++calls > maxCalls) throw new Error('the test hangs');
     return isOn[number] === 1;
   },
 });
@@ -44,6 +41,7 @@ export default class MutationRunner extends TestRunner {
   /** null: no mutant is on, so the test may take its time. */
   #timeoutMs: number | null = null;
   #usualMs = 0;
+  #usualCalls = 0;
 
   override async onBeforeRunTask(test: RunnerTask): Promise<void> {
     await super.onBeforeRunTask(test);
@@ -62,7 +60,7 @@ export default class MutationRunner extends TestRunner {
     const hang = new Promise((_, reject) => {
       timer.id = setTimeout(reject, timeout, new Error('the test hangs'));
     });
-    deadlineMs = nowMs() + timeout;
+    maxCalls = HUNG.marginCalls + HUNG.factor * this.#usualCalls;
     try {
       await Promise.race([script.runInContext(Object.assign(context, { run }), { timeout }), hang]);
     } catch {
@@ -70,7 +68,7 @@ export default class MutationRunner extends TestRunner {
       throw new Error('the test fails with these mutants');
     } finally {
       clearTimeout(timer.id);
-      deadlineMs = Number.POSITIVE_INFINITY;
+      maxCalls = Number.POSITIVE_INFINITY;
     }
   }
 
@@ -87,14 +85,17 @@ export default class MutationRunner extends TestRunner {
     isOn.fill(0);
     isReached.fill(0);
     reached = new Set();
+    calls = 0;
     for (const mutant of mutants) isOn[mutant] = 1;
-    this.#timeoutMs = mutants.length === 0 ? null : Math.ceil(HUNG.marginMs + HUNG.factor * this.#usualMs);
+    const { marginMs, factor } = mutants.length > 1 ? HUNG_TOGETHER : HUNG;
+    this.#timeoutMs = mutants.length === 0 ? null : Math.ceil(marginMs + factor * this.#usualMs);
   }
 
   *#trialsOf(test: string): Trials<void> {
     const startedMs = nowMs();
     const usual = yield [];
     this.#usualMs = nowMs() - startedMs;
+    this.#usualCalls = calls;
     journal.refresh();
     const state = journal.states.get(test);
     // One that is still `started` has crashed its process.
