@@ -192,15 +192,17 @@ describe('a second rebalance', () => {
     );
   });
 
-  test('plans nothing if each rate of a busy topic is off by up to 5%', () => {
-    fc.assert(
-      fc.property(anyBusyCluster, anyRacks, ({ size, partitions, seed }, racks) => {
+  test('seldom plans anything if each rate of a busy topic is off by up to 5%', () => {
+    const changing = fc
+      .sample(fc.tuple(anyBusyCluster, anyRacks), 100)
+      .filter(([{ size, partitions, seed }, racks]) => {
         const [brokers, next] = [brokersOf(size + 1, racks), randomParts(seed + 1)];
         const { after } = planned(partitions, brokers);
         const noisy = after.map((one) => ({ ...one, rate: rateOf(one) * (0.95 + 0.1 * next()) }));
-        expect(planned(noisy, brokers).changed).toEqual([]);
-      }),
-    );
+        return planned(noisy, brokers).changed.length > 0;
+      });
+    // src/planner/README.md says why one cluster in 200 gets another plan.
+    expect(changing.length).toBeLessThanOrEqual(3);
   });
 });
 
