@@ -13,7 +13,7 @@ import { endpointsOf } from './cluster.ts';
 type Responder = (changes: Partial<FetchResponse>) => RaftEffect[];
 
 const RANDOM = new SeededRandom(1);
-const DIRECTORIES = [1, 2, 3, 4].map(() => randomUuid(RANDOM));
+const DIRECTORIES = Array.from({ length: 9 }, () => randomUuid(RANDOM));
 export const NO_STATE = { leaderId: null, leaderEpoch: 0 as Epoch, votedId: null, votedDirectoryId: null };
 
 export function directoryOf(id: NodeId): ReturnType<typeof randomUuid> {

@@ -30,3 +30,28 @@ test('the timeouts halve after each 30 s without a delay that needs them', () =>
   });
   expect(factors).toEqual([4, 2, 2, 1, 1]);
 });
+
+test('a second delay counts within 10 s, and a later one counts while the timeouts are longer', () => {
+  expect([10_499, 10_500].map((dueMs) => after([0, 500], [dueMs, 11_000]).factor)).toEqual([2, 1]);
+  expect(after([0, 500], [500, 1000], [20_000, 20_500]).factor).toBe(4);
+});
+
+test.each([
+  [150, 1],
+  [151, 2],
+])('a delay of %i ms in a calm period leaves the factor %i', (delayMs, factor) => {
+  const timeouts = after([0, 500], [500, 1000], [9000, 9000 + delayMs]);
+  timeouts.shrinkIfCalm(31_000);
+  expect(timeouts.factor).toBe(factor);
+});
+
+test('reports each change, stops growing at 128, and then needs two fetch timeouts of calm', () => {
+  const factors: number[] = [];
+  const usual = { fetchTimeoutMs: 400, requestTimeoutMs: 300, checkQuorumTimeoutMs: 600 };
+  const timeouts: Timeouts = new Timeouts(usual, () => factors.push(timeouts.factor));
+  for (let dueMs = 0; dueMs < 600_000; dueMs += 60_000) timeouts.noteDelay(dueMs, dueMs + 60_000);
+  timeouts.shrinkIfCalm(702_399);
+  expect(factors).toEqual([2, 4, 8, 16, 32, 64, 128]);
+  timeouts.shrinkIfCalm(702_400);
+  expect(factors.at(-1)).toBe(64);
+});
