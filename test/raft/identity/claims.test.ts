@@ -1,10 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { type Epoch, MAX_EPOCH, type NodeId, offset } from '../../../src/base/ids.ts';
 import { isPlausibleEpoch } from '../../../src/raft/identity/claims.ts';
-import type { RaftRequest } from '../../../src/raft/messages.ts';
+import type { FetchContent, RaftRequest } from '../../../src/raft/messages.ts';
 import type { Raft } from '../../../src/raft/raft.ts';
 import { endpointsOf } from '../cluster.ts';
-import { ask, directoryOf, errorsOf, fetchRequest, follower, soleLeader, voteRequest } from '../one-raft.ts';
+import { ask, directoryOf, errorsOf, fetchRequest, follower, soleLeader, stored, voteRequest } from '../one-raft.ts';
+import { beginOf, keyFor, position, voteOf } from '../peer-messages.ts';
+import { following, leading, votersRecord } from '../replica.ts';
 
 const credible = (own: number, epoch: number): boolean => isPlausibleEpoch(own as Epoch, epoch as Epoch);
 
@@ -132,4 +134,33 @@ test('does not add a joining replica as a voter if its endpoint has no port', ()
   expect(raft.status().voters.length).toBe(1);
   ask(raft, fetchRequest(2, { joins: true }));
   expect(raft.status().voters.length).toBe(2);
+});
+
+test('keeps the last 2^20 epochs for nodes that are at most 1000 behind', () => {
+  expect([0, 1].map((more) => credible(0, MAX_EPOCH - 2 ** 20 + more))).toEqual([true, false]);
+  expect([1000, 1001].map((behind) => credible(MAX_EPOCH - behind, MAX_EPOCH))).toEqual([true, false]);
+});
+
+test('a leader takes a newer epoch from a voter, and reports an unknown node only if it brings one', () => {
+  const node = leading();
+  expect([4, 5].map((each) => node.call(voteOf(4, each))?.error)).toEqual(['NONE', 'VOTER_NOT_FOUND']);
+  expect(node.emitted('refusedReplica')).toMatchObject([{ replica: keyFor(4) }]);
+  expect(node.receive(voteOf(2, 5)).status.epoch).toBe(5);
+});
+
+test('ignores a whole response if one of its records names a voter twice', () => {
+  const batches = [stored(5, 6, 3), { ...stored(6, 8, 3), control: [votersRecord([1, 2]), votersRecord([1, 2, 2])] }];
+  expect(following().respond(2, 'Fetch', { content: { kind: 'batches', batches } }).raft.logEndOffset).toBe(5);
+});
+
+test.each<FetchContent>([
+  { kind: 'snapshot', snapshotId: position(9, 4) },
+  { kind: 'diverging', endOffset: position(4, 4) },
+])('reports a response of the kind $kind that refers to a future epoch', (content) => {
+  expect(following().respond(2, 'Fetch', { content }).emitted('refusedReplica')[0]?.why).toContain('refers to epoch 4');
+});
+
+test('a follower that knows no voters yet takes a newer epoch from any node', () => {
+  const node = following({ voters: [] }).receive(beginOf(2, 3)).respond(2, 'Fetch');
+  expect(node.call(beginOf(3, 4))).toMatchObject({ error: 'NONE', epoch: 4 });
 });
