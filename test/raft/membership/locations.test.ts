@@ -59,3 +59,21 @@ test('a late failure counts only against the address that the request was sent t
 test('has no address for an unknown node', () => {
   expect(locations().find(7, [])).toEqual([]);
 });
+
+test('adds up abandoned requests that are at most a fetch timeout and an election apart', () => {
+  expect([299, 300, 700, 701].map((gapMs) => askUnsuccessfully(locations(), 2, gapMs)[1])).toEqual([1, 2, 2, 1]);
+});
+
+test('returns to an address that responds after all', () => {
+  const node = locations();
+  node.failed(2, LOGGED, KNOWN);
+  node.responded(2, LOGGED);
+  expect(node.find(2, KNOWN)).toBe(LOGGED);
+});
+
+test('ignores a reported address that nobody could connect to', () => {
+  const node = locations();
+  node.reports(7, SAID);
+  node.reports(7, place(0));
+  expect(node.find(7, [])).toBe(SAID);
+});
