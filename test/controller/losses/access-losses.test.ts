@@ -7,7 +7,7 @@ import { GuardedController } from '../../../src/controller/access/guarded-contro
 import type { Acl, ScramCredential, ScramMechanism } from '../../../src/metadata/security/security-records.ts';
 import type { AlterUserScramCredentialsReply, Command } from '../../../src/schema/commands/commands.ts';
 import { allow, client, deny } from '../access/clients.ts';
-import { changeSettings, heartbeat, worldOf } from '../requests.ts';
+import { changeSettings, heartbeat, startBroker, worldOf } from '../requests.ts';
 import type { World } from '../world.ts';
 
 const EVERYONE = { rules: { kind: 'acls', allowsIfNoAcl: true } } as const;
@@ -214,4 +214,50 @@ test('names logins that keep failing as a possible cause of a fencing, for as lo
   expect(described()).toContain('its login may be the cause, because logins from 10.0.0.1 keep failing');
   world.nowMs += 60_000;
   expect(described()).not.toContain('login');
+});
+
+test('does not protect a right that a broker has lost already', () => {
+  const world = cluster(client('broker'), OF_ALICE);
+  expect(verdict(world, ROOT, add(OF_PROMETHEUS))).toBe('done');
+});
+
+test('names only the first of the brokers that would be locked out', () => {
+  const world = cluster(client('broker'), OF_BROKER);
+  startBroker(world, 2);
+  world.run(heartbeat(world, 2), client('broker'));
+  expect(verdict(world, ROOT, remove(OF_BROKER)).match(/broker \d/g)).toEqual(['broker 1']);
+});
+
+test("says that a broker is fenced without its password, and notices a single changed byte of the password's key", () => {
+  const world = withUsers();
+  expect(removePasswords(world, ROOT, 'broker', SHA_512)).toContain('would be fenced without that password');
+  const usual = credential('broker', SHA_512);
+  const upsertions = [{ ...usual, storedKey: usual.storedKey.with(5, 1) }];
+  expect(world.run({ kind: 'AlterUserScramCredentials', upsertions, deletions: [] }, ROOT).batches).toEqual([]);
+});
+
+test('lets an author whose passwords are gone set a new one', () => {
+  const upsertions = [credential('bob', SHA_512)];
+  const { reply } = withUsers().run(
+    { kind: 'AlterUserScramCredentials', upsertions, deletions: [] },
+    byPassword('bob'),
+  );
+  expect(reply).toMatchObject({ results: [{ failure: null }] });
+});
+
+test.each([
+  [['broker'], 4096, true],
+  [['broker', 'alice'], 4096, true],
+  [['alice', 'broker'], 4096, false],
+  [['alice'], 1, false],
+])('a preview for %j with %i iterations shows the salt only if the first is locked out', (names, iterations, shows) => {
+  const changed = { iterations, salt: new Uint8Array(16).fill(1), storedKey: new Uint8Array(64).fill(1) };
+  const upsertions = names.map((name) => ({ ...credential(name, SHA_512), ...changed }));
+  const change = { kind: 'AlterUserScramCredentials', upsertions, deletions: [] } as const;
+  expect(withUsers().run({ kind: 'PreviewChange', change }, ROOT).reply).toEqual({
+    kind: 'PreviewChange',
+    losses: [],
+    refusals: [expect.anything()],
+    storedSalt: shows ? credential('broker', SHA_512).salt : undefined,
+  });
 });
