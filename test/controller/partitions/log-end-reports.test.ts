@@ -4,6 +4,7 @@ import { partitionAt } from '../../../src/controller/lookups.ts';
 import { LogEndReports, type LogEndRequest } from '../../../src/controller/partitions/log-end-reports.ts';
 import { createTopic } from '../../cli/world-admin.ts';
 import { worldOf } from '../requests.ts';
+import { NO_LOGIN, TIMED_OUT } from './scene.ts';
 
 const world = worldOf('kafka');
 createTopic(world, 't', [[1]]);
@@ -61,4 +62,71 @@ test('sends a broker its next request only after the response to the last one', 
   expect(reports.takeRequests()).toEqual([]);
   reports.complete(first, [LONG], 0);
   expect(onlyRequest(reports).partitions).toMatchObject([{ partition: 1 }]);
+});
+
+test('requests a known log end again after a second, but only while the partition has a leader', () => {
+  for (const [leader, counts] of [
+    [0, [0, 1, 0]],
+    [-1, [0, 0, 0]],
+  ] as const) {
+    const [reports, partition] = [new LogEndReports(), { ...PARTITION, leader }];
+    const requestsAt = (nowMs: number): number => {
+      reports.request('t', partition, BROKER, nowMs);
+      const requests = reports.takeRequests();
+      for (const request of requests) reports.complete(request, [LONG], nowMs);
+      return requests.length;
+    };
+    expect([0, 999, 1_000, 1_001].map(requestsAt)).toEqual([1, ...counts]);
+  }
+});
+
+test('backs off after failures, longest after a permanent one, and clears the failure at the first success', () => {
+  const reports = new LogEndReports();
+  const seen = [[TIMED_OUT], [], [NO_LOGIN], [LONG]].map((results, attempt) => {
+    const nowMs = attempt * 10_000;
+    const report = reports.request('t', PARTITION, BROKER, nowMs);
+    reports.complete(onlyRequest(reports), results, nowMs);
+    return [report.retryAtMs - nowMs, report.failure?.reason ?? report.failure];
+  });
+  expect(seen).toEqual([
+    [100, TIMED_OUT.reason],
+    [200, 'the broker left it out of its response'],
+    [5_000, NO_LOGIN.reason],
+    [1_000, null],
+  ]);
+});
+
+test('asks eight brokers at a time, each for 1,000 partitions', () => {
+  const reports = new LogEndReports();
+  for (let partition = 0; partition <= 1_000; partition++) reports.request('t', { ...PARTITION, partition }, BROKER, 0);
+  const first = onlyRequest(reports);
+  expect(first.partitions).toHaveLength(1_000);
+  reports.complete(first, [], 0);
+  expect(onlyRequest(reports).partitions).toHaveLength(1);
+  for (let brokerId = 2; brokerId < 12; brokerId++) reports.request('t', PARTITION, { ...BROKER, brokerId }, 0);
+  expect(reports.takeRequests()).toHaveLength(7);
+});
+
+test('asks again for a log end that it forgets, but not twice for one that is on its way', () => {
+  const reports = new LogEndReports();
+  for (let round = 0; round < 2; round++) {
+    for (let repeat = 0; repeat < 2; repeat++) {
+      reports.forget(PARTITION, BROKER, 0);
+      expect(reports.request('t', PARTITION, BROKER, 0).logEnd).toBeNull();
+    }
+    const request = onlyRequest(reports);
+    expect(request.partitions).toHaveLength(1);
+    reports.complete(request, [LONG], 0);
+  }
+});
+
+test('drops the reports of a partition that was neither requested nor kept since the last pruning', () => {
+  const reports = new LogEndReports();
+  const [request, keep] = [() => reports.request('t', PARTITION, BROKER, 0), () => reports.keep(PARTITION)];
+  const isEmptyAfter = (use: () => void): boolean => {
+    use();
+    reports.prune();
+    return reports.isEmpty;
+  };
+  expect([keep, request, request, keep, () => {}].map(isEmptyAfter)).toEqual([true, false, false, false, true]);
 });
