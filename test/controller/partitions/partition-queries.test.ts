@@ -50,6 +50,8 @@ describe('the impact of a stop', () => {
 
   test('lists live topics and their partitions in ascending order', () => {
     const scene = new Scene({}, SINGLE, SINGLE).add('z', SINGLE).add('a', SINGLE).remove('t');
+    // The next partition gets a row of the deleted topic.
+    scene.state.releaseStable(scene.context.nextOffset);
     expect(runToEnd(impact(scene.add('z', SINGLE), 1))).toMatchObject({
       topics: [{ name: 'a' }, { name: 'z', offline: { examples: [0, 1] } }],
     });
