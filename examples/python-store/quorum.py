@@ -52,7 +52,12 @@ class Controllers:
             stub: grpc.aio.UnaryStreamMultiCallable[bytes, bytes] = self._channel().unary_stream(FOLLOW)
             stream = stub(request.SerializeToString())
             try:
-                while isinstance(frame := await asyncio.wait_for(stream.read(), SILENCE_TIMEOUT), bytes):
+                while True:
+                    # In Python 3.11, `wait_for` loses a cancellation that comes together with a frame.
+                    async with asyncio.timeout(SILENCE_TIMEOUT):
+                        frame = await stream.read()
+                    if not isinstance(frame, bytes):
+                        break
                     if metadata.take(FollowResponse.FromString(frame)):
                         yield
             except grpc.aio.AioRpcError as failed:

@@ -29,11 +29,13 @@ class Broker:
         self.flags.dir.mkdir(parents=True, exist_ok=True)
         self.listener = await listen(self.flags.listener, self.handle, REQUEST_TIMEOUT)
         interval = await self.register()
-        asyncio.get_running_loop().add_signal_handler(signal.SIGTERM, self.stopping.set)
+        for number in signal.SIGTERM, signal.SIGINT:
+            asyncio.get_running_loop().add_signal_handler(number, self.stopping.set)
         self.report(f"registered, epoch {self.node.broker_epoch}")
         async with asyncio.TaskGroup() as self.tasks:
             following = self.tasks.create_task(self.follow())
             await self.send_heartbeats(interval)
+            self.listener.close()  # The controllers would connect again while the process ends.
             for task in [following, *(task for _, task in self.replicas.values())]:
                 task.cancel()
         self.report("stopped")
@@ -69,7 +71,8 @@ class Broker:
                 self.report("fenced" if is_fenced else "unfenced")
             await asyncio.sleep(0.1)
             with contextlib.suppress(TimeoutError):
-                await asyncio.wait_for(self.stopping.wait(), 0 if is_fenced else interval - 0.1)
+                async with asyncio.timeout(0 if is_fenced else interval - 0.1):
+                    await self.stopping.wait()
 
     async def follow(self) -> None:
         node, metadata = self.node, self.node.metadata

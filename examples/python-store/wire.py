@@ -23,7 +23,8 @@ class RequestError(Exception):
 
 async def response_to(work: Awaitable[Json], seconds: float) -> Json:
     try:
-        return {"outcome": "acked", **await asyncio.wait_for(work, seconds)}
+        async with asyncio.timeout(seconds):
+            return {"outcome": "acked", **await work}
     except RequestError as error:
         return {"outcome": error.outcome, "code": error.code}
     except TimeoutError:
