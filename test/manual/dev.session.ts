@@ -92,7 +92,7 @@ test('the README shows a fail-over', async () => {
   const output = await runExample(page, 'fail-over', typedByHand, (line) =>
     line.replace(/^kill -9 .*/, `kill -9 ${victims.join(' ')}`),
   );
-  expect(output).toContain('Broker 102 is fenced');
+  expect(await shell('quorate brokers explain 102')).toContain('Broker 102 is fenced');
   expect(output).not.toContain('Leader: 102');
   await tab.getByRole('button', { name: '10 s', exact: true }).click();
   await savePicture(tab, 'console.png', /connection/i, 660);
