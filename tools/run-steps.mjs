@@ -26,17 +26,20 @@ const running = new Set();
 const times = [];
 const LOW_PRIORITY = constants.priority.PRIORITY_LOW;
 
-/** @param {Steps} steps The output of a step in a group or in the background is printed when that step ends. */
-export async function runSteps(steps) {
+/**
+ * @param {Steps} steps The output of a step in a group or in the background is printed when that step ends.
+ * @param {{ goesOn?: boolean }} options `goesOn`: a failure does not stop the other steps.
+ */
+export async function runSteps(steps, { goesOn = false } = {}) {
   for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, (name) => stopAll(name, 130));
   const background = [];
   for (const step of steps) {
-    if (isGroup(step)) await Promise.all(step.map((each) => run(each, 'pipe')));
-    else if (step[2] === 'background') background.push(run(step, 'pipe'));
-    else await run(step, 'inherit');
+    if (isGroup(step)) await Promise.all(step.map((each) => run(each, 'pipe', goesOn)));
+    else if (step[2] === 'background') background.push(run(step, 'pipe', goesOn));
+    else await run(step, 'inherit', goesOn);
   }
   await Promise.all(background);
-  console.log(`\n${times.join('\n')}\n== all ok, ${secondsSince(0)} s`);
+  console.log(`\n${times.join('\n')}\n== ${process.exitCode ? 'some steps FAILED' : 'all ok'}, ${secondsSince(0)} s`);
 }
 
 /** @param {Step | readonly Step[]} step @returns {step is readonly Step[]} */
@@ -44,8 +47,8 @@ function isGroup(step) {
   return Array.isArray(step[0]);
 }
 
-/** @param {Step} step @param {'pipe' | 'inherit'} output */
-function run([name, command, mode], output) {
+/** @param {Step} step @param {'pipe' | 'inherit'} output @param {boolean} goesOn */
+function run([name, command, mode], output, goesOn) {
   const started = performance.now();
   console.log(`\n== ${name}: ${command}`);
   const shell = ['sh', '-c', command];
@@ -63,13 +66,14 @@ function run([name, command, mode], output) {
       running.delete(child);
       const text = `\n== ${name}:\n${Buffer.concat(printed)}`;
       if (output === 'pipe') process.stdout.write(process.stdout.isTTY ? text : stripVTControlCharacters(text));
-      if (code !== 0) {
-        const how = `${signal ?? `exit code ${code}`}, ${secondsSince(started)} s`;
-        console.error(`\n${[...times, `== ${name} FAILED (${how}): ${command}`].join('\n')}`);
+      const took = `${secondsSince(started)} s`;
+      const verdict = code === 0 ? `ok, ${took}` : `FAILED (${signal ?? `exit code ${code}`}, ${took}): ${command}`;
+      times.push(`== ${name} ${verdict}`);
+      if (code !== 0) process.exitCode = 1;
+      if (code !== 0 && !goesOn) {
+        console.error(`\n${times.join('\n')}`);
         stopAll('SIGTERM', code ?? 1);
-        return;
       }
-      times.push(`== ${name} ok, ${secondsSince(started)} s`);
       console.log(times.at(-1));
       done(undefined);
     });

@@ -16,6 +16,13 @@ test('every suite runs in the nightly workflow', () => {
   expect(suites.filter((suite) => !running.includes(PARTS[suite] ?? suite))).toEqual([]);
 });
 
+test('the check for a release has a step for every suite that .ci/run lacks', () => {
+  const inCi = [...Object.keys(PARTS), 'long', 'releases', 'faults', 'mutants', 'machines'];
+  const steps = execFileSync(process.execPath, ['tools/check-release.mjs', '--help'], { encoding: 'utf8' });
+  expect(steps).toContain('.ci/run');
+  expect(suites.filter((suite) => !inCi.includes(suite) && !steps.includes(`npm test -- ${suite} `))).toEqual([]);
+});
+
 test('CONTRIBUTING.md describes every suite', () => {
   const page = readFileSync('CONTRIBUTING.md', 'utf8');
   expect(suites.filter((suite) => !page.includes(`\`${suite}`))).toEqual([]);
