@@ -5,6 +5,7 @@ import { type EndOf, NO_ENDS } from '../../../../src/controller/operations/kept/
 import { planPartitions } from '../../../../src/controller/operations/kept/restore-plan.ts';
 import type { DeletedPartition, KeptLog } from '../../../../src/schema/commands/reports/kept-reports.ts';
 import { keptLog } from '../../../fixtures/kept-node.ts';
+import { deletedTopic } from './kept-term.ts';
 
 const OPEN = { openTransactions: [{ producerId: 7, producerEpoch: 0 }] };
 const COMMITTED: EndOf = () => 'COMMIT';
@@ -109,4 +110,51 @@ test('gives a partition that was being moved one set of replicas', () => {
     [1, 2],
   ]);
   expect(plan({ 3: {} }, COMMITTED, moving)).toMatchObject({ replicas: [3, 1], isr: [3] });
+});
+
+test('ignores the log of a broker that had no replica any more', () => {
+  expect(plan({ 4: {} }).shortfalls).toEqual(['no-log']);
+});
+
+test.each([
+  ['has the later epoch', { endEpoch: 3, endOffset: 50 }, { endEpoch: 4 }, -1],
+  ['is longer', { endOffset: 9 }, {}, -1],
+  ["is the leader's", OPEN, {}, 2],
+])('of two logs that were in sync, prefers the one that %s', (_, worse, better, leader) => {
+  expect(plan({ 1: worse, 2: better }, COMMITTED, { leader }).isr).toEqual([2]);
+  expect(plan({ 2: better, 3: worse }, COMMITTED, { leader, inSync: [2, 3] }).isr).toEqual([2]);
+});
+
+test.each([
+  [{ endOffset: 5 }, [1, 3]],
+  [{ endOffset: 4 }, [1]],
+  [{ firstOffset: 5 }, [1]],
+  [{ firstOffset: 4, startOffset: 5 }, [1]],
+])("with a start at 4 and the follower's log %j, the brokers %j get their files back", (log, brokerIds) => {
+  expect([...plan({ 1: { startOffset: 4 }, 3: log }).logs.keys()]).toEqual(brokerIds);
+});
+
+test('keeps the offsets of a partition whose messages were all deleted', () => {
+  expect(plan({ 1: { startOffset: 10 } }).first).toMatchObject({ startOffset: 10, endOffset: 10 });
+});
+
+test('takes the complete log of a broker that was moving it to another directory', () => {
+  const held = [keptLog({ endOffset: 3 }), keptLog({ directoryId: ONE_UUID })].map((log) => ({ ...log, brokerId: 1 }));
+  const [planned] = planPartitions(deletedTopic('orders'), held, NO_ENDS);
+  expect(planned?.logs.get(1)).toMatchObject({ directoryId: ONE_UUID, isInSync: true });
+});
+
+test("misses the leader's log also if that was broker 0, but not if there was no leader", () => {
+  const old = { replicas: [0, 2], inSync: [0, 2] };
+  expect(plan({ 2: {} }, COMMITTED, { ...old, leader: 0 }).shortfalls).toEqual(['no-leader-log']);
+  expect(plan({ 2: {} }, COMMITTED, { ...old, leader: -1 }).shortfalls).toEqual([]);
+});
+
+test.each([
+  ['the leader', 2, 4],
+  ['a follower, and the leader is missing', 3, 4],
+  ["a follower, and the leader's log begins earlier", 1, 0],
+])('knows how late a partition may have started if a late first segment is that of %s', (_, leader, latest) => {
+  const logs = { 1: {}, 2: { startOffset: 4, firstOffset: 4 } };
+  expect(plan(logs, COMMITTED, { leader }).latestStartOffset).toBe(latest);
 });
