@@ -2,8 +2,7 @@ import { expect, test } from 'vitest';
 import { noDependents } from '../../../../src/controller/operations/sickness/dependents.ts';
 import { SickCase } from '../../../../src/controller/operations/sickness/sick-case.ts';
 import { type Finding, observation } from '../../../../src/controller/operations/sickness/symptoms.ts';
-import { heartbeat } from '../../requests.ts';
-import { ReportingNodes } from './reporting-nodes.ts';
+import { Scene } from './scene.ts';
 
 const HANG: Finding = { ...observation(1, 'FROZEN', 60_000, []), mandate: 'MOVES', hungMs: 60_000 };
 const SAFE = { replicas: [2, 3], isFenced: true, wasFenced: true, complete: 0, limitFactor: 1, stillHangs: true };
@@ -18,10 +17,10 @@ test.each<[string, Partial<typeof SAFE>, boolean]>([
   ['ends no broker that has woken up', { stillHangs: false }, false],
 ])('%s', (_, changes, isEnded) => {
   const { replicas, isFenced, wasFenced, complete, limitFactor, stillHangs } = { ...SAFE, ...changes };
-  const { world } = new ReportingNodes([replicas]);
-  world.run(heartbeat(world, 1, { wantFence: isFenced }));
-  const now = { monotonicMs: world.nowMs, wallMs: 0 };
-  const sick = new SickCase(world, 1, HANG, { stage: 'SIDELINED', stayWellMs: 5_000 }, now);
+  const scene = new Scene([{ replicas }]);
+  if (isFenced) scene.fence(1);
+  const { context, now } = scene;
+  const sick = new SickCase(context, 1, HANG, { stage: 'SIDELINED', stayWellMs: 5_000 }, now);
   sick.noteSurvey({ ...noDependents(wasFenced, 0), complete: { count: complete, example: '' } }, true);
   sick.update(HANG, limitFactor, now);
   if (!stillHangs) sick.update(null, limitFactor, now);

@@ -1,0 +1,80 @@
+/** Reports, findings and counts, with defaults for the fields that a test does not care about. */
+
+import { ONE_UUID } from '../../../../src/base/uuid.ts';
+import {
+  type Dependents,
+  noDependents,
+  type Partitions,
+} from '../../../../src/controller/operations/sickness/dependents.ts';
+import { type Leadership, LogComparison } from '../../../../src/controller/operations/sickness/log-comparison.ts';
+import { type Finding, observation, type Symptom } from '../../../../src/controller/operations/sickness/symptoms.ts';
+import type { WatchReport } from '../../../../src/controller/operations/sickness/watch-report.ts';
+import type {
+  BrokerSighting,
+  ComparedLogEnd,
+  DiskSighting,
+  LogTail,
+} from '../../../../src/schema/commands/commands.ts';
+
+export function report(nodeId: number, fields: Partial<WatchReport> = {}): WatchReport {
+  return { nodeId, hasBroker: true, isOverloaded: false, disks: [], brokers: [], ...fields };
+}
+
+/** By default, the broker responds promptly. */
+export function sighting(brokerId: number, fields: Partial<BrokerSighting> = {}): BrokerSighting {
+  return {
+    brokerId,
+    brokerEpoch: 0,
+    address: `broker${brokerId}:9092`,
+    hasResponded: true,
+    waitingMs: 0,
+    slowForMs: 0,
+    ...fields,
+  };
+}
+
+/** New connections to the broker fail. */
+export function unreachable(brokerId: number, waitingMs = 2_000): BrokerSighting {
+  return sighting(brokerId, { waitingMs, isUnreachable: true });
+}
+
+export function append(waitingMs: number, fields: Partial<DiskSighting> = {}): DiskSighting {
+  return { path: '/data', operation: 'APPEND', waitingMs, slowForMs: 0, ...fields };
+}
+
+/** A log without producer ids. By default it is that of t-0. */
+export function logEnd(endOffset: number, endEpoch = 0, partition = 0): ComparedLogEnd {
+  return { topic: 't', partition, endOffset, endEpoch, plainEndOffset: endOffset, plainEpoch: endEpoch };
+}
+
+export const LEADERSHIP: Leadership = {
+  topic: 't',
+  topicId: ONE_UUID,
+  partition: 0,
+  leaderEpoch: 0,
+  successors: [2, 3],
+};
+export const TAIL: LogTail = { topic: 't', topicId: ONE_UUID, partition: 0, fromOffset: 10 };
+export const ONE_PARTITION: Readonly<Partitions> = { count: 1, example: 't-0' };
+
+const TYPICAL: Partial<Record<Symptom, Partial<Finding>>> = {
+  DISK_HUNG: { mandate: 'AFTER_LOCK_OUT', isDown: true, hungMs: 3_000 },
+  FROZEN: { mandate: 'AFTER_LOCK_OUT', isDown: true, hungMs: 3_000 },
+  LOST: { mandate: 'MOVES', isDown: true, blocked: 'REPLICAS', peers: [2, 3] },
+  UNREACHABLE: { mandate: 'MOVES', blocked: 'REPLICAS', peers: [2, 3] },
+  LINK_BROKEN: { mandate: 'MOVES', blocked: 'REPLICAS', peers: [2] },
+};
+
+/** A typical finding about broker 1, which has had this symptom for 3 s. */
+export function finding(symptom: Symptom, fields: Partial<Finding> = {}): Finding {
+  return { ...observation(1, symptom, 3_000, []), ...TYPICAL[symptom], ...fields };
+}
+
+export function dependents(fields: Partial<Dependents> = {}): Dependents {
+  return { ...noDependents(false, 0), ...fields };
+}
+
+/** The order with the id 7 to compare the logs of {@link LEADERSHIP}, which broker 1 has. */
+export function comparisonAt(nowMs: number, readsLeader = true): LogComparison {
+  return new LogComparison({ orderId: 7, leaderId: 1, readsLeader }, [LEADERSHIP], () => true, nowMs);
+}

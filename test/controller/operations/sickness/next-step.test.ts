@@ -1,0 +1,113 @@
+import { expect, test } from 'vitest';
+import type { Dependents } from '../../../../src/controller/operations/sickness/dependents.ts';
+import {
+  attemptOf,
+  nextStep,
+  readsLeader,
+  type Step,
+} from '../../../../src/controller/operations/sickness/next-step.ts';
+import type { Attempt } from '../../../../src/controller/operations/sickness/removal.ts';
+import type { Finding, Symptom } from '../../../../src/controller/operations/sickness/symptoms.ts';
+import { comparisonAt, dependents, finding, LEADERSHIP, ONE_PARTITION, report } from './evidence.ts';
+import { Scene } from './scene.ts';
+
+const NEEDED = { needing: ONE_PARTITION };
+const LEADS = { leaderships: [LEADERSHIP] };
+
+test.each<[string, Finding, Partial<Dependents>, Step]>([
+  ['leaves a slow broker alone', finding('DISK_SLOW'), LEADS, 'rest'],
+  [
+    'leaves a paused machine alone, which cannot lock clients out',
+    finding('LOST', { mandate: 'AFTER_LOCK_OUT' }),
+    {},
+    'rest',
+  ],
+  ['fences a mere follower without a comparison', finding('UNREACHABLE'), {}, 'fence'],
+  [
+    'fences a broker that is down whatever needs it',
+    finding('FROZEN'),
+    { ...NEEDED, lossless: ONE_PARTITION },
+    'fence',
+  ],
+  ['fences no broker twice', finding('FROZEN'), { wasFenced: true }, 'rest'],
+  ['fences no serving broker that is needed', finding('UNREACHABLE'), NEEDED, 'rest'],
+  ['fences no serving broker that leads a lossless topic', finding('UNREACHABLE'), { lossless: ONE_PARTITION }, 'rest'],
+  ['fences no broker that the other brokers may reach', finding('UNREACHABLE', { mayServeBrokers: true }), {}, 'rest'],
+  ['drops followers at a broken link', finding('LINK_BROKEN'), { ...NEEDED, dropping: ONE_PARTITION }, 'move'],
+  ['compares the logs of a hung leader', finding('FROZEN'), LEADS, 'compare'],
+  ["compares the logs of a lost leader's followers", finding('LOST'), LEADS, 'compare'],
+  [
+    'compares nothing at a blocked port for clients',
+    finding('UNREACHABLE', { blocked: 'CLIENTS' }),
+    { ...LEADS, ...NEEDED },
+    'move',
+  ],
+  [
+    'takes nothing from a hung broker that cannot be fenced',
+    finding('DISK_HUNG', { isDown: false }),
+    { ...LEADS, ...NEEDED },
+    'rest',
+  ],
+  [
+    'acts on such a broker once it is fenced',
+    finding('DISK_HUNG', { isDown: false }),
+    { ...LEADS, ...NEEDED, wasFenced: true },
+    'compare',
+  ],
+])('%s', (_, found, counts, step) => {
+  const scene = new Scene();
+  expect(nextStep(scene.decision, scene.sideline(found), dependents(counts))).toBe(step);
+});
+
+test('takes no leadership from a hung broker whose node cannot lock clients out', () => {
+  const scene = new Scene();
+  const sick = scene.sideline(finding('FROZEN'));
+  scene.store(report(1, { canLockOut: false }));
+  expect(nextStep(scene.decision, sick, dependents(LEADS))).toBe('rest');
+});
+
+test('does not count on the node of a lost broker', () => {
+  const scene = new Scene();
+  expect(readsLeader(scene.decision, scene.sideline(finding('LOST')))).toBe(false);
+});
+
+test.each<[Symptom, Step]>([
+  ['FROZEN', 'rest'],
+  ['UNREACHABLE', 'fence'],
+])('if the lock-out for %s does not come in time, the step is "%s"', (symptom, step) => {
+  const scene = new Scene();
+  const sick = scene.sideline(finding(symptom));
+  sick.removal.comparison = comparisonAt(scene.nowMs);
+  expect(nextStep(scene.decision, sick, dependents(LEADS))).toBe('wait');
+  scene.pass(2_000);
+  expect(nextStep(scene.decision, sick, dependents(LEADS))).toBe(step);
+});
+
+test('locks clients out again only if the conditions have changed, or the broker is fenced', () => {
+  const scene = new Scene();
+  const sick = scene.sideline(finding('FROZEN'));
+  const stepAfter = (earlier: Partial<Attempt>, wasFenced = false): Step => {
+    sick.removal.attempt = { ...attemptOf(sick, dependents(LEADS)), ...earlier };
+    return nextStep(scene.decision, sick, dependents({ ...LEADS, wasFenced }));
+  };
+  expect([stepAfter({}), stepAfter({ kept: 2 }), stepAfter({}, true)]).toEqual(['rest', 'rest', 'compare']);
+  for (const earlier of [{ kept: 0 }, { mandate: 'MOVES' }, { couldFence: false }, { isDown: false }] as const)
+    expect(stepAfter(earlier)).toBe('compare');
+});
+
+test.each([
+  ['CLIENTS', 599, 'wait'],
+  ['CLIENTS', 600, 'fence'],
+  ['REPLICAS', 0, 'fence'],
+] as const)('at a blocked port for %s, the step %i ms after a change is "%s"', (blocked, ms, step) => {
+  const scene = new Scene();
+  const sick = scene.sideline(finding('UNREACHABLE', { blocked }));
+  sick.removal.changedMs = scene.nowMs - ms;
+  expect(nextStep(scene.decision, sick, dependents())).toBe(step);
+});
+
+test('waits while the busy topics have their head start', () => {
+  const scene = new Scene();
+  scene.context.departures.add(1, scene.nowMs + 500, 'headStart');
+  expect(nextStep(scene.decision, scene.sideline(finding('LOST')), dependents(LEADS))).toBe('wait');
+});

@@ -1,0 +1,194 @@
+/** What a survey finds in the partitions of broker 1, and the records that take them from it. */
+
+import { describe, expect, test } from 'vitest';
+import type { Dependents } from '../../../../src/controller/operations/sickness/dependents.ts';
+import type { LogComparison } from '../../../../src/controller/operations/sickness/log-comparison.ts';
+import { removalSteps, unfencingSteps } from '../../../../src/controller/operations/sickness/sick-changes.ts';
+import { survey } from '../../../../src/controller/operations/sickness/survey.ts';
+import type { Finding, Symptom } from '../../../../src/controller/operations/sickness/symptoms.ts';
+import { type PartitionRecord, totalOffsetSpan } from '../../../../src/metadata/records.ts';
+import {
+  append,
+  comparisonAt,
+  dependents,
+  finding,
+  LEADERSHIP,
+  logEnd,
+  ONE_PARTITION,
+  report,
+  TAIL,
+  unreachable,
+} from './evidence.ts';
+import { Scene, type SceneOptions } from './scene.ts';
+
+const FOLLOWS = { replicas: [2, 1, 3] };
+const OFFLINE = { leader: -1, isr: [1] };
+
+function surveyOf(scene: Scene): Dependents {
+  const steps = survey(scene.decision, scene.caseOf(1));
+  for (let next = steps.next(); ; next = steps.next()) if (next.done === true) return next.value;
+}
+
+/** Gives the case a comparison that is over. `ends`: of the logs of t-0 on brokers 1, 2 and 3. */
+function compare(scene: Scene, ends: readonly number[] = []): LogComparison {
+  const comparison = comparisonAt(0);
+  for (const [i, end] of ends.entries())
+    comparison.noteReport(report(i + 1, { lockOutId: 1, logEnds: { orderId: 7, ends: [logEnd(end)] } }), scene.nowMs);
+  scene.caseOf(1).removal.comparison = comparison;
+  return comparison;
+}
+
+function sceneWith(
+  symptom: Symptom,
+  partitions: readonly Partial<PartitionRecord>[],
+  options: SceneOptions = {},
+): Scene {
+  const scene = new Scene(partitions, options);
+  scene.sideline(finding(symptom));
+  compare(scene);
+  return scene;
+}
+
+/** Returns the sizes of the batches that it has written. */
+function take(scene: Scene, step: 'fence' | 'move'): number[] {
+  const batches = [...removalSteps(scene.decision, scene.broker(1), scene.caseOf(1), step)];
+  scene.write(...batches.flat());
+  return batches.map((batch) => totalOffsetSpan(batch));
+}
+
+test.each<[Partial<PartitionRecord>, string[]]>([
+  [FOLLOWS, []],
+  [{}, ['lossless']],
+  [{ ...FOLLOWS, isr: [2, 1] }, ['needing', 'complete']],
+  [{ ...FOLLOWS, isr: [2] }, ['needing']],
+  [{ ...FOLLOWS, isr: [2], elr: [1] }, ['needing', 'complete']],
+  [{ ...FOLLOWS, isr: [2], elr: [3] }, ['needing']],
+  [{ replicas: [1] }, ['needing', 'complete', 'withoutSuccessor']],
+])('counts the partition %j of a lossless topic as %j', (partition, kinds) => {
+  const scene = sceneWith('LOST', [partition, partition]);
+  scene.makeLossless('t');
+  const counts = Object.fromEntries(kinds.map((kind) => [kind, { count: 2, example: 't-0' }]));
+  expect(surveyOf(scene)).toEqual(dependents({ ...counts, leads: expect.any(Number) }));
+});
+
+test('prefers a demoted successor to one that is cut off, and takes none with a symptom', () => {
+  const scene = new Scene([{ replicas: [1, 2, 3, 4, 5] }], { size: 6 });
+  scene.write({ kind: 'BrokerDemotion', brokerId: 3, demotion: { by: 'OPERATOR', reason: '', sinceTimestampMs: 0 } });
+  scene.examine(report(4, { disks: [append(0, { slowForMs: 5_000 })] }));
+  scene.sideline(finding('LINK_BROKEN'));
+  expect(surveyOf(scene).leaderships).toEqual([{ ...LEADERSHIP, successors: [5, 3, 2] }]);
+});
+
+test('does not count on a sidelined broker that has just woken up', () => {
+  const scene = sceneWith('FROZEN', [{ isr: [1, 2] }]);
+  scene.caseOf(1).update(null, 1, scene.now);
+  expect(surveyOf(scene)).toMatchObject({ needing: ONE_PARTITION, leaderships: [{ successors: [2] }] });
+});
+
+test('a fencing takes the broker out wherever another leads, and repeats the ISRs that it is not in', () => {
+  const scene = sceneWith('LOST', [
+    { isr: [1, 2] },
+    FOLLOWS,
+    { ...FOLLOWS, isr: [2, 3] },
+    { isr: [1] },
+    OFFLINE,
+    { leader: -1, isr: [2] },
+    { replicas: [0, 1], isr: [0] },
+  ]);
+  const { endOffset, nowMs, state, context } = scene;
+  expect(take(scene, 'fence')).toEqual([5]);
+  expect(scene.layout).toEqual(['2: 2', '2: 2,3', '2: 2,3', '1: 1', '-1: 1', '-1: 2', '0: 0']);
+  expect(scene.layout.map((_, row) => state.partitions.partitionEpochOf(row))).toEqual([1, 1, 1, 0, 0, 0, 1]);
+  expect(scene.broker(1).fenced).toBe(true);
+  expect(scene.caseOf(1).removal).toMatchObject({ changedMs: nowMs, changeOffset: endOffset });
+  expect(context.sessions.get(1)?.fencing).toMatchObject({ cause: 'sick', sinceMs: nowMs - 3_000 });
+  expect([context.departures.dueMs, context.departures.isInHeadStart(1)]).toEqual([nowMs + 500, false]);
+});
+
+test('a move changes only leaderships, and leaves the broker in an ISR that needs it', () => {
+  const scene = sceneWith('UNREACHABLE', [{}, { isr: [1, 2] }, FOLLOWS, { ...FOLLOWS, isr: [2, 3] }]);
+  expect(take(scene, 'move')).toEqual([2]);
+  expect(scene.layout).toEqual(['2: 2,3', '2: 1,2', '2: 1,2,3', '2: 2,3']);
+});
+
+test('a move from a fenced broker takes it out of the ISRs too, but not where it leads a lossless topic', () => {
+  const scene = sceneWith('LOST', [{ isr: [1, 2] }, FOLLOWS]);
+  scene.addTopic('lossless', [{}]);
+  scene.makeLossless('lossless');
+  scene.fence(1);
+  take(scene, 'move');
+  expect(scene.layout).toEqual(['2: 2', '2: 2,3', '1: 1,2,3']);
+});
+
+test('writes nothing if a partition has come to need the broker', () => {
+  expect(take(sceneWith('UNREACHABLE', [{ isr: [1, 2] }]), 'fence')).toEqual([]);
+});
+
+test.each([
+  ['no risk if the successor lacks nothing', [10, 9, 10], true, null],
+  ['a saved tail', [12, 9, 10], true, { areAllSaved: true }],
+  ['a tail that the node has not saved', [12, 9, 10], false, { areAllSaved: false }],
+  ['that an unknown tail is not among the saved ones', [], true, { areAllSaved: false }],
+])('a move notes %s', (_, ends, hasSaved, risk) => {
+  const scene = sceneWith('UNREACHABLE', [{}]);
+  const comparison = compare(scene, ends);
+  comparison.orderSaving([TAIL], 8, 0);
+  if (hasSaved) comparison.noteReport(report(1, { lockOutId: 1, savedOrderId: 8 }), scene.nowMs);
+  take(scene, 'fence');
+  expect(scene.layout).toEqual([ends.length > 0 ? '3: 2,3' : '2: 2,3']);
+  expect(scene.caseOf(1)).toMatchObject({ risk });
+});
+
+test('in a head start, only busy topics change, and leaderships whose successor needs the evidence', () => {
+  const scene = sceneWith('LOST', [{}, {}, FOLLOWS], { maxChangesPerBroker: 1 });
+  scene.addTopic('busy', [{}, FOLLOWS]);
+  scene.context.busyTopics.note(['busy']);
+  compare(scene, [10, 9, 10]);
+  take(scene, 'fence');
+  expect(scene.layout).toEqual(['3: 2,3', '1: 1,2,3', '2: 1,2,3', '2: 2,3', '2: 2,3']);
+  expect(scene.context.departures.isInHeadStart(1)).toBe(true);
+});
+
+test('a move without a fencing has no head start', () => {
+  const scene = sceneWith('UNREACHABLE', [{}, {}, {}, { isr: [1, 2] }], { maxChangesPerBroker: 1 });
+  scene.addTopic('busy', [{}]);
+  scene.context.busyTopics.note(['busy']);
+  expect(take(scene, 'move')).toEqual([5]);
+});
+
+describe('at a broken link between brokers 1 and 2', () => {
+  /** No leadership may move, and the nodes in `cutOff` can connect to no broker. */
+  function cut(cutOff: readonly number[], fields: Partial<Finding> = {}): Scene {
+    const scene = new Scene([{}, FOLLOWS, { replicas: [3, 1, 2] }, { isr: [1, 2] }]);
+    scene.makeLossless('t');
+    scene.sideline(finding('LINK_BROKEN', fields));
+    scene.store(...cutOff.map((id) => report(id, { brokers: [1, 2, 3].map((other) => unreachable(other)) })));
+    return scene;
+  }
+
+  test('each end drops the other one in a new leader epoch, but not below the minimum', () => {
+    const scene = cut([1, 2, 3]);
+    take(scene, 'move');
+    expect(scene.layout).toEqual(['1: 1,3', '2: 2,3', '3: 1,2,3', '1: 1,2']);
+    expect(scene.layout.map((_, row) => scene.state.partitions.leaderEpochOf(row))).toEqual([1, 1, 0, 0]);
+  });
+
+  test('a follower that can connect to its leader stays', () => {
+    expect(surveyOf(cut([2])).dropping).toEqual(ONE_PARTITION);
+  });
+
+  test('nobody is dropped after a fencing, during a pause, or for another symptom', () => {
+    const fenced = cut([1, 2]);
+    fenced.fence(1);
+    for (const scene of [fenced, cut([1, 2], { mandate: 'AFTER_LOCK_OUT' }), cut([1, 2], { symptom: 'UNREACHABLE' })])
+      expect(surveyOf(scene).dropping.count).toBe(0);
+  });
+});
+
+test('the delays from before an unfencing do not count against the broker', () => {
+  const scene = new Scene();
+  scene.fence(1);
+  for (const batch of unfencingSteps(scene.decision, scene.broker(1))) scene.write(...batch);
+  scene.examine(report(2, { brokers: [unreachable(1)] }));
+  expect([scene.broker(1).fenced, scene.sickness.of(1)]).toEqual([false, null]);
+});

@@ -1,0 +1,224 @@
+/** The background task, tick by tick. Broker 1 is sick. */
+
+import { describe, expect, test, vi } from 'vitest';
+import { must } from '../../../../src/base/assert.ts';
+import { nodeOrders } from '../../../../src/controller/operations/sickness/node-orders.ts';
+import type { SickCase } from '../../../../src/controller/operations/sickness/sick-case.ts';
+import { Sidelining } from '../../../../src/controller/operations/sickness/sidelining.ts';
+import type { Measure } from '../../../../src/controller/operations/sickness/step-back.ts';
+import type { Finding } from '../../../../src/controller/operations/sickness/symptoms.ts';
+import type { WatchReport } from '../../../../src/controller/operations/sickness/watch-report.ts';
+import type { PartitionRecord } from '../../../../src/metadata/records.ts';
+import { partitionChange, registrationChange } from '../../../fixtures/records.ts';
+import { append, comparisonAt, finding, logEnd, report, TAIL, unreachable } from './evidence.ts';
+import { Scene, type SceneOptions } from './scene.ts';
+
+interface Running {
+  readonly scene: Scene;
+  readonly sick: SickCase;
+  /** Does the work that is due, and returns the time until the next survey. */
+  work(): number;
+}
+
+/** The finding stays until the test changes it, because no examination is ever due. */
+function running(found: Finding, partitions: readonly Partial<PartitionRecord>[], options: SceneOptions = {}): Running {
+  const scene = new Scene(partitions, options);
+  const sick = scene.sideline(found);
+  vi.spyOn(scene.sickness, 'dueMs', 'get').mockReturnValue(Number.POSITIVE_INFINITY);
+  const task = new Sidelining(scene.context);
+  const work = (): number => {
+    const outcome = task.tick(scene.decision);
+    if (outcome?.kind === 'records') scene.write(...outcome.records);
+    else for (const batch of outcome?.steps ?? []) scene.write(...batch);
+    return task.dueMs - scene.nowMs;
+  };
+  return { scene, sick, work };
+}
+
+function workAfter({ scene, work }: Running, ms: number): number {
+  scene.pass(ms);
+  return work();
+}
+
+/** The node carries out the orders of the comparison. Its log of t-0 ends at `endOffset`. */
+function obey({ scene, sick }: Running, nodeId: number, endOffset: number, lockOutId = 1): void {
+  const comparison = must(sick.removal.comparison, 'the logs are being compared');
+  comparison.noteReport(report(nodeId, { lockOutId }), scene.nowMs);
+  const { readEnds, saveTails } = comparison.ordersFor(nodeId);
+  const logEnds = readEnds && { orderId: readEnds.orderId, ends: [logEnd(endOffset)] };
+  comparison.noteReport(report(nodeId, { lockOutId, logEnds, savedOrderId: saveTails?.orderId }), scene.nowMs);
+}
+
+const FOLLOWS = { replicas: [2, 1, 3] };
+const ONLY_COPY = { replicas: [1] };
+
+test('examines the reports when that is due, and surveys no broker that is only reported', () => {
+  const scene = new Scene();
+  const task = new Sidelining(scene.context);
+  scene.examine(report(1, { disks: [append(0, { slowForMs: 5_000 })] }));
+  for (const [ms, dueInMs] of [
+    [249, 1],
+    [1, 250],
+  ] as const) {
+    scene.pass(ms);
+    expect([task.tick(scene.decision), task.dueMs - scene.nowMs]).toEqual([null, dueInMs]);
+  }
+  expect(scene.caseOf(1).dependents).toBeNull();
+});
+
+test('does nothing to the next process of a sidelined broker', () => {
+  const { scene, work } = running(finding('LOST'), []);
+  scene.register(1, 50);
+  expect([work(), scene.broker(1).fenced]).toEqual([Number.POSITIVE_INFINITY, false]);
+});
+
+test('locks out, compares, saves the tail, fences, and then rests', () => {
+  const run = running(finding('FROZEN'), [{}]);
+  const { scene, sick } = run;
+  scene.store(report(3, { canLockOut: true }));
+  expect([run.work(), sick.isAtRest]).toEqual([100, false]);
+  obey(run, 1, 12);
+  obey(run, 3, 10);
+  for (const ms of [100, 100]) workAfter(run, ms);
+  expect([scene.layout, nodeOrders(scene.decision, report(1)).saveTails?.tails]).toEqual([['1: 1,2,3'], [TAIL]]);
+  obey(run, 1, 12);
+  workAfter(run, 100);
+  expect([scene.layout, scene.broker(1).fenced]).toEqual([['3: 2,3'], true]);
+  expect([workAfter(run, 100), sick.isAtRest, sick.removal.comparison, scene.broker(1).fenced]).toEqual([
+    1_000,
+    true,
+    null,
+    true,
+  ]);
+});
+
+test('compares again if clients got in meanwhile', () => {
+  const run = running(finding('FROZEN'), [{}]);
+  run.work();
+  for (const lockOutId of [1, 2]) obey(run, 1, 10, lockOutId);
+  workAfter(run, 100);
+  expect([run.sick.removal.comparison?.isBroken, run.scene.layout]).toEqual([false, ['1: 1,2,3']]);
+});
+
+test('repeats a failed lock-out only after the symptom was gone', () => {
+  const run = running(finding('FROZEN'), [{}]);
+  const { scene, sick } = run;
+  for (const ms of [0, 2_000, 1_000]) workAfter(run, ms);
+  expect(sick.removal.comparison).toBeNull();
+  for (const found of [null, finding('FROZEN')]) {
+    sick.update(found, 1, scene.now);
+    run.work();
+  }
+  expect(sick.removal.comparison).not.toBeNull();
+});
+
+test('locks the clients out as soon as the node is able to', () => {
+  const run = running(finding('FROZEN'), [{}]);
+  for (const canLockOut of [false, true]) {
+    run.scene.store(report(1, { canLockOut }));
+    workAfter(run, 1_000);
+    expect(run.sick.removal.comparison !== null).toBe(canLockOut);
+  }
+});
+
+test('surveys many partitions in steps, and fences the broker in a transaction', () => {
+  const run = running(finding('LOST'), [FOLLOWS, FOLLOWS, FOLLOWS], { maxScanRowsPerStep: 100 });
+  expect([0, 2, 2, 2].map((ms) => workAfter(run, ms))).toEqual([2, 2, 2, 100]);
+  expect(run.scene.layout).toEqual(['2: 2,3', '2: 2,3', '2: 2,3']);
+});
+
+test('has nothing to write if a partition has come to need the broker during the survey', () => {
+  const scene = new Scene([FOLLOWS], { maxScanRowsPerStep: 100 });
+  const task = new Sidelining(scene.context);
+  scene.sideline(finding('UNREACHABLE'));
+  task.tick(scene.decision);
+  scene.write(partitionChange({ isr: [2, 1] }));
+  scene.pass(2);
+  expect(task.tick(scene.decision)).toBeNull();
+});
+
+test('surveys again, and keeps the comparison, if evidence comes during a survey', () => {
+  const run = running(finding('UNREACHABLE'), [ONLY_COPY], { maxScanRowsPerStep: 100 });
+  const { removal } = run.sick;
+  removal.comparison = comparisonAt(0);
+  run.work();
+  removal.dueMs = 0;
+  expect([workAfter(run, 2), run.sick.isAtRest, removal.comparison !== null]).toEqual([2, false, true]);
+  expect([workAfter(run, 2), run.sick.isAtRest, removal.comparison]).toEqual([998, true, null]);
+});
+
+test.each<[string, Partial<WatchReport>, number | null]>([
+  ['clients need not wait for a change after a new lock-out', { canLockOut: true }, 0],
+  ['an inherited lock-out may belong to any change', { canLockOut: true, lockOutId: 1 }, null],
+  ['a comparison without a lock-out says nothing about earlier changes', {}, null],
+])('%s', (_, fields, changeOffset) => {
+  const { scene, sick, work } = running(finding('UNREACHABLE'), [{}]);
+  scene.store(report(1, fields));
+  work();
+  expect(sick.removal.changeOffset).toBe(changeOffset);
+});
+
+test('clients wait for a fencing or a lost leadership that other work has written, but for no later record', () => {
+  const run = running(finding('FROZEN'), [ONLY_COPY]);
+  const { scene, sick } = run;
+  for (const record of [registrationChange({ fenced: true }), partitionChange({ leader: -1 })]) {
+    const offset = scene.endOffset;
+    scene.write(record);
+    workAfter(run, 1_000);
+    scene.makeLossless('other');
+    workAfter(run, 1_000);
+    expect(sick.removal.changeOffset).toBe(offset);
+  }
+});
+
+describe('a measure', () => {
+  const MEASURES: readonly Measure[] = ['lockOut', 'fencing', 'drop'];
+  const STEPS: [string, Measure[], Partial<PartitionRecord>[], { isFenced?: true; isCompared?: true }][] = [
+    ['a comparison', ['lockOut'], [{}], {}],
+    ['a comparison after the fencing', [], [{}], { isFenced: true }],
+    ['a fencing', ['fencing'], [FOLLOWS], {}],
+    ['a drop of a follower', ['drop'], [FOLLOWS, ONLY_COPY], {}],
+    ['a move of a leadership', [], [{}, ONLY_COPY], { isCompared: true }],
+    ['a rest', [], [ONLY_COPY], {}],
+  ];
+
+  test.each(STEPS)(
+    'is counted by %s, and refused the fourth time, if it is one of %j',
+    (_, counted, partitions, { isFenced, isCompared }) => {
+      const stepAfter = (tries: number, measure: Measure): SickCase => {
+        const { scene, sick, work } = running(finding('LINK_BROKEN'), partitions);
+        scene.store(report(1, { canLockOut: true, brokers: [unreachable(2)] }));
+        if (isFenced) scene.fence(1);
+        if (isCompared) sick.removal.comparison = comparisonAt(0);
+        for (let i = 0; i < tries; i++) sick.stepBack.noteMeasure(measure, sick.finding);
+        work();
+        return sick;
+      };
+      for (const measure of MEASURES) {
+        const [third, fourth] = [stepAfter(2, measure), stepAfter(3, measure)];
+        third.stepBack.giveUpIfRepeated(measure, third.finding);
+        const reason = counted.includes(measure) ? 'REPEATED' : null;
+        expect([third.stepBackReason, fourth.stepBackReason], measure).toEqual([reason, reason]);
+      }
+    },
+  );
+});
+
+test.each([
+  ['unfences a broker that has woken up, once', {}, 999, false],
+  ['unfences no broker that is out of contact', {}, 1_000, true],
+  ['unfences no broker that wants to stay fenced', { wantFence: true }, 0, true],
+  ['unfences no broker without a directory', { lacksDirectory: true }, 0, true],
+  ['unfences no broker that it has not fenced', { fencing: null }, 0, true],
+])('%s', (_, session, silentForMs, staysFenced) => {
+  const { scene, sick, work } = running(finding('FROZEN'), []);
+  work();
+  Object.assign(scene.context.sessions.touch(1, scene.nowMs), session);
+  scene.nowMs += silentForMs;
+  sick.update(null, 1, scene.now);
+  work();
+  const { endOffset } = scene;
+  sick.removal.dueMs = 0;
+  work();
+  expect([scene.broker(1).fenced, scene.endOffset]).toEqual([staysFenced, endOffset]);
+});
