@@ -10,6 +10,8 @@ import { Search, type Trials } from './search.ts';
 const HUNG = { factor: 10, marginMs: 1_000, marginCalls: 100_000 };
 /** If several mutants seem to hang, they are only tried again in halves. */
 const HUNG_TOGETHER = { factor: 3, marginMs: 50 };
+/** So quick a test has time for more runs, with fewer mutants in each. */
+const QUICK = { ms: 10, apart: 4 };
 const MAX_MUTANTS = 1 << 16;
 
 const journal = new Journal(must(process.env.TEST_MUTATION_DIR, 'run-tests.ts sets the directory'));
@@ -104,7 +106,7 @@ export default class MutationRunner extends TestRunner {
     if (this.#usualMs > maxTestMs) return journal.append({ test, state: 'postponed' });
     const alive = [...usual.reached].filter((mutant) => !journal.killers.has(mutant)).sort((a, b) => a - b);
     journal.append({ test, state: 'started', reached: alive.filter((mutant) => !journal.reached.has(mutant)) });
-    const killed = yield* search.killedAmong(alive);
+    const killed = yield* search.killedAmong(alive, this.#usualMs <= QUICK.ms ? QUICK.apart : 1);
     journal.append(killed === null ? { test, state: 'unusable' } : { test, state: 'done', killed });
   }
 }

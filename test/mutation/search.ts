@@ -19,13 +19,17 @@ export class Search {
   readonly #groups = new Map<number, number>();
   #splits = 0;
 
-  /** `alive`: those that a passing run without mutants has reached. null: the test cannot run twice. */
-  *killedAmong(alive: readonly number[]): Trials<readonly number[] | null> {
+  /**
+   * `alive`: those that a passing run without mutants has reached. One mutant can undo its neighbour, so `apart` of
+   * them in a row get different runs. Returns null if the test cannot run twice.
+   */
+  *killedAmong(alive: readonly number[], apart = 1): Trials<readonly number[] | null> {
     const groups = new Map<number, number[]>();
-    for (const mutant of alive) {
-      const group = groups.get(this.#groupOf(mutant)) ?? [];
+    for (const [at, mutant] of alive.entries()) {
+      const key = this.#groupOf(mutant) * apart + (at % apart);
+      const group = groups.get(key) ?? [];
       group.push(mutant);
-      groups.set(this.#groupOf(mutant), group);
+      groups.set(key, group);
     }
     const killed: number[] = [];
     for (const group of groups.values()) {
