@@ -15,6 +15,7 @@ import { sometimes } from '../../base/coverage.ts';
 import { type Failure, failure } from '../../base/error.ts';
 import { isFeatureLevel, MAX_FEATURE_LEVEL } from '../../base/feature-level.ts';
 import type { NodeId } from '../../base/ids.ts';
+import { counted } from '../../base/text/sentences.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import type { Core } from '../core.ts';
 import { preferredCandidates } from '../handover.ts';
@@ -165,7 +166,7 @@ function problemOfProgress(core: Core, leader: Leader, id: NodeId, directoryId: 
   }
   if (replica.lastCaughtUpMs === null || !isLive(core, replica.lastCaughtUpMs)) {
     const behind = core.log.end - (replica.endOffset ?? 0);
-    return failure('REQUEST_TIMED_OUT', `${name} is ${behind} records behind; add it once it has caught up`);
+    return failure('REQUEST_TIMED_OUT', `${name} is ${counted(behind, 'record')} behind; add it once it has caught up`);
   }
   return null;
 }
@@ -242,7 +243,10 @@ function problemOfSuccessor(core: Core, leader: Leader, to: NodeId): Failure | n
     return failure('INELIGIBLE_REPLICA', `node ${to} has not fetched recently, so it cannot take over`);
   if (hasCaughtUp(core, leader, voter)) return null;
   const behind = core.log.end - (leader.replicas.ofVoter(voter)?.endOffset ?? 0);
-  return failure('INELIGIBLE_REPLICA', `node ${to} is ${behind} records behind: wait until it has caught up`);
+  return failure(
+    'INELIGIBLE_REPLICA',
+    `node ${to} is ${counted(behind, 'record')} behind: wait until it has caught up`,
+  );
 }
 
 function bestSuccessor(core: Core, leader: Leader): NodeId | null {
