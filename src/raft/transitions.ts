@@ -24,7 +24,7 @@ export function enterUnattached(
   if (electionDelayMs === undefined && quorumState.leaderEpoch > core.epoch) {
     // Epochs that others begin must not postpone our own election forever.
     if (role.kind === 'unattached') electionDeadlineMs = role.electionDeadlineMs;
-    if (role.kind === 'candidate' && role.deadlineMs !== NEVER) electionDeadlineMs = role.deadlineMs;
+    if (role.kind === 'candidate') electionDeadlineMs = role.deadlineMs;
   }
   if (!core.mayCampaign) electionDeadlineMs = NEVER;
   else if (electionDeadlineMs === NEVER) electionDeadlineMs = core.nowMs + core.randomElectionTimeoutMs();

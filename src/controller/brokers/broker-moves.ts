@@ -39,7 +39,6 @@ export function* departureSteps(context: ControllerContext, departure: Departure
   const { broker, unclean, last, keeps = NO_ROW } = departure;
   const builder = new BatchBuilder(context.options);
   yield* leavePartitions(context, builder, { brokerId: broker.brokerId, unclean, keeps });
-  if (builder.isFull) yield builder.take();
   builder.add(last);
   yield* lastBatch(builder);
 }
@@ -112,7 +111,6 @@ export function* directoryLossSteps(
     for (let i = 0; i < count; i++) if (isAffected(rows[i] as number)) rows[kept++] = rows[i] as number;
     elections.decide(rows, kept);
   });
-  if (builder.isFull) yield builder.take();
   builder.add(last);
   yield* lastBatch(builder);
 }

@@ -72,7 +72,7 @@ export function concernsRetention({ resourceType, name }: Pick<ConfigWrite, 'res
   return isRetentionConfig(name) && (resourceType === 'TOPIC' || resourceType === 'BROKER');
 }
 
-/** What writes that are not applied yet do to topics. The time for one topic does not depend on the number of topics. */
+/** What planned writes do to topics. The time for one topic does not depend on the number of topics. */
 export class RetentionChanges {
   /** The topics whose own retention or cleanup policy is written. */
   readonly namedTopics = new Set<string>();

@@ -65,7 +65,7 @@ function scanWhere(partitions: ReadonlyState['partitions'], isWanted: (row: numb
 
 /**
  * Visits the rows that are found. Each visit may add one change to the builder. Yields full batches, and empty ones as
- * pauses. The rest stays in the builder.
+ * pauses. The rest stays in the builder, which a visit never leaves full.
  */
 export function* visitRows(
   context: ControllerContext,

@@ -1,4 +1,4 @@
-/** What the worlds for one subject share: controllers that run production code on simulated disks, clocks and network. */
+/** What the worlds for one subject share: production controllers on simulated disks, clocks and network. */
 import { randomUuid, type Uuid } from '../../../src/base/uuid.ts';
 import { Counters } from '../counters.ts';
 import { LeaderRemovals } from '../oracles/leader-removals.ts';

@@ -62,7 +62,6 @@ export function* removalSteps(
     const reason = `${SYMPTOM_TEXTS[sick.finding.symptom]}; it was fenced at ${timeText(now.wallMs)}`;
     sessions.noteFencing(brokerId, { cause: 'sick', reason, sinceMs: sick.sinceMs }, now.monotonicMs);
     departures.add(brokerId, now.monotonicMs + HEAD_START_MS, first.size > 0 ? 'headStart' : 'check');
-    if (builder.isFull) yield builder.take();
     builder.add(registrationChange(broker, { fenced: true }));
   }
   yield* lastBatch(builder);
