@@ -2,7 +2,7 @@
 // `npm ci`.
 import { FETCH_KAFKA, KAFKA_SMOKE, RANDOM_FAILURES, TWIN_RUN } from './kafka-steps.mjs';
 import { ENVIRONMENT, runSteps } from './run-steps.mjs';
-import { COMPILE_TESTS, longSteps } from './steps.mjs';
+import { CHECKS, longSteps } from './steps.mjs';
 
 // See test/setup/no-skips.ts. The new user may skip tests, because those run again with this environment.
 Object.assign(ENVIRONMENT, { TEST_NO_SKIPS: '1' });
@@ -16,7 +16,8 @@ await runSteps([
   ['fish and zsh', `${install('fish', 'fish')} && ${install('zsh', 'zsh')}`],
   // Debian's Python cannot create a virtual environment without this package.
   ['Python', `python3 -c 'import ensurepip' || (${aptInstall('python3-venv')})`],
-  COMPILE_TESTS,
+  // These also compile the tests.
+  ...CHECKS,
   ['npm start and npm test, as a new user', 'node tools/test-as-new-user.mjs'],
   // The nightly workflow has time for more.
   ...longSteps({ liteSeeds: 200, quorumRuns: 1 }),

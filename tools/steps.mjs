@@ -42,8 +42,7 @@ export const CHECKS = [
 
 /** @type {Steps} */
 export const QUICK = [
-  ...CHECKS,
-  ['simulator', `${LARGE_HEAP} ${simulator('lite', FIRST_SEEDS, FIRST_SEED)} --jobs 1`, 'background'],
+  ['simulator', `${LARGE_HEAP} npm run -s sim -- ${seedFlags('lite', FIRST_SEEDS, FIRST_SEED)} --jobs 1`, 'background'],
   // One run of vitest gives each of its processes its own ports.
   ['unit and end-to-end tests', 'TEST_SHORT_REPORT=1 vitest run --project unit --project e2e --silent=passed-only'],
 ];
@@ -84,7 +83,12 @@ export function program(path) {
 
 /** @param {string} profile @param {number} seeds @param {number} first */
 function simulator(profile, seeds, first) {
-  return `${program('sim/main')} --profile ${profile} --seeds ${seeds} --seed ${first}`;
+  return `${program('sim/main')} ${seedFlags(profile, seeds, first)}`;
+}
+
+/** @param {string} profile @param {number} seeds @param {number} first */
+function seedFlags(profile, seeds, first) {
+  return `--profile ${profile} --seeds ${seeds} --seed ${first}`;
 }
 
 /** @param {string} name @param {number} otherwise */

@@ -5,7 +5,7 @@ import { runTask } from './tasks.mjs';
 
 await runTask('npm test', {
   '': {
-    help: 'the checks, unit tests, end-to-end tests and the first seeds of the simulator',
+    help: 'unit tests, end-to-end tests and the first seeds of the simulator',
     steps: () => [BUILD, ...QUICK],
   },
   unit: {

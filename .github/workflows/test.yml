@@ -29,4 +29,5 @@ jobs:
         with:
           node: ${{ matrix.node }}
       # Includes `npm run check`.
+      - run: npm run check
       - run: npm test
