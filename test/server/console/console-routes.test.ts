@@ -493,8 +493,8 @@ test('demotes and promotes a broker, each after a dry run that changes nothing',
 });
 
 test('the log names a topic that has been deleted', async () => {
-  const topic = { name: 'short-lived', partitions: 1, replicationFactor: 1, assignments: [], configs: [] };
+  const topic = { name: 'short-lived', partitions: 1, replicationFactor: 1, assignments: null, configs: [] };
   await shown.run({ kind: 'CreateTopics', validateOnly: false, topics: [topic] });
-  await shown.run({ kind: 'DeleteTopics', topics: [{ name: topic.name, topicId: null }] });
+  await shown.run({ kind: 'DeleteTopics', topics: [{ name: topic.name }] });
   expect((await wholeLog('text=short-lived')).records[0]).toMatchObject({ type: 'RemoveTopic', summary: topic.name });
 });
