@@ -41,7 +41,8 @@ const quick = {
   sequence: { groupOrder: 1, setupFiles: 'list' as const },
   // In a single run, Node imports the modules itself, which is faster. Watching needs Vite's graph of modules.
   experimental: { viteModuleRunner: !process.argv.includes('run'), nodeLoader: false },
-  execArgv: ['--max-semi-space-size=32'],
+  // bin/quorate says why V8 gets fewer threads.
+  execArgv: ['--max-semi-space-size=32', '--v8-pool-size=0'],
   setupFiles: ['test/setup/typescript.mjs', ...shared.setupFiles, 'test/setup/between-files.ts'],
 };
 

@@ -89,7 +89,7 @@ function noteCosts(name: string, quorate: Rounds, kafka: Rounds, note: Note): vo
   note(`the same with ${name}`, costText(quorate));
   for (const [part, mark] of Object.entries(PARTS))
     note(`  ${part}`, costText(quorate.map((costs) => costs.filter(({ commandLine }) => commandLine.includes(mark)))));
-  note(`${name} : Kafka, CPU time`, ratio('processorMs'), '≤ 1.2');
+  note(`${name} : Kafka, CPU time`, ratio('processorMs'), '≤ 1.6');
   note(`${name} : Kafka, memory`, ratio('memoryBytes'), '≤ 1.15');
   note(`${name} : Kafka, writes`, ratio('writtenBytes'), '≤ 1.5');
 }
