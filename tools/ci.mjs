@@ -20,7 +20,7 @@ await runSteps([
   ...CHECKS,
   ['npm start and npm test, as a new user', 'node tools/test-as-new-user.mjs'],
   // The nightly workflow has time for more.
-  ...longSteps({ liteSeeds: 200, quorumRuns: 1 }),
+  ...longSteps({ liteSeeds: 225, quorumRuns: 1 }),
   ...KAFKA_SMOKE,
   RANDOM_FAILURES,
   TWIN_RUN,

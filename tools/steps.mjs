@@ -6,7 +6,8 @@
 /** Every commit is tested with the same seeds, so that no run fails by chance. `npm run sim:nightly` tries new ones. */
 const FIRST_SEED = 1;
 /** `npm test` runs the first lite seeds, and the long tests run the others. */
-const FIRST_SEEDS = 40;
+const FIRST_SEEDS = 15;
+const FIRST_SWARM_SEED = 41;
 /** With several jobs, the simulator sets this by itself (test/sim/cli/seed-pool.ts). */
 const LARGE_HEAP = 'NODE_OPTIONS=--max-semi-space-size=32';
 /** Only a run of this many lite seeds is checked for its minimum coverage. */
@@ -72,7 +73,7 @@ function furtherSeeds(liteSeeds) {
   return [
     ...['evidence', 'kafka', 'moves'].map((profile) => `${simulator(profile, 100, FIRST_SEED)} --require-coverage`),
     liteSeeds >= COVERING_LITE_SEEDS ? `${lite} --require-coverage` : lite,
-    simulator('swarm', 30, FIRST_SEED + FIRST_SEEDS),
+    simulator('swarm', 30, FIRST_SWARM_SEED),
   ].join(' && ');
 }
 
