@@ -298,6 +298,13 @@ test('shows no topic in the metrics or in the probes', async () => {
   }
 });
 
+test('hides the name of a deleted topic in the log from a user who was denied it', async () => {
+  await run({ kind: 'DeleteTopics', topics: [{ name: 'payroll' }] });
+  const path = '/api/log?type=RemoveTopic';
+  expect((await ask('viewer', 'leader', path)).body).toMatchObject({ records: [{ summary: 'payroll' }] });
+  expect((await ask('limited', 'leader', path)).body).toMatchObject({ records: [] });
+});
+
 test('asks a user to try again at a controller that has not caught up, and says why there is no leader', async () => {
   await Promise.all(IDS.map((id) => nodeOf(id).stop('a restart')));
   running.clear();
