@@ -1,4 +1,4 @@
-// Runs named commands one after the other, and groups of them in parallel. Stops everything after the first failure. At
+// Runs named commands one after the other, and groups of them in parallel. By default, the first failure stops all. At
 // the end, prints how long each took.
 import { spawn } from 'node:child_process';
 import { existsSync, writeFileSync } from 'node:fs';

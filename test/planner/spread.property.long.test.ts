@@ -201,7 +201,7 @@ describe('a second rebalance', () => {
         const noisy = after.map((one) => ({ ...one, rate: rateOf(one) * (0.95 + 0.1 * next()) }));
         return planned(noisy, brokers).changed.length > 0;
       });
-    // src/planner/README.md says why one cluster in 200 gets another plan.
+    // src/planner/README.md says why a few clusters get another plan.
     expect(changing.length).toBeLessThanOrEqual(3);
   });
 });

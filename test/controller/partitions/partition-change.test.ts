@@ -20,9 +20,9 @@ const RULES: ElectionRules = {
 const ELR = { elrEnabled: true };
 const RECOVERING = { leaderRecoveryState: 'RECOVERING' } as const;
 const RECOVERED = { leaderRecoveryState: 'RECOVERED' } as const;
-const only = (...ids: number[]) => ({ isAcceptable: (id: number) => ids.includes(id) });
+const accepting = (...ids: number[]) => ({ isAcceptable: (id: number) => ids.includes(id) });
 const demoted = (...ids: number[]) => ({ isDemoted: (id: number) => ids.includes(id) });
-const FIRST_FENCED = { ...only(2, 3), isFenced: (id: number) => id === 1 };
+const FIRST_FENCED = { ...accepting(2, 3), isFenced: (id: number) => id === 1 };
 
 /** By default, the partition is in sync on brokers 1, 2 and 3, and broker 1 leads. */
 type Case = [name: string, before: Fields, goal: Partial<PartitionGoal>, rules: Partial<ElectionRules>, after: Fields];
@@ -73,7 +73,7 @@ test.each<Case>([
     'completes a move by its election',
     { ...CRASHED, elr: [1, 3], addingReplicas: [3], removingReplicas: [1] },
     {},
-    { ...ELR, ...only(3) },
+    { ...ELR, ...accepting(3) },
     { leader: 3, replicas: [2, 3], elr: [] },
   ],
   ['that Kafka has left is the last one to count', { ...CRASHED, elr: [2, 3] }, {}, {}, { leader: 2, elr: [] }],
@@ -81,32 +81,38 @@ test.each<Case>([
     'that Kafka has left does not count beside an ISR',
     { isr: [1], elr: [2] },
     { isr: [] },
-    only(2),
+    accepting(2),
     { leader: -1, isr: [1], elr: [] },
   ],
 ])('an eligible replica %s', check);
 
 test.each<Case>([
-  ['is noted when the whole ISR goes', { replicas: [0, 1] }, { isr: [] }, { ...ELR, ...only() }, { lastKnownElr: [0] }],
+  [
+    'is noted when the whole ISR goes',
+    { replicas: [0, 1] },
+    { isr: [] },
+    { ...ELR, ...accepting() },
+    { lastKnownElr: [0] },
+  ],
   [
     'is the last member of the ISR if nobody led',
     LEADERLESS,
     { isr: [] },
-    { ...ELR, ...only() },
+    { ...ELR, ...accepting() },
     { lastKnownElr: [1] },
   ],
   [
     'is not noted while the ISR has a member',
     { isr: [1] },
     {},
-    { ...ELR, ...only() },
+    { ...ELR, ...accepting() },
     { leader: -1, lastKnownElr: [] },
   ],
   [
     'is dropped beside an ISR of the minimum size',
     { leader: -1, lastKnownElr: [1] },
     {},
-    { ...ELR, ...only() },
+    { ...ELR, ...accepting() },
     { lastKnownElr: [] },
   ],
   ['is dropped and not elected without ELR', CRASHED, {}, {}, { leader: -1, lastKnownElr: [] }],

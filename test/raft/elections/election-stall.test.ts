@@ -1,4 +1,4 @@
-/** What an operator is told after a lost pre-vote. The node has started at 1 s. */
+/** What a node reports after a lost pre-vote. The node has started at 1 s. */
 import { expect, test } from 'vitest';
 import { epoch, offset } from '../../../src/base/ids.ts';
 import type { Core } from '../../../src/raft/core.ts';

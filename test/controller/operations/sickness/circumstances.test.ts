@@ -20,7 +20,7 @@ function around(scene: Scene, memory: Partial<Memory> = {}, limitFactor = 1): Ci
   );
 }
 
-test('a broker is gone when it shuts down, was told to, or has crashed', () => {
+test('a broker is gone when it shuts down, has been allowed to stop, or has crashed', () => {
   const scene = new Scene([], { size: 4 });
   const { context, nowMs } = scene;
   scene.beginShutdown(1);

@@ -91,7 +91,7 @@ test('says that the symptom is gone, also after a step back', () => {
   expect(storyWith(finding('UNREACHABLE'), {}, promoted, recovering).done).toMatch(/^The symptom is gone/);
 });
 
-test('says that the node was told to end the broker', () => {
+test('mentions the order to end the broker', () => {
   const lasting: Change = (sick, { now }) => sick.update(finding('FROZEN', { hungMs: 30_000 }), 1, now);
   expect(storyWith(finding('FROZEN'), { wasFenced: true }, fenced, lasting).done).toContain(
     'was told to end its process',
