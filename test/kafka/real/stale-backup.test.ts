@@ -90,6 +90,8 @@ describe.skipIf(kafkaProblem() !== null)('a restore from a stale backup', () => 
     expect(waiting.replicas[0]?.logEnd).toEqual({ offset: 100, epoch: 0 });
     await start(FIRST);
     await untilPartition('shrunk', 'a full ISR', ({ isr }) => isr.length === 2);
+    // Brokers do not report a log end while its leader epoch changes.
+    await untilPartition('shrunk', 'the return of the leadership', ({ leader }) => leader === SECOND);
     await untilPartition('moved', 'the move back', ({ replicas }) => replicas.join() === `${SECOND}`);
     await expectAllMessages(['shrunk', 'moved']);
 
