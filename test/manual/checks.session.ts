@@ -19,10 +19,10 @@ test('the page on the simulator runs seeds, and finds a planted bug', async () =
   const shell = shellIn(cwd, { ...process.env, npm_config_loglevel: 'silent' });
   expect(await runExample(page, 'some seeds', shell)).toContain(' 0 failed');
   expect(await runExample(page, 'one run', shell)).toContain('no invariant broken');
-  expect(await runExample(page, 'planted bug', shell)).toContain('this step at controller 2 breaks');
+  expect(await runExample(page, 'planted bug', shell)).toContain('this step at controller 3 breaks');
   const tab = await openTab({});
   await tab.goto(pathToFileURL(join(cwd, 'run.html')).href);
-  await savePicture(tab, 'simulator.png', 'controller 2', 480);
+  await savePicture(tab, 'simulator.png', 'controller 3', 480);
 });
 
 test('the page on checking a broker checks the store', async () => {
