@@ -7,8 +7,9 @@ import { delimiter, resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 
 /**
- * @typedef {readonly [name: string, command: string, mode?: 'background']} Step A step in the background runs beside
- *   all later steps, and gets the processor time that they leave.
+ * @typedef {readonly [name: string, command: string, mode?: 'background' | 'low-priority']} Step A step with a mode
+ *   runs in the background, beside all later steps. With a low priority, it gets only the processor time that all
+ *   other programs leave, so it hardly advances on a busy machine.
  */
 /** @typedef {readonly (Step | readonly Step[])[]} Steps An inner list is a group, whose steps run in parallel. */
 
@@ -35,7 +36,7 @@ export async function runSteps(steps, { goesOn = false } = {}) {
   const background = [];
   for (const step of steps) {
     if (isGroup(step)) await Promise.all(step.map((each) => run(each, 'pipe', goesOn)));
-    else if (step[2] === 'background') background.push(run(step, 'pipe', goesOn));
+    else if (step[2] !== undefined) background.push(run(step, 'pipe', goesOn));
     else await run(step, 'inherit', goesOn);
   }
   await Promise.all(background);
@@ -52,10 +53,10 @@ function run([name, command, mode], output, goesOn) {
   const started = performance.now();
   console.log(`\n== ${name}: ${command}`);
   const shell = ['sh', '-c', command];
-  const [program = '', ...args] = mode === 'background' ? ['nice', '-n', `${LOW_PRIORITY}`, ...shell] : shell;
+  const [program = '', ...args] = mode === 'low-priority' ? ['nice', '-n', `${LOW_PRIORITY}`, ...shell] : shell;
   // Its own process group, so that its child processes can be ended with it.
   const child = spawn(program, args, { detached: true, env: ENVIRONMENT, stdio: ['ignore', output, output] });
-  if (mode === 'background') lowerSessionPriority(child);
+  if (mode === 'low-priority') lowerSessionPriority(child);
   running.add(child);
   /** @type {Buffer[]} */
   const printed = [];

@@ -54,7 +54,7 @@ export const LONG = longSteps({ liteSeeds: COVERING_LITE_SEEDS, quorumRuns: sett
 export function longSteps({ liteSeeds, quorumRuns }) {
   return [
     // Tests with real processes mostly wait. The simulator uses the remaining processor time.
-    ['simulator: further seeds', furtherSeeds(liteSeeds), 'background'],
+    ['simulator: further seeds', furtherSeeds(liteSeeds), 'low-priority'],
     ['long tests', 'vitest run --project long'],
     [['faults: brokers', `${program('faults/main')} brokers --minutes 0.3 --seed 2`], PYTHON_STORE],
     // This seed begins with a pause, a cut link and a crash.
