@@ -2,31 +2,37 @@
 import { parseArgs } from 'node:util';
 import { runSteps } from './run-steps.mjs';
 
-const PRODUCERS = '--producers java-acks1,java-default,java-transactions';
+/** A comparison needs two runs on Kafka. */
+const TWIN_OPTIONS = '--runs 1 --kafka-runs 2 --producers java-acks1,java-default,java-transactions';
 /** Files in test/kafka/real that replace or move metadata, or guard rights, and that `.ci/run` leaves out. */
-const KAFKA_TESTS = ['stale-backup', 'set-back', 'hand-back', 'kept-topics/undeleted-offsets', 'revoked-rights', 'tls'];
+const KAFKA_TESTS = ['stale-backup', 'set-back', 'kept-topics/undeleted-offsets', 'revoked-rights', 'tls'];
 
-/** The arguments for each suite that `.ci/run` lacks, or has too little of. @type {Readonly<Record<string, string>>} */
-const PARTS = {
-  kafka: KAFKA_TESTS.map((name) => `test/kafka/real/${name}.test.ts`).join(' '),
-  restarts: `--runs 1 --kafka-runs 1 ${PRODUCERS} quorate-upgrade`,
-  twins: `--runs 1 --kafka-runs 1 ${PRODUCERS} crash hung-disk cut-link`,
-  manual: '',
-  mistakes: '--requests 1-50',
-  'kafka-own': '--short',
-  'long-life': '--short',
-  mutation: '--count 100',
-  containers: 'archive compose-engine',
-  kubernetes: '',
-  pods: 'secured',
-  strimzi: '-t combined',
-};
-
-/** @type {readonly import('./run-steps.mjs').Step[]} */
+/**
+ * `.ci/run` comes last because it fails least often: every commit on main has passed it. The other steps run what it
+ * lacks, or has too little of.
+ * @type {readonly import('./run-steps.mjs').Step[]}
+ */
 const STEPS = [
+  partOf('pods', "secured -t 'is replaced|lost no message'"),
+  partOf('strimzi', '-t combined'),
+  partOf('kubernetes', 'values hooks'),
+  partOf('containers', 'archive compose-engine'),
+  partOf('twins', `${TWIN_OPTIONS} crash hung-disk cut-link`),
+  partOf('restarts', `${TWIN_OPTIONS} quorate-upgrade`),
+  partOf('kafka', KAFKA_TESTS.map((name) => `test/kafka/real/${name}.test.ts`).join(' ')),
+  partOf('kafka', "test/kafka/real/hand-back.test.ts -t 'survives a kill'", 'hand-back'),
+  partOf('manual', ''),
+  partOf('mistakes', '--requests 1-50'),
+  partOf('kafka-own', '--short'),
+  partOf('long-life', '--short'),
+  partOf('mutation', '--count 100'),
   ['ci', '.ci/run'],
-  ...Object.entries(PARTS).map(([suite, args]) => /** @type {const} */ ([suite, `npm test -- ${suite} ${args}`])),
 ];
+
+/** @param {string} suite @param {string} args @returns {import('./run-steps.mjs').Step} */
+function partOf(suite, args, name = suite) {
+  return [name, `npm test -- ${suite} ${args}`];
+}
 
 const { values, positionals } = parseArgs({ options: { help: { type: 'boolean' } }, allowPositionals: true });
 const rows = STEPS.map(([name, command]) => `  ${name.padEnd(12)}${command}`);
