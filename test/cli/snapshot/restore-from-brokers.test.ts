@@ -40,8 +40,12 @@ function registration(brokerId: number): SingleRecord {
   return { kind: 'RegisterBroker', brokerId, brokerEpoch: brokerId, incarnationId: UUID, ...lists, ...state };
 }
 
-/** Writes the copy of a broker: the voters, three brokers, one topic, and then `more` in `epoch`. */
-function writeCopy(id: number, more: readonly SingleRecord[] = [], { clusterId = CLUSTER, epoch = 4 } = {}): void {
+/** Writes the copy of a broker: the voters, three brokers, one topic, and then `more` with this epoch and time. */
+function writeCopy(
+  id: number,
+  more: readonly SingleRecord[] = [],
+  { clusterId = CLUSTER, epoch = 4, appendTimeMs = 1000 } = {},
+): void {
   mkdirSync(join(home(id), '__cluster_metadata-0'), { recursive: true });
   writeFileSync(
     join(home(id), 'meta.properties'),
@@ -59,7 +63,7 @@ function writeCopy(id: number, more: readonly SingleRecord[] = [], { clusterId =
     const batch = new BatchWriter({
       baseOffset: 1 + index,
       epoch: more.includes(record) ? epoch : 4,
-      appendTimeMs: 1000,
+      appendTimeMs: more.includes(record) ? appendTimeMs : 1000,
       control: false,
     });
     expect(addRecord(batch, record, recordEncoder(21))).toBeNull();
@@ -162,6 +166,15 @@ test.for([
   await expectRefusal([...ALL, '--history-of', '9'], 'needs the copy of that broker');
   expect((await restore(...ALL, '--history-of', brokerId)).out).toContain('has another history');
   expect(restoredTopics()).toEqual(topics);
+});
+
+test.for([0, 1, 2])('tells two histories of one epoch apart, with %i more records in the later one', async (length) => {
+  const noOps = Array.from({ length }, (): SingleRecord => ({ kind: 'NoOp' }));
+  writeCopy(1, [...withPartition('later'), ...noOps], { appendTimeMs: 3000 });
+  writeCopy(2, [...withPartition('forgotten'), { kind: 'NoOp' }], { appendTimeMs: 2000 });
+  await expectRefusal(ALL, '--history-of 2 for the records that the controllers have lost');
+  await restore(...ALL, '--history-of', '2');
+  expect(restoredTopics()).toEqual(['forgotten', 'old']);
 });
 
 test('names registered brokers whose copy is missing, and continues with --without-brokers', async () => {

@@ -63,14 +63,25 @@ export function chooseCopy<Metadata extends CopiedMetadata>(
   return { ...best, all: all.sort(newestFirst), missingBrokers };
 }
 
-/** The epoch of a copy's record at this offset; null: its log no longer has that record. */
-export type EpochAt = (copy: BrokerCopy, offset: number) => number | null;
+/** The batch with a copy's record at this offset; null: its log no longer has that record. */
+export type BatchAt = (
+  copy: BrokerCopy,
+  offset: number,
+) => { readonly epoch: number; readonly appendTimeMs: number } | null;
 
 /** Whether the newer copy is known to lack the last record of the older one. */
-export function areTwoHistories(a: BrokerCopy, b: BrokerCopy, epochAt: EpochAt): boolean {
-  const [newer, { end }] = newestFirst(a, b) < 0 ? [a, b] : [b, a];
-  if (end.offset === 0 || end.epoch === newer.end.epoch) return false;
-  return newer.end.offset < end.offset || (epochAt(newer, end.offset - 1) ?? end.epoch) !== end.epoch;
+export function areTwoHistories(a: BrokerCopy, b: BrokerCopy, batchAt: BatchAt): boolean {
+  const [newer, older] = newestFirst(a, b) < 0 ? [a, b] : [b, a];
+  const { offset, epoch } = older.end;
+  if (offset === 0) return false;
+  if (newer.end.offset < offset) return true;
+  const inNewer = batchAt(newer, offset - 1);
+  if (inNewer === null) return false;
+  if (inNewer.epoch !== epoch) return true;
+  // Voters that were set back can use an epoch twice. The bytes of one batch differ from broker to broker, because of
+  // secrets and controller ids, but its time does not.
+  const inOlder = batchAt(older, offset - 1);
+  return inOlder !== null && inOlder.appendTimeMs !== inNewer.appendTimeMs;
 }
 
 function summarize(dir: string, { nodeId, end, lastAppendMs, state }: CopiedMetadata): BrokerCopy {
