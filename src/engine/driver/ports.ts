@@ -93,6 +93,8 @@ export interface KafkaFetch {
   readonly position: OffsetAndEpoch;
   /** The newest epoch of the quorum that the client knows. */
   readonly knownEpoch: number;
+  /** The leader that has sent the client its last record. A node knows that only of its own broker. */
+  readonly sentBy?: number | undefined;
 }
 
 /** What a node offers. A request without a sender is one of the node itself. */

@@ -10,12 +10,13 @@ import { hostEnvironmentOf } from '../../config/host-environment.ts';
 import { type KafkaBroker, loadKafkaBroker } from '../../config/kafka/kafka-broker.ts';
 import { isFormatted } from '../../directories/format-node.ts';
 import { BOOTSTRAP_CHECKPOINT } from '../../engine/storage/layout.ts';
+import { subReader } from '../../engine/storage/sub-disk.ts';
 import { sharedJvm } from '../../jvm/plugin-jvm.ts';
 import { settleConversion } from '../../migration/adoption/adopt-node.ts';
 import { refuseKafkaMetadata, type Target, targetOf } from '../../migration/adoption/adopted-target.ts';
 import { EarlyAdoptionWatch } from '../../migration/adoption/early-adoption-watch.ts';
 import { earlyAdoptionProblem } from '../../migration/adoption/kafka-quorum.ts';
-import { hasKeptKafkaLog, localLayout, type NodeLayout } from '../../migration/adoption/node-layout.ts';
+import { brokerCopyOf, hasKeptKafkaLog, localLayout, type NodeLayout } from '../../migration/adoption/node-layout.ts';
 import { isStandIn } from '../../migration/adoption/stand-in-files.ts';
 import type { StandInOptions } from '../../migration/stand-in/start-stand-in.ts';
 import type { PrepareHandBack } from '../../schema/hand-back.ts';
@@ -31,6 +32,7 @@ import type { NodeHost, RunningController } from '../node-host.ts';
 import type { OwnBroker } from '../reports/node-watch.ts';
 import { watchBesideController } from '../reports/start-watch.ts';
 import { LimitWatch } from '../watch/limits/limit-watch.ts';
+import { readLastLeader } from './broker/last-leader.ts';
 import type { SocketShutdown } from './broker/socket-shutdown.ts';
 import { nodeDescriber } from './description/describe-node.ts';
 import { HandBackController } from './hand-back-controller.ts';
@@ -180,7 +182,18 @@ async function runWithLogger(
   if (standIn === null) settleConversion(options.layout);
   const limits = LimitWatch.withController();
   const describeNode = nodeDescriber({ ...options, config, logger, limits });
-  const start = { config, logger, interrupted, describeNode, mbeans, nearLimits: () => limits.near, ...probes };
+  const brokerCopy = subReader(options.layout.files, brokerCopyOf(options.layout));
+  const lastLeaderOf = options.broker && readLastLeader(brokerCopy, config.nodeId);
+  const start = {
+    config,
+    logger,
+    interrupted,
+    describeNode,
+    mbeans,
+    lastLeaderOf,
+    nearLimits: () => limits.near,
+    ...probes,
+  };
   const controller =
     options.broker === undefined && config.kafkaConfigs === undefined
       ? await startUnlessInterrupted(io, start, standIn)

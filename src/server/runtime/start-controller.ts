@@ -19,7 +19,7 @@ import { FileMinimums } from '../../controller/configs/file-minimums.ts';
 import { declaresNoLevels } from '../../controller/features/broker-features.ts';
 import { Driver } from '../../engine/driver/driver.ts';
 import type { DriverObserver } from '../../engine/driver/options.ts';
-import type { ControllerService } from '../../engine/driver/ports.ts';
+import type { ControllerService, KafkaFetch } from '../../engine/driver/ports.ts';
 import { type DirectoryLock, lockDirectory } from '../../engine/storage/directory-lock.ts';
 import { NodeDisk } from '../../engine/storage/node-disk.ts';
 import { readRestorePoint } from '../../engine/storage/restore-point.ts';
@@ -119,6 +119,8 @@ export interface StartOptions {
   readonly nearLimits?: () => readonly LimitUse[] | null;
   /** Whether the node's broker is stopping, and need not wait for a leader any longer. */
   readonly mayBrokerStopAlone?: () => boolean;
+  /** The leader that has sent a broker its last record, if the node knows that. */
+  readonly lastLeaderOf?: ((fetch: KafkaFetch) => number | undefined) | undefined;
   /** Why there is no leader, for the probes; null: that is not known. */
   readonly whyNoLeader?: () => string | null;
   /** Left out: the node takes no part in a rolling hand-back. */
@@ -177,6 +179,7 @@ export async function startHoldingController(
     brokerProblem,
     nearLimits,
     mayBrokerStopAlone,
+    lastLeaderOf,
     whyNoLeader,
     prepareHandBack,
     describeNode,
@@ -245,7 +248,7 @@ export async function startHoldingController(
     log: observer.log,
     noteEpoch: (epoch) => driver.noteEpoch(epoch),
     noteFailedLogin: (host) => driver.noteFailedLogin(host),
-    admitPosition: (fetch) => driver.losses.admitKafkaFetch(fetch),
+    admitPosition: (fetch) => driver.losses.admitKafkaFetch({ ...fetch, sentBy: lastLeaderOf?.(fetch) }),
     admitFetch: brokers.restore?.admit.bind(brokers.restore),
   });
   const grpc: GrpcServer = createGrpcServer({

@@ -28,6 +28,15 @@ test('a leader is held back if the first Kafka broker already has records of its
   expect(driver.status()).toMatchObject({ active: false, lostRecords: { witness: 'kafka-broker', witnessId: 101 } });
 });
 
+test('a follower is held back if its broker has followed another leader of the same epoch', () => {
+  const cluster = leading([1], [2]);
+  const driver = cluster.driver(2);
+  cluster.until('the follower to know the leader', () => driver.status().leader !== null);
+  driver.losses.admitKafkaFetch({ brokerId: 2, position: at(3, 1), knownEpoch: 1, sentBy: 3 });
+  cluster.advance(10);
+  expect(driver.status().lostRecords).toMatchObject({ witness: 'kafka-broker', witnessId: 2, leaderId: 1 });
+});
+
 test('a broker may bring records that this leader has sent to another one', () => {
   const { losses } = leading().driver(1);
   expect(losses.admitKafkaFetch({ brokerId: 101, position: at(0, 0), knownEpoch: 1 })).toBe(true);

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { quorate } from '../../e2e/cluster.ts';
 import { awaitHealthy, awaitProblem, runAdvised } from '../../e2e/health-advice.ts';
+import { run } from '../../e2e/program.ts';
 import { until } from '../../e2e/until.ts';
 import { CombinedNodes } from './combined-nodes.ts';
 import { readMessages, writeMessages } from './messages.ts';
@@ -57,6 +58,11 @@ class ForgettingNodes {
 
   awaitHealthy(): Promise<void> {
     return until(() => awaitHealthy(this.config, 30).then(() => true), 'a healthy cluster', WAIT_MS);
+  }
+
+  async makeLeader(id: number): Promise<void> {
+    const { code, stderr } = await run(['quorum', 'transfer-leader', '-c', this.config, '--to', `${id}`]);
+    if (code !== 0) expect(stderr).toContain('already the leader');
   }
 
   async write(topic: string, replicas = this.nodes.ids.length): Promise<string[]> {
@@ -115,8 +121,13 @@ test.for([1, 3])('%i combined nodes lose no message when their controllers forge
   expect(await readMessages(brokers, ['early', 'late'])).toEqual(new Set([...early, ...late]));
 });
 
-test('no message is lost when a voter that has forgotten elects one that was down', TIMEOUT, async () => {
+// If node 3 leads before its stop, node 2 forgets the election after it, and two leaders get the same epoch.
+test.for([
+  ['a follower', 1],
+  ['the leader', 3],
+] as const)('no message is lost when a voter forgets all since %s has stopped', TIMEOUT, async ([, leaderId]) => {
   const cluster = await ForgettingNodes.start(3);
+  await cluster.makeLeader(leaderId);
   const early = await cluster.write('early');
   const setBack = cluster.snapshot(2, cluster.controllerDir(2));
   await cluster.stop([3], 'SIGTERM');

@@ -4,7 +4,7 @@ import { epoch } from '../../../src/base/ids.ts';
 import type { WitnessVerdict } from '../../../src/raft/identity/witnesses.ts';
 import { because } from '../../../src/raft/role-change-reason.ts';
 import { position } from '../peer-messages.ts';
-import { elected, following, leading, type Replica } from '../replica.ts';
+import { elected, following, leading, preVoting, type Replica } from '../replica.ts';
 
 function verdictOn({ raft }: Replica, end: number, lastEpoch: number, isUnserved = false): WitnessVerdict {
   return raft.admitWitness({ witness: 'kafka-broker', witnessId: 7, position: position(end, lastEpoch), isUnserved });
@@ -52,4 +52,31 @@ test('is held back by a proven loss even if it resigns first', () => {
   verdictOn(node, 9, 4);
   node.step({ kind: 'resign', reason: because('slow-flush', 'the disk is slow') });
   expect(node.raft.lostRecords).toMatchObject({ endOffset: 9 });
+});
+
+function lossAfter(node: Replica, lastEpoch: number, sentBy: number | undefined): Replica['raft']['lostRecords'] {
+  node.raft.admitWitness({
+    witness: 'kafka-broker',
+    witnessId: 7,
+    position: position(6, lastEpoch),
+    isUnserved: false,
+    sentBy,
+  });
+  return node.step({ kind: 'tick' }).raft.lostRecords;
+}
+
+test('is held back if a broker has records of its epoch from another leader', () => {
+  const lost = { witness: 'kafka-broker', witnessId: 7, startOffset: 5, endOffset: 6 };
+  expect(lossAfter(following(), 3, 3)).toEqual({ ...lost, leaderId: 2, epoch: 3 });
+  expect(lossAfter(leading(), 4, 3)).toEqual({ ...lost, leaderId: 1, epoch: 4 });
+});
+
+test.each([
+  ['from its own leader', following, 3, 2],
+  ['from an unknown leader', following, 3, undefined],
+  ['from the leader of an earlier epoch', following, 2, 3],
+  ['from the leader of a later epoch', following, 4, 3],
+  ['while it knows no leader', preVoting, 3, 3],
+])('is not held back by records %s', (_name, start, lastEpoch, sentBy) => {
+  expect(lossAfter(start(), lastEpoch, sentBy)).toBeNull();
 });

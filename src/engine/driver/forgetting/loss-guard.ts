@@ -61,20 +61,19 @@ export class LossGuard {
     this.#small.writeSoon();
   }
 
-  admitKafkaFetch({ brokerId, position, knownEpoch }: KafkaFetch): boolean {
+  admitKafkaFetch({ brokerId, position, knownEpoch, sentBy }: KafkaFetch): boolean {
     const { ledEpoch } = this.#context.raft;
-    // Other controllers send no records in this protocol. They only name the leader.
-    if (ledEpoch === null) return true;
     const isUnserved = this.#servedEpoch !== ledEpoch;
     // An adoption or a hand-back skips this many epochs. Records from before it may come from Kafka's controllers,
     // which also send and keep uncommitted ones.
-    const mayBeKafkas = Math.max(knownEpoch, ledEpoch) - position.epoch >= EPOCH_MARGIN;
-    if (
-      brokerId !== null &&
-      !mayBeKafkas &&
-      !this.#admit({ witness: 'kafka-broker', witnessId: brokerId, position, isUnserved })
-    )
-      return false;
+    const mayBeKafkas = Math.max(knownEpoch, ledEpoch ?? knownEpoch) - position.epoch >= EPOCH_MARGIN;
+    const isAdmitted =
+      brokerId === null ||
+      mayBeKafkas ||
+      this.#admit({ witness: 'kafka-broker', witnessId: brokerId, position, isUnserved, sentBy });
+    // Other controllers send no records in this protocol. They only name the leader.
+    if (ledEpoch === null) return true;
+    if (!isAdmitted) return false;
     if (knownEpoch === ledEpoch) this.#servedEpoch = ledEpoch;
     return true;
   }
