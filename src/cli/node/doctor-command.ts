@@ -26,7 +26,7 @@ const DOCTOR = [
   NODE,
   OVERRIDE,
   option('--cluster', 'check whether the running cluster is fit for production'),
-  option('--archive <file>', 'with --cluster: also write a .tar.gz for a bug report, without secrets or messages'),
+  option('--archive <file>', 'with --cluster: also write a .tar.gz for a bug report; read it before you share it'),
   BROKER_COMMAND_CONFIG,
 ] as const;
 type Options = OptionsOf<typeof DOCTOR>;
