@@ -80,6 +80,8 @@ test('the pages on failures and on the console follow a frozen broker', async ()
   process.kill(pid, 'SIGSTOP');
   try {
     await until(async () => (await describeBroker(3)).fenced, 'broker 3 to be fenced');
+    // What other nodes see of a fenced broker counts only until its session ends. The example must not race with that.
+    await until(async () => (await describeBroker(3)).sickness?.seen.length === 1, 'the session of broker 3 to end');
     expect(await runExample(page, 'frozen', on(1))).toContain('broker 3 is sick and sidelined');
     await savePicture(tab, 'console-sick-broker.png', /What happened to/, 500);
   } finally {
