@@ -10,7 +10,7 @@ import type { BrokerDescription, ReportNodeCommand, ReportNodeReply } from '../.
 import { heartbeatCommand } from '../fixtures/records.ts';
 import { scratchForAllTests } from '../fixtures/scratch.ts';
 import { type Cluster, STEADY_LEADER } from './cluster.ts';
-import { buildLastRelease } from './last-release.ts';
+import { buildRelease, RELEASE_0_6_0 } from './last-release.ts';
 import { HAS_SEEN_ALL, PAPER_YAML, registerKafkaBrokers } from './paper-broker.ts';
 import { QUORATE } from './program.ts';
 import { hasCaughtUp, startCluster } from './start-cluster.ts';
@@ -25,7 +25,7 @@ const PAUSE_MS = 1_000;
 const dir = scratchForAllTests();
 let released: string;
 beforeAll(async () => {
-  released = await buildLastRelease(dir);
+  released = await buildRelease(dir, RELEASE_0_6_0);
 }, 400_000);
 
 async function partitionAt(admin: AdminClient) {
