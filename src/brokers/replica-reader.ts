@@ -10,8 +10,9 @@ import { type PartitionResponse, type ProbedPartition, searchLogEnds } from './c
 import type { HostedReplica } from './core/restore-guard.ts';
 import { describeLogDirs } from './size-reader.ts';
 
-/** With this replica id and this timestamp, ListOffsets returns the end of the log from any replica. */
+/** With this replica id and these timestamps, ListOffsets returns the start or the end of the log from any replica. */
 export const DEBUGGING_REPLICA = -2;
+export const EARLIEST = -2;
 export const LATEST = -1;
 const BEYOND_THE_END = Number.MAX_SAFE_INTEGER;
 
@@ -25,7 +26,9 @@ export async function logEnds(
   while (!step.done) {
     const query = step.value;
     const responses =
-      query.kind === 'offsets' ? listOffsets(broker, query.partitions) : probeEpochs(broker, query.partitions);
+      query.kind === 'epochs'
+        ? probeEpochs(broker, query.partitions)
+        : listOffsets(broker, query.partitions, query.kind === 'starts' ? EARLIEST : LATEST);
     step = search.next(await responses);
   }
   return step.value;
@@ -50,13 +53,14 @@ export async function hostedReplicas({ first: broker }: BrokerConnections, _: nu
 async function listOffsets(
   broker: BrokerConnection,
   wanted: readonly RequestedPartition[],
+  timestamp: number,
 ): Promise<readonly PartitionResponse[]> {
   const topics = byTopic(wanted).map(([{ topic: name }, partitions]) => ({
     name,
     partitions: partitions.map(({ partition, leaderEpoch }) => ({
       partitionIndex: partition,
       currentLeaderEpoch: leaderEpoch,
-      timestamp: LATEST,
+      timestamp,
     })),
   }));
   const response = await broker.request('ListOffsets', { replicaId: DEBUGGING_REPLICA, topics });
@@ -88,12 +92,11 @@ async function probeEpochs(
   const { responses } = await broker.request('Fetch', { maxWaitMs: 0, minBytes: 0, maxBytes: 1, topics });
   const names = new Map(topics.map(({ topic, topicId }) => [topicId, topic]));
   return responses.flatMap(({ topic, topicId, partitions }) =>
-    partitions.map(({ partitionIndex: partition, errorCode, divergingEpoch, logStartOffset }) => ({
+    partitions.map(({ partitionIndex: partition, errorCode, divergingEpoch }) => ({
       topic: names.get(topicId) ?? topic,
       partition,
       errorCode,
       divergingEpoch,
-      logStartOffset,
     })),
   );
 }

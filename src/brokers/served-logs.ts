@@ -3,9 +3,7 @@ import { ERROR_NUMBERS, messageOf } from '../base/error.ts';
 import type { BrokerConnection, BrokerConnections } from './broker-connections.ts';
 import { BrokerRejection } from './broker-errors.ts';
 import { errorNameOf } from './core/error-name.ts';
-import { DEBUGGING_REPLICA, LATEST } from './replica-reader.ts';
-
-const EARLIEST = -2;
+import { DEBUGGING_REPLICA, EARLIEST, LATEST } from './replica-reader.ts';
 
 export interface Replica {
   readonly brokerId: number;

@@ -1,4 +1,5 @@
 /** The queries on real connections, to brokers that are mocks. */
+
 import { once } from 'node:events';
 import { createServer, type Socket } from 'node:net';
 import { createServer as createTlsServer } from 'node:tls';
@@ -10,11 +11,13 @@ import type { BrokerLogin } from '../../src/brokers/broker-login.ts';
 import { BrokerQueries } from '../../src/brokers/broker-queries.ts';
 import type { ConfigQuery } from '../../src/brokers/config-reader.ts';
 import { OFFSET_OUT_OF_RANGE } from '../../src/brokers/core/log-end-search.ts';
+import { EARLIEST } from '../../src/brokers/replica-reader.ts';
 import type { ResponseFields } from '../../src/net/kafka/wire/apis.ts';
 import { MAX_INT64 } from '../../src/net/kafka/wire/writer.ts';
 import { named } from '../controller/requests.ts';
 import { freePorts } from '../e2e/cluster.ts';
 import { until } from '../e2e/until.ts';
+import { logFrom } from '../fixtures/reported-logs.ts';
 import { issued, newAuthority } from '../net/tls/test-certificates.ts';
 import { type Handlers, listening, mockBroker } from './mock-broker.ts';
 
@@ -182,7 +185,7 @@ describe('replicas', () => {
           partitions: partitions.map((one) => ({
             partitionIndex: one.partitionIndex,
             errorCode: errorOf(one),
-            offset: 70,
+            offset: one.timestamp === EARLIEST ? 20 : 70,
           })),
         })),
       }),
@@ -193,7 +196,7 @@ describe('replicas', () => {
             partitionIndex: one.partition,
             errorCode: errorOf(one) || (one.lastFetchedEpoch <= 4 ? 0 : OFFSET_OUT_OF_RANGE),
             // Epoch 4 has no messages.
-            divergingEpoch: { epoch: one.lastFetchedEpoch, endOffset: 70 },
+            divergingEpoch: { epoch: one.lastFetchedEpoch, endOffset: one.lastFetchedEpoch < 3 ? 20 : 70 },
             highWatermark: -1,
             abortedTransactions: null,
             records: null,
@@ -208,7 +211,7 @@ describe('replicas', () => {
       leaderEpoch,
     }));
     expect(await queries.ask(login, 'logEnds', wanted)).toEqual([
-      { offset: 70, epoch: 3 },
+      logFrom(20, { 3: 70 }),
       { reason: 'the broker has not loaded this metadata yet', isPermanent: false },
     ]);
   });

@@ -1,6 +1,7 @@
 /**
- * Finds where the logs of one broker's replicas end. Kafka has a request for the last offset of a log, but none for its
- * last leader epoch. So a binary search asks the replica which epochs it has reached.
+ * Finds where the logs of one broker's replicas start and end. Kafka has a request for the offsets of a log, but none
+ * for its last leader epoch. So a binary search asks the replica which epochs it has reached. Further queries go back
+ * from there, to find where the earlier epochs end.
  *
  * Invariants:
  * 1. The last epoch of a log is at least `low` and at most `high`. The search ends when they meet.
@@ -8,10 +9,12 @@
  *    messages.
  * 3. All partitions share their queries, and each query of the binary search halves every open search.
  * 4. An epoch without messages does not count. A broker that starts may act on metadata from before its registration,
- *    and begin an epoch as the leader at the end of a log that has lost its tail. One last query finds that out.
+ *    and begin an epoch as the leader at the end of a log that has lost its tail. Nor does an epoch whose
+ *    messages are all deleted.
  */
 import { ERROR_NUMBERS } from '../../base/error.ts';
 import type { LogEndFailure, LogEndResult, RequestedPartition } from '../../controller/partitions/log-end-reports.ts';
+import type { LogEnd, ReportedLog } from '../../metadata/partitions/log-end.ts';
 import { errorNameOf } from './error-name.ts';
 
 /** The response of a replica that has not reached an epoch. */
@@ -19,6 +22,8 @@ export const OFFSET_OUT_OF_RANGE = 1;
 const INCONSISTENT_TOPIC_ID = 103;
 /** The last epoch of an empty log. */
 const NO_EPOCH = -1;
+/** How many epochs to go back. Each takes a query. */
+export const MAX_EARLIER_EPOCHS = 16;
 /** The errors of a broker whose metadata is not yet the controller's. */
 const OTHER_METADATA: ReadonlySet<number> = new Set([
   ERROR_NUMBERS.UNKNOWN_TOPIC_OR_PARTITION,
@@ -34,8 +39,8 @@ export interface ProbedPartition extends RequestedPartition {
 }
 
 export type LogEndQuery =
-  /** Where does each log end? */
-  | { readonly kind: 'offsets'; readonly partitions: readonly RequestedPartition[] }
+  /** Where does each log start, or end? */
+  | { readonly kind: 'starts' | 'ends'; readonly partitions: readonly RequestedPartition[] }
   /** Has each log reached `epoch`? No error means yes, and OFFSET_OUT_OF_RANGE no. */
   | { readonly kind: 'epochs'; readonly partitions: readonly ProbedPartition[] };
 
@@ -44,11 +49,10 @@ export interface PartitionResponse {
   readonly topic: string;
   readonly partition: number;
   readonly errorCode: number;
-  /** Only in the response to `offsets`. */
+  /** Only in the response to `starts` and `ends`. */
   readonly offset?: number;
   /** Only in the response to `epochs`: the last epoch up to the one that was asked for, and where that ends. */
   readonly divergingEpoch?: { readonly epoch: number; readonly endOffset: number };
-  readonly logStartOffset?: number;
 }
 
 /** Yields the next query, takes the broker's responses in any order, and returns one result for each partition. */
@@ -56,33 +60,44 @@ export type LogEndSearch = Generator<LogEndQuery, readonly LogEndResult[], reado
 
 interface Search {
   readonly requested: RequestedPartition;
+  readonly startOffset: number;
   readonly offset: number;
   readonly low: number;
   readonly high: number;
+  /** The ends of the epochs after `low`, the latest first. */
+  readonly later: readonly LogEnd[];
+  /** Where the epoch `low` ends. */
+  readonly lowEnd: number;
 }
 
 export function* searchLogEnds(partitions: readonly RequestedPartition[]): LogEndSearch {
-  const offsets = byPartition(yield { kind: 'offsets', partitions });
-  let searches = partitions.map((requested) => startSearch(requested, offsets.get(keyOf(requested))));
+  const ends = byPartition(yield { kind: 'ends', partitions });
+  const starts = byPartition(yield { kind: 'starts', partitions });
+  let searches = partitions.map((one) => startSearch(one, starts.get(keyOf(one)), ends.get(keyOf(one))));
   while (searches.some(isOpen)) {
     const probed = searches.filter(isOpen).map((search) => ({ ...search.requested, epoch: middleOf(search) }));
     const responses = byPartition(yield { kind: 'epochs', partitions: probed });
     searches = searches.map((one) => (isOpen(one) ? halve(one, responses.get(keyOf(one.requested))) : one));
   }
-  if (searches.some(hasLaterEpoch)) {
-    const probed = searches.filter(hasLaterEpoch).map(({ requested, low }) => ({ ...requested, epoch: low - 1 }));
+  for (let left = MAX_EARLIER_EPOCHS; left > 0 && searches.some(canGoBack); left--) {
+    const probed = searches.filter(canGoBack).map(({ requested, low }) => ({ ...requested, epoch: low - 1 }));
     const responses = byPartition(yield { kind: 'epochs', partitions: probed });
-    searches = searches.map((one) =>
-      hasLaterEpoch(one) ? withoutEmptyEpoch(one, responses.get(keyOf(one.requested))) : one,
-    );
+    searches = searches.map((one) => (canGoBack(one) ? goBack(one, responses.get(keyOf(one.requested))) : one));
   }
-  return searches.map((search) => ('reason' in search ? search : { offset: search.offset, epoch: search.low }));
+  return searches.map((search) => ('reason' in search ? search : reportOf(search)));
 }
 
-function startSearch(requested: RequestedPartition, response: PartitionResponse | undefined): Search | LogEndFailure {
-  const { errorCode, offset = -1 } = response ?? {};
-  if (errorCode !== ERROR_NUMBERS.NONE || offset < 0) return failureOf(errorCode);
-  return { requested, offset, low: NO_EPOCH, high: requested.leaderEpoch };
+function startSearch(
+  requested: RequestedPartition,
+  start: PartitionResponse | undefined,
+  end: PartitionResponse | undefined,
+): Search | LogEndFailure {
+  const errorCode = end?.errorCode || start?.errorCode;
+  const startOffset = start?.offset ?? -1;
+  const offset = end?.offset ?? -1;
+  if (errorCode !== ERROR_NUMBERS.NONE || startOffset < 0 || offset < 0) return failureOf(errorCode);
+  const high = startOffset < offset ? requested.leaderEpoch : NO_EPOCH; // invariant 4
+  return { requested, startOffset, offset, low: NO_EPOCH, high, later: [], lowEnd: offset };
 }
 
 function halve(search: Search, response: PartitionResponse | undefined): Search | LogEndFailure {
@@ -91,18 +106,27 @@ function halve(search: Search, response: PartitionResponse | undefined): Search 
   return failureOf(response?.errorCode);
 }
 
-/** Invariant 4. `response` is about the epoch before the last. A log has at most one empty epoch, at its end. */
-function withoutEmptyEpoch(search: Search, response: PartitionResponse | undefined): Search | LogEndFailure {
-  const { errorCode, divergingEpoch: previous, logStartOffset } = response ?? {};
+/** `response` is about the epoch before `low`. */
+function goBack(search: Search, response: PartitionResponse | undefined): Search | LogEndFailure {
+  const { errorCode, divergingEpoch: previous } = response ?? {};
   if (errorCode !== ERROR_NUMBERS.NONE || previous === undefined || previous.endOffset < 0) return failureOf(errorCode);
-  if (previous.endOffset < search.offset) return search;
-  const epoch = logStartOffset === search.offset ? NO_EPOCH : previous.epoch;
-  return { ...search, low: epoch, high: epoch };
+  const { low, lowEnd, later } = search;
+  if (previous.endOffset >= lowEnd) return { ...search, low: previous.epoch }; // invariant 4
+  return {
+    ...search,
+    low: previous.epoch,
+    lowEnd: previous.endOffset,
+    later: [...later, { offset: lowEnd, epoch: low }],
+  };
 }
 
-/** Whether the log has reached an epoch after the first, which could beat a longer log. */
-function hasLaterEpoch(search: Search | LogEndFailure): search is Search {
-  return !('reason' in search) && search.low > 0;
+function canGoBack(search: Search | LogEndFailure): search is Search {
+  return !('reason' in search) && search.low > 0 && search.lowEnd > search.startOffset;
+}
+
+function reportOf({ startOffset, offset, low, lowEnd, later }: Search): ReportedLog {
+  const epochEnds = low > NO_EPOCH && lowEnd > startOffset ? [...later, { offset: lowEnd, epoch: low }] : later;
+  return { offset, epoch: epochEnds[0]?.epoch ?? NO_EPOCH, startOffset, epochEnds };
 }
 
 function isOpen(search: Search | LogEndFailure): search is Search {

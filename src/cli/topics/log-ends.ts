@@ -4,15 +4,20 @@ import type { Admin } from '../../client/admin.ts';
 import { nameOf } from '../../client/partitions/described-partitions.ts';
 import { thisMachine } from '../../config/host-environment.ts';
 import { brokerKindOf } from '../../metadata/brokers.ts';
-import { bestCandidate, electionLoss, type LogEnd, withoutUnknownLogEnd } from '../../metadata/partitions/log-end.ts';
+import {
+  bestLeader,
+  bestRestoredLeader,
+  electionLoss,
+  type ReportedLog,
+  withoutUnknownLogEnd,
+} from '../../metadata/partitions/log-end.ts';
+import { isRestored } from '../../metadata/partitions/restored-partitions.ts';
 import type { PartitionDescription, PartitionExplanation } from '../../schema/commands/commands.ts';
 import type { CliIo } from '../cli-io.ts';
 import type { OptionsOf } from '../command.ts';
 import type { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
 
 type Options = OptionsOf<[typeof BROKER_COMMAND_CONFIG]>;
-
-type Described = Pick<PartitionDescription, 'leaderEpoch' | 'removingReplicas'>;
 
 /** Whether the command asks the brokers itself. */
 export function hasBrokerLogin(options: Options): boolean {
@@ -27,9 +32,11 @@ export async function withLogEnds(
   explained: readonly PartitionExplanation[],
 ): Promise<readonly PartitionExplanation[]> {
   const file = options.brokerCommandConfig ?? options.commandConfig;
-  const lacks = (one: PartitionExplanation, id?: number): boolean =>
-    one.replicas.some(({ brokerId, isAvailable, logEnd }) => isAvailable && !logEnd && brokerId === (id ?? brokerId));
-  if (file === undefined || !explained.some((one) => lacks(one))) return explained;
+  const lacks = ({ replicas }: PartitionExplanation): boolean => replicas.some((one) => one.isAvailable && !one.logEnd);
+  // An explanation has too little of a log to compare it, so the replicas that have reported are asked again.
+  const isWanted = (one: PartitionExplanation, id: number): boolean =>
+    lacks(one) && one.replicas.some(({ brokerId, isAvailable }) => isAvailable && brokerId === id);
+  if (file === undefined || !explained.some(lacks)) return explained;
   const [{ readKafkaClient }, { loginWith }, { requestLogEnds }] = await Promise.all([
     import('../../config/kafka/kafka-client.ts'),
     import('../../brokers/choose-login.ts'),
@@ -45,12 +52,12 @@ export async function withLogEnds(
       .flatMap(({ name: topic, topicId, partitions }) => partitions.map((one) => ({ ...one, topic, topicId })))
       .map((partition) => [nameOf(partition), partition]),
   );
-  const found = new Map<string, LogEnd>();
+  const found = new Map<string, ReportedLog>();
   const queries = await io.openBrokers();
   for (const broker of brokers) {
     if (isFailure(broker) || brokerKindOf(broker) !== 'kafka') continue;
     const { brokerId } = broker;
-    const wanted = explained.flatMap((one) => (lacks(one, brokerId) ? (described.get(nameOf(one)) ?? []) : []));
+    const wanted = explained.flatMap((one) => (isWanted(one, brokerId) ? (described.get(nameOf(one)) ?? []) : []));
     if (wanted.length === 0) continue;
     const login = (): NonNullable<ReturnType<typeof loginWith>> => {
       const chosen = loginWith(broker, credentials);
@@ -71,16 +78,21 @@ export async function withLogEnds(
 
 function completed(
   explained: PartitionExplanation,
-  partition: Described | undefined,
-  reported: (brokerId: number) => LogEnd | undefined,
+  partition: PartitionDescription | undefined,
+  reported: (brokerId: number) => ReportedLog | undefined,
 ): PartitionExplanation {
   const replicas = explained.replicas.map((replica) => {
-    const logEnd = reported(replica.brokerId);
-    return logEnd ? { ...replica, logEnd, words: withoutUnknownLogEnd(replica.words) } : replica;
+    const log = reported(replica.brokerId);
+    if (log === undefined) return replica;
+    return { ...replica, logEnd: { offset: log.offset, epoch: log.epoch }, words: withoutUnknownLogEnd(replica.words) };
   });
-  if (!explained.uncleanElection.mayLoseRecords) return { ...explained, replicas };
-  const logs = replicas.map(({ brokerId, isAvailable, logEnd = null }) => ({ brokerId, isAvailable, logEnd }));
-  const leader = bestCandidate(logs, partition?.removingReplicas ?? []);
-  const loss = leader === null ? null : electionLoss(leader, logs);
+  const { leader, mayLoseRecords } = explained.uncleanElection;
+  if (!mayLoseRecords || leader === null || partition === undefined) return { ...explained, replicas };
+  const logs = replicas.map(({ brokerId, isAvailable }) => ({
+    brokerId,
+    isAvailable,
+    logEnd: reported(brokerId) ?? null,
+  }));
+  const loss = electionLoss((isRestored(partition) ? bestRestoredLeader : bestLeader)(leader, logs), replicas);
   return { ...explained, replicas, uncleanElection: loss ?? explained.uncleanElection };
 }

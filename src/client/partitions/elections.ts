@@ -89,6 +89,5 @@ function designated({ replicas, uncleanElection }: PartitionExplanation, leader:
   if (!replica.isAvailable) return nothing(`It would fail: broker ${leader} cannot lead now. ${replica.words}`);
   if (uncleanElection.leader === null || uncleanElection.leader === leader) return uncleanElection;
   const words = `Broker ${leader} would lead. Committed records that it lacks would be lost for good, on all replicas.`;
-  const logs = replicas.map(({ brokerId, isAvailable, logEnd = null }) => ({ brokerId, isAvailable, logEnd }));
-  return electionLoss(leader, logs) ?? { leader, mayLoseRecords: true, words };
+  return electionLoss(leader, replicas) ?? { leader, mayLoseRecords: true, words };
 }

@@ -113,7 +113,8 @@ function explainReplica(
   const mark = markOf(context, brokerId);
   const marked = mark === null ? role : `${role} Its broker is ${mark}, and leads only if no other can.`;
   const words = isUnknown ? withUnknownLogEnd(marked, whyNoReport(context, partition, brokerId)) : marked;
-  return { brokerId, standing, isAvailable: away === null, words, ...(logEnd !== null && { logEnd }) };
+  const end = logEnd !== null && { logEnd: { offset: logEnd.offset, epoch: logEnd.epoch } };
+  return { brokerId, standing, isAvailable: away === null, words, ...end };
 }
 
 /** Why elections avoid the broker; null: they do not. */

@@ -6,12 +6,12 @@
  *    has reported, and that leader's log is the most complete one. If the brokers cannot be asked, the old leader
  *    returns only when no member of the old ISR has seen newer metadata.
  */
-import { bestCandidate, mostComplete, type ReplicaLog } from '../../metadata/partitions/log-end.ts';
+import { bestLeader, bestRestoredLeader, type ReplicaLog } from '../../metadata/partitions/log-end.ts';
 import { isRestored } from '../../metadata/partitions/restored-partitions.ts';
 import type { PartitionChangeRecord, PartitionRecord } from '../../metadata/records.ts';
 import { reportedLogEnds, rulesFor } from '../configs/replication-rules.ts';
 import type { ControllerContext } from '../context.ts';
-import { longestLog, returnedLeader } from './longest-log.ts';
+import { returnedLeader } from './longest-log.ts';
 import {
   buildPartitionChange,
   type Election,
@@ -38,9 +38,9 @@ export function replicaLogs(
 }
 
 /**
- * The leader of an unclean election: the most complete available replica. Without reports it is the first available
- * one; after a restore, members of the old ISR come first. If the partition waits for the longest log, it is the
- * replica that would lead at the end of that wait. null: there is none.
+ * The leader of an unclean election: Kafka's choice, unless another log is known to be better. That choice is the last
+ * leader if the partition waits for the longest log, and otherwise the first available replica. After a restore,
+ * members of the old ISR come first. null: there is none.
  */
 export function uncleanLeader(
   context: ControllerContext,
@@ -49,16 +49,18 @@ export function uncleanLeader(
   logs: readonly ReplicaLog[],
 ): number | null {
   const last = returnedLeader(context, topic, partition, logs);
-  if (last !== null) return longestLog(last, logs);
   const available = logs.filter(({ isAvailable }) => isAvailable).map(({ brokerId }) => brokerId);
-  if (!isRestored(partition)) return bestCandidate(logs, []) ?? available[0] ?? null;
+  if (!isRestored(partition)) {
+    const first = last?.brokerId ?? available[0];
+    return first === undefined ? null : bestLeader(first, logs);
+  }
   const { removingReplicas, lastKnownElr } = partition;
-  return (
-    bestCandidate(logs, removingReplicas) ??
+  // A restore lists the replicas to remove only in case the partition was moved there.
+  const first =
     lastKnownElr.find((brokerId) => available.includes(brokerId)) ??
     available.find((brokerId) => !removingReplicas.includes(brokerId)) ??
-    null
-  );
+    logs.find(({ isAvailable, logEnd }) => isAvailable && logEnd !== null && logEnd.offset > 0)?.brokerId;
+  return first === undefined ? null : bestRestoredLeader(first, logs);
 }
 
 /** The goal of an election for an offline partition. If it has a fenced leader, that one leaves. */
@@ -103,12 +105,15 @@ export function restoreVerdict(
   const missing = logs
     .filter(({ brokerId, logEnd }) => logEnd === null && !(isRemoving(brokerId) && !state.brokers.get(brokerId)))
     .map(({ brokerId }) => brokerId);
-  const best = mostComplete(logs);
-  if (missing.length > 0 || best === null) return { kind: 'wait', brokerIds: missing };
+  const reported = logs.flatMap((log) => (log.logEnd === null ? [] : { ...log, isAvailable: true }));
+  const saved = reported.find(({ brokerId }) => brokerId === lastKnownElr[0]) ?? reported[0];
+  if (missing.length > 0 || saved === undefined) return { kind: 'wait', brokerIds: missing };
   const registered = logs.filter(({ brokerId }) => state.brokers.get(brokerId) !== undefined).length;
   const hasEmpty = logs.some(({ brokerId, logEnd }) => logEnd?.offset === 0 && !isRemoving(brokerId));
   if (hasEmpty && registered < state.brokers.size) return { kind: 'maybe-moved' };
-  return best.isAvailable ? { kind: 'elect', leader: best.brokerId } : { kind: 'wait', brokerIds: [best.brokerId] };
+  const leader = bestRestoredLeader(saved.brokerId, reported);
+  const canLead = logs.some(({ brokerId, isAvailable }) => brokerId === leader && isAvailable);
+  return canLead ? { kind: 'elect', leader } : { kind: 'wait', brokerIds: [leader] };
 }
 
 /**

@@ -20,7 +20,7 @@
 
 import { must } from '../../base/assert.ts';
 import { sometimes } from '../../base/coverage.ts';
-import type { ReplicaLog } from '../../metadata/partitions/log-end.ts';
+import { bestLeader, type ReplicaLog } from '../../metadata/partitions/log-end.ts';
 import { offlineCount } from '../../metadata/partitions/offline-partitions.ts';
 import { isRestored } from '../../metadata/partitions/restored-partitions.ts';
 import { TRANSACTIONS_TOPIC } from '../../metadata/partitions/transaction-log.ts';
@@ -34,7 +34,7 @@ import type { TickOutcome } from '../outcome.ts';
 import { AcceptableReplicas } from './acceptable-replicas.ts';
 import { designateLeader, replicaLogs, restoreVerdict, uncleanLeader, undeferredElection } from './log-end-choice.ts';
 import { REFRESH_MS } from './log-end-reports.ts';
-import { awaitedLogs, longestLog, MAX_REPLICA_WAIT_MS, returnedLeader } from './longest-log.ts';
+import { awaitedLogs, MAX_REPLICA_WAIT_MS, returnedLeader } from './longest-log.ts';
 import { leaderlessOrLedBy } from './row-scan.ts';
 
 /**
@@ -243,7 +243,7 @@ export class LogEndElections {
       this.#scanAt(nowMs);
     } else {
       const awaited = awaitedLogs(decision, partition, last, logs, nowMs);
-      if (awaited.length === 0) return longestLog(last, logs);
+      if (awaited.length === 0) return bestLeader(last.brokerId, logs);
       for (const { untilMs } of awaited) this.#scanAt(untilMs);
     }
     if (topic !== TRANSACTIONS_TOPIC) this.#lastComparingScan = this.#scans;

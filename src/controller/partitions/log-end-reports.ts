@@ -10,7 +10,7 @@
 import { backoffMs } from '../../base/backoff.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
-import type { LogEnd } from '../../metadata/partitions/log-end.ts';
+import type { ReportedLog } from '../../metadata/partitions/log-end.ts';
 import type { PartitionRecord } from '../../metadata/records.ts';
 import { ByRegistration } from '../brokers/by-registration.ts';
 import { RequestsInFlight } from '../brokers/requests-in-flight.ts';
@@ -44,7 +44,7 @@ export interface LogEndFailure {
   readonly knowsNothingNewer?: true;
 }
 
-export type LogEndResult = LogEnd | LogEndFailure;
+export type LogEndResult = ReportedLog | LogEndFailure;
 
 /** What is known of one replica. */
 export interface Report {
@@ -52,7 +52,7 @@ export interface Report {
   readonly sinceMs: number;
   /** Since when Kafka's controller would have let this replica lead; null: it would not, or nothing waits for that. */
   electableSinceMs: number | null;
-  logEnd: LogEnd | null;
+  logEnd: ReportedLog | null;
   failure: LogEndFailure | null;
   failures: number;
   /** When to request it again; Infinity: it is requested, or known. */

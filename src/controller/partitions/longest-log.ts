@@ -4,15 +4,14 @@
  *
  * Invariants:
  * 1. The election happens only while the last leader is available, so never earlier than on Kafka.
- * 2. Another replica leads only if its log is known to be longer than the last leader's, and of no earlier epoch.
- *    A later epoch alone is not enough: the last leader has not copied that epoch, so none of it was committed.
+ * 2. Another replica leads only if its log is known to continue the last leader's (`surpasses` in `log-end.ts`).
  * 3. The election waits `REPLICA_WAIT_MS` for a replica. If its broker is recovering its logs, that time begins when
  *    the broker serves. It does not wait for a replica that is gone, or that this controller may not ask.
  * 4. The whole wait ends `MAX_REPLICA_WAIT_MS` after Kafka would have elected. A new active controller counts from the
  *    start.
  */
 import { isDirectoryOnline } from '../../metadata/partitions/directory-table.ts';
-import { isMoreComplete, mostComplete, type ReplicaLog } from '../../metadata/partitions/log-end.ts';
+import { type ReplicaLog, surpasses } from '../../metadata/partitions/log-end.ts';
 import type { PartitionRecord } from '../../metadata/records.ts';
 import { comparesLogs, elrEnabled } from '../configs/replication-rules.ts';
 import type { ControllerContext } from '../context.ts';
@@ -42,17 +41,6 @@ export function returnedLeader(
   return logs.find(({ brokerId, isAvailable }) => brokerId === lastLeader && isAvailable) ?? null;
 }
 
-/** The available replica that leads if the wait ends now. */
-export function longestLog(last: ReplicaLog, logs: readonly ReplicaLog[]): number {
-  return (mostComplete(logs.filter((log) => log.isAvailable && surpasses(log, last))) ?? last).brokerId;
-}
-
-/** Invariant 2. */
-function surpasses({ logEnd }: ReplicaLog, last: ReplicaLog): boolean {
-  if (logEnd === null || last.logEnd === null) return false;
-  return logEnd.offset > last.logEnd.offset && isMoreComplete(logEnd, last.logEnd);
-}
-
 /** The replicas that the election still waits for (invariants 3 and 4). */
 export function awaitedLogs(
   { state, logEnds, sessions }: ControllerContext,
@@ -71,7 +59,7 @@ export function awaitedLogs(
     const directory = partition.directories[at];
     if (broker === undefined || directory === undefined || !isDirectoryOnline(broker.logDirs, directory)) return [];
     const report = logEnds.get(partition, broker);
-    const isSettled = log.logEnd !== null && (log.isAvailable || !surpasses(log, last));
+    const isSettled = log.logEnd !== null && (log.isAvailable || !surpasses(log, last.brokerId, logs));
     if (isSettled || report?.failure?.isPermanent === true) return [];
     // A broker asks to stay fenced while it recovers its logs.
     const session = sessions.get(brokerId);

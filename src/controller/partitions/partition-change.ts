@@ -15,7 +15,7 @@
  *    makes no election unclean.
  * 10. A fenced leader stays until its own departure takes it out of the ISR (`../brokers/fenced-leaders.ts`). If the
  *    election asks for another replica that can lead, it leaves the ISR too. The next leader would wait for it.
- * 11. An unclean election never waits for log ends. It takes the most complete log that is known, or the first replica.
+ * 11. An unclean election never waits for log ends. It takes the first replica, unless a better log is known.
  * 12. Where logs are compared, no ordinary election takes a last leader that may have lost records (`longest-log.ts`).
  * 13. Without ELR, the last member of an ISR stays there after an unclean stop. Where logs are compared, the partition
  *    then becomes RECOVERING, so that the next active controller knows of that stop too.
@@ -26,7 +26,7 @@
 
 import { sometimes } from '../../base/coverage.ts';
 import type { Uuid } from '../../base/uuid.ts';
-import { type LogEnd, mostComplete } from '../../metadata/partitions/log-end.ts';
+import { bestLeader, type ReportedLog } from '../../metadata/partitions/log-end.ts';
 import { awaitedReplicas } from '../../metadata/partitions/reassignment-checks.ts';
 import { isRestored } from '../../metadata/partitions/restored-partitions.ts';
 import type { LeaderRecoveryState, PartitionChangeRecord, PartitionRecord } from '../../metadata/records.ts';
@@ -51,7 +51,7 @@ export interface ElectionRules {
   /** Whether the replica may lead; see `whyOffline`. */
   readonly isAcceptable: (brokerId: number, directory: Uuid) => boolean;
   /** Where the log of a replica ends; null or left out: that is not known. */
-  readonly logEndOf?: (partition: PartitionRecord, brokerId: number) => LogEnd | null;
+  readonly logEndOf?: (partition: PartitionRecord, brokerId: number) => ReportedLog | null;
   readonly isDemoted: (brokerId: number) => boolean;
   readonly isFenced: (brokerId: number) => boolean;
 }
@@ -206,13 +206,14 @@ function electLeader(
   const lastKnownCounts = rules.elrEnabled && candidates.length === 0 && partition.lastKnownElr.length === 1;
   if (lastKnownCounts && lastKnown !== undefined && acceptable(lastKnown)) return { leader: lastKnown, unclean: true };
 
-  const logs = (mayBeUnclean ? goal.replicas.filter(acceptable) : []).map((brokerId) => ({
+  const first = mayBeUnclean ? goal.replicas.find(acceptable) : undefined;
+  if (first === undefined) return { leader: -1, unclean: false };
+  const logs = goal.replicas.map((brokerId) => ({
     brokerId,
-    isAvailable: true,
+    isAvailable: acceptable(brokerId),
     logEnd: rules.logEndOf?.(partition, brokerId) ?? null,
   }));
-  const anyReplica = (mostComplete(logs) ?? logs[0])?.brokerId; // invariant 11
-  return anyReplica === undefined ? { leader: -1, unclean: false } : { leader: anyReplica, unclean: true };
+  return { leader: bestLeader(first, logs), unclean: true }; // invariant 11
 }
 
 /** Invariant 2: without ELR, an ISR that would become empty stays as it was. */

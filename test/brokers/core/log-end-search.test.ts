@@ -3,19 +3,21 @@ import { expect, test } from 'vitest';
 import { ERROR_NUMBERS } from '../../../src/base/error.ts';
 import {
   type LogEndQuery,
+  MAX_EARLIER_EPOCHS,
   OFFSET_OUT_OF_RANGE,
   type PartitionResponse,
   searchLogEnds,
 } from '../../../src/brokers/core/log-end-search.ts';
 import type { LogEndResult } from '../../../src/controller/partitions/log-end-reports.ts';
+import type { ReportedLog } from '../../../src/metadata/partitions/log-end.ts';
 import { named } from '../../controller/requests.ts';
+import { logFrom } from '../../fixtures/reported-logs.ts';
 
 const MAX_EPOCH = 2 ** 31 - 1;
 
 interface Replica {
   readonly leaderEpoch: number;
-  readonly offset: number;
-  readonly epoch: number;
+  readonly log: ReportedLog;
   /** It has begun the leader epoch, without a message. */
   readonly hasEmptyEpoch?: boolean;
 }
@@ -26,22 +28,27 @@ type Fault = (response: PartitionResponse, index: number, number: number) => Par
 const anyReplica: fc.Arbitrary<Replica> = fc.oneof(fc.nat(5), fc.nat(MAX_EPOCH)).chain((leaderEpoch) =>
   fc.record({
     leaderEpoch: fc.constant(leaderEpoch),
-    offset: fc.integer({ min: 1, max: Number.MAX_SAFE_INTEGER }),
+    log: fc
+      .tuple(fc.oneof(fc.nat(1), fc.nat()), fc.uniqueArray(fc.nat(leaderEpoch), { maxLength: 6 }))
+      .map(([start, epochs]) => logWith(start, epochs)),
     hasEmptyEpoch: leaderEpoch > 0 ? fc.boolean() : fc.constant(false),
-    epoch: fc.integer({ min: -1, max: leaderEpoch }),
   }),
 );
 const anyReplicas = fc.array(anyReplica, { minLength: 1, maxLength: 6 });
 
+/** Each epoch has one message. */
+function logWith(start: number, epochs: readonly number[]): ReportedLog {
+  return logFrom(start, Object.fromEntries(epochs.toSorted((a, b) => a - b).map((one, at) => [one, start + at + 1])));
+}
+
 /** As in Kafka, a log without an earlier epoch returns the one that was asked. */
 function probe(
-  { leaderEpoch, offset, epoch, hasEmptyEpoch }: Replica,
+  { leaderEpoch, log, hasEmptyEpoch }: Replica,
   asked: number,
 ): Omit<PartitionResponse, 'topic' | 'partition'> {
-  if (asked > (hasEmptyEpoch ? leaderEpoch : epoch)) return { errorCode: OFFSET_OUT_OF_RANGE };
-  if (epoch < 0) return { errorCode: 0, divergingEpoch: { epoch: asked, endOffset: offset }, logStartOffset: offset };
-  const divergingEpoch = asked < epoch ? { epoch: asked, endOffset: offset - 1 } : { epoch, endOffset: offset };
-  return { errorCode: 0, divergingEpoch, logStartOffset: 0 };
+  if (asked > (hasEmptyEpoch ? leaderEpoch : log.epoch)) return { errorCode: OFFSET_OUT_OF_RANGE };
+  const { epoch = asked, offset = log.startOffset } = log.epochEnds.find((end) => end.epoch <= asked) ?? {};
+  return { errorCode: 0, divergingEpoch: { epoch, endOffset: offset } };
 }
 
 /** Searches at a broker with these replicas of two topics, which responds in the reverse order. */
@@ -58,7 +65,8 @@ function search(
       const { topic, partition } = asked;
       const index = partitions.findIndex((one) => one.topic === topic && one.partition === partition);
       const replica = replicas[index] as Replica;
-      const found = 'epoch' in asked ? probe(replica, asked.epoch) : { errorCode: 0, offset: replica.offset };
+      const offset = query.kind === 'starts' ? replica.log.startOffset : replica.log.offset;
+      const found = 'epoch' in asked ? probe(replica, asked.epoch) : { errorCode: 0, offset };
       return fault({ topic, partition, ...found }, index, number) ?? [];
     });
   const steps = searchLogEnds(partitions);
@@ -68,17 +76,25 @@ function search(
   throw new Error('the search does not end');
 }
 
-const endOf = ({ offset, epoch }: Replica): LogEndResult => ({ offset, epoch });
+const endOf = ({ log }: Replica): LogEndResult => log;
 
-test('finds the last offset of every log, and the epoch of its last message', () => {
+test('finds the start of every log, and the end of each epoch that has messages', () => {
   fc.assert(fc.property(anyReplicas, (replicas) => void expect(search(replicas).results).toEqual(replicas.map(endOf))));
 });
 
-test('needs two queries, and one more for each bit of the highest leader epoch', () => {
+test('leaves out the earliest epochs of a log that has many', () => {
+  const epochs = Array.from({ length: 3 * MAX_EARLIER_EPOCHS }, (_, epoch) => epoch);
+  const log = logWith(0, epochs);
+  const epochEnds = log.epochEnds.slice(0, 1 + MAX_EARLIER_EPOCHS);
+  expect(search([{ leaderEpoch: 100, log }]).results).toEqual([{ ...log, epochEnds }]);
+});
+
+test('needs three queries, and one more for each bit of the highest leader epoch and each epoch of a log', () => {
   fc.assert(
     fc.property(anyReplicas, (replicas) => {
       const candidates = Math.max(...replicas.map(({ leaderEpoch }) => leaderEpoch)) + 2;
-      expect(search(replicas).queries).toBeLessThanOrEqual(2 + Math.ceil(Math.log2(candidates)));
+      const epochs = Math.max(...replicas.map(({ log }) => log.epochEnds.length));
+      expect(search(replicas).queries).toBeLessThanOrEqual(3 + epochs + Math.ceil(Math.log2(candidates)));
     }),
   );
 });
@@ -108,6 +124,6 @@ test.each([
   [{ errorCode: 78 }, "the broker responds error 78 of Kafka's protocol", false],
   [{ offset: -1 }, 'the broker left it out of its response', false],
 ])('explains the response %j', (fields, reason, isPermanent) => {
-  const { results } = search([{ leaderEpoch: 3, offset: 7, epoch: 2 }], (response) => ({ ...response, ...fields }));
+  const { results } = search([{ leaderEpoch: 3, log: logWith(6, [2]) }], (response) => ({ ...response, ...fields }));
   expect(results).toEqual([{ reason, isPermanent }]);
 });

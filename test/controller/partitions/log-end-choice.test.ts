@@ -8,6 +8,7 @@ import {
   undeferredElection,
 } from '../../../src/controller/partitions/log-end-choice.ts';
 import { awaitedLogs } from '../../../src/controller/partitions/longest-log.ts';
+import { logFrom, logTo } from '../../fixtures/reported-logs.ts';
 import {
   CRASHED,
   type Fields,
@@ -27,14 +28,17 @@ const NOTHING_NEWER = { ...NO_LOGIN, knowsNothingNewer: true } as const;
 test.each<[string, Given, Fields, LogEnds, number | null]>([
   ['the first available replica without reports', { fenced: [1] }, { ...LEADERLESS, removingReplicas: [2] }, {}, 2],
   ['the most complete replica', { fenced: [1] }, LEADERLESS, { 1: 9, 2: 5, 3: 7 }, 3],
+  ['the first available replica while its log is unknown', { fenced: [1] }, LEADERLESS, { 3: 7 }, 2],
+  ['no log with messages that the first replica has deleted', { fenced: [1] }, LEADERLESS, { 2: logFrom(5), 3: 7 }, 2],
+  ['an added replica with messages if no other is left', { fenced: [1, 2] }, WITH_EXTRA, { 3: 1 }, 3],
   ['a member of the old ISR after a restore', { fenced: [1] }, { ...RESTORED, lastKnownElr: [1, 3] }, {}, 3],
   ['a replica that was out of sync if no other is left', { fenced: [1, 2] }, RESTORED, {}, 3],
   ['no empty replica that a restore has added', { fenced: [1, 2] }, WITH_EXTRA, { 3: 0 }, null],
   ['a longer log than that of the last leader', { hasElr: true }, CRASHED, { 1: 5, 2: 6 }, 2],
   ['no longer log that is unavailable', { hasElr: true, fenced: [2] }, CRASHED, { 1: 5, 2: 6 }, 1],
   ['the last leader while its log is unknown', { hasElr: true }, CRASHED, { 2: 6 }, 1],
-  ['no later epoch with the same length', { hasElr: true }, CRASHED, { 1: 5, 2: { offset: 5, epoch: 1 } }, 1],
-  ['no longer log of an earlier epoch', { hasElr: true }, CRASHED, { 1: { offset: 5, epoch: 1 }, 2: 9 }, 1],
+  ['no later epoch with the same length', { hasElr: true }, CRASHED, { 1: 5, 2: logTo(5, 1) }, 1],
+  ['no longer log of an earlier epoch', { hasElr: true }, CRASHED, { 1: logTo(5, 1), 2: 9 }, 1],
 ])('an unclean election takes %s', (_, given, fields, ends, leader) => {
   const scene = new Scene(given, fields).report(ends);
   expect(uncleanLeader(scene.context, 't', scene.partition(), scene.logs())).toBe(leader);
@@ -54,6 +58,7 @@ test.each<[string, Given, LogEnds, RestoreVerdict]>([
   ['waits if that leader is fenced', { fenced: [1] }, { 1: NOTHING_NEWER, 2: NOTHING_NEWER }, waitFor(1, 2, 3)],
   ['waits if one of the old ISR may know more', {}, { 1: NOTHING_NEWER, 2: NO_LOGIN }, waitFor(1, 2, 3)],
   ['waits if one of the old ISR is unregistered', { unregistered: [2] }, { 1: NOTHING_NEWER }, waitFor(1, 2, 3)],
+  ['keeps its old leader if that log was emptied', { unregistered: [4] }, { 1: logFrom(5), 2: 7, 3: 0 }, elect(1)],
   ['waits for an added replica', {}, { 1: 5, 2: 7 }, waitFor(3)],
   ['does not wait for an added replica that is unregistered', { unregistered: [3] }, { 1: 5, 2: 7 }, elect(2)],
   ['waits for the most complete replica', { fenced: [2] }, { 1: 5, 2: 7, 3: 0 }, waitFor(2)],

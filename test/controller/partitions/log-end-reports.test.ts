@@ -3,6 +3,7 @@ import { must } from '../../../src/base/assert.ts';
 import { partitionAt } from '../../../src/controller/lookups.ts';
 import { LogEndReports, type LogEndRequest } from '../../../src/controller/partitions/log-end-reports.ts';
 import { createTopic } from '../../cli/world-admin.ts';
+import { logTo } from '../../fixtures/reported-logs.ts';
 import { worldOf } from '../requests.ts';
 import { NO_LOGIN, TIMED_OUT } from './scene.ts';
 
@@ -12,8 +13,8 @@ const TOPIC = must(world.state.topics.byName('t'), 'the topic was created');
 const PARTITION = partitionAt(world.state, TOPIC, TOPIC.rowOf(0));
 const BROKER = must(world.state.brokers.get(1), 'the broker has registered');
 const RESTARTED = { ...BROKER, brokerEpoch: BROKER.brokerEpoch + 1 };
-const LONG = { offset: 500, epoch: 0 };
-const SHORT = { offset: 100, epoch: 0 };
+const LONG = logTo(500);
+const SHORT = logTo(100);
 
 function onlyRequest(reports: LogEndReports): LogEndRequest {
   const requests = reports.takeRequests();

@@ -142,7 +142,7 @@ test('returns when a failed request may be repeated', () => {
 
 test.each<[Given, Fields, LogEnds, number, number]>([
   [{ fenced: [1], options: UNCLEAN }, LEADERLESS, { 2: 5, 3: 7 }, 3, 10],
-  [{ fenced: [1], options: UNCLEAN }, LEADERLESS, { 3: 7 }, 3, 3_000],
+  [{ fenced: [1], options: UNCLEAN }, LEADERLESS, { 3: 7 }, 2, 3_000],
   [{ fenced: [1] }, LEADERLESS, { 2: 5, 3: 7 }, -1, NEVER],
   [{ options: UNCLEAN }, RESTORED, { 2: 5, 3: 7 }, -1, NEVER],
   [{}, RESTORED, { 1: 5, 2: 7, 3: 5 }, 2, 10],

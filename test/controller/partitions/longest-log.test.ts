@@ -1,4 +1,5 @@
 /** Elections after all complete replicas have stopped uncleanly. */
+
 import { describe, expect, test } from 'vitest';
 import { must } from '../../../src/base/assert.ts';
 import { partitionAt } from '../../../src/controller/lookups.ts';
@@ -8,6 +9,7 @@ import { ELR_FEATURE } from '../../../src/metadata/features.ts';
 import { TRANSACTIONS_TOPIC } from '../../../src/metadata/partitions/transaction-log.ts';
 import type { PartitionRecord } from '../../../src/metadata/records.ts';
 import type { ExplainReply, PartitionExplanation } from '../../../src/schema/commands/commands.ts';
+import { logFrom, logTo } from '../../fixtures/reported-logs.ts';
 import {
   brokerEpochOf,
   changeSettings,
@@ -33,12 +35,10 @@ const REFUSED = { reason: 'connection refused', isPermanent: false };
 const DENIED = { reason: 'the login is not allowed to read this topic', isPermanent: true };
 const TOPIC = { resourceType: 'TOPIC', resourceName: 't' } as const;
 
-const end = (offset: number, epoch = 0): LogEndResult => ({ offset, epoch });
-
 /** Broker 3 is the last leader, and has the shortest log. */
 class Cluster {
   readonly world: World = activeWorld({ requestsLogEnds: true, brokerSessionTimeoutMs: SESSION_MS });
-  readonly logEnds: Record<number, LogEndResult> = { 1: end(100), 2: end(80), 3: end(50) };
+  readonly logEnds: Record<number, LogEndResult> = { 1: logTo(100), 2: logTo(80), 3: logTo(50) };
   readonly running = new Map<number, 'recovering' | 'serving'>();
 
   constructor(elrLevel: number) {
@@ -132,11 +132,15 @@ describe.each([0, 1])('after a loss of power, with eligible leader replicas at l
   );
 
   test.each([
-    ['keeps the partition if the logs are equal', { 1: end(50), 2: end(50) }, 3],
-    ['beats longer logs of an earlier epoch', { 3: end(50, 1) }, 3],
-    ['beats a shorter log of an epoch that it has never copied', { 1: end(40, 1), 2: end(40) }, 3],
-    ['loses to the later epoch of two longer logs', { 2: end(80, 1) }, 2],
-    ['loses if its log is empty', { 3: end(0, -1) }, 1],
+    ['keeps the partition if the logs are equal', { 1: logTo(50), 2: logTo(50) }, 3],
+    ['beats longer logs of an earlier epoch', { 3: logTo(50, 1) }, 3],
+    ['beats a shorter log of an epoch that it has never copied', { 1: logTo(40, 1), 2: logTo(40) }, 3],
+    ['loses to the later epoch of two longer logs', { 2: logFrom(0, { 0: 60, 1: 80 }) }, 2],
+    ['loses if its log is empty', { 3: logTo(0) }, 1],
+    ['keeps the partition if it has deleted all its messages', { 3: logFrom(50) }, 3],
+    ['keeps the partition if it has deleted messages that the others have', { 3: logFrom(10, { 0: 50 }) }, 3],
+    ['beats longer logs that were emptied', { 1: logFrom(100), 2: logFrom(80), 3: logTo(50, 2) }, 3],
+    ['beats a longer log that has replaced its messages', { 1: logFrom(0, { 0: 40, 1: 100 }), 2: logTo(40) }, 3],
     ['leads at once if the controller may not ask it', { 1: REFUSED, 3: DENIED }, 3],
     ['is compared at once with the replicas that the controller may ask', { 1: DENIED }, 2],
   ])('the last leader %s', (_, logEnds, leader) => {
@@ -273,6 +277,6 @@ test('a reassignment that replaces another keeps a new replica that has led last
   world.run(newIsr(world, 1, 'moved', 0, { isr: [1, 3].map((brokerId) => ({ brokerId, brokerEpoch: -1 })) }));
   cluster.losePower().start(1, 2).register(3);
   reassign([1, 2]);
-  cluster.logEnds[3] = end(200);
+  cluster.logEnds[3] = logTo(200);
   expect(cluster.serve(3).pass().leader('moved')).toBe(3);
 });

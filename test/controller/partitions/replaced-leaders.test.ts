@@ -1,4 +1,5 @@
 /** Partitions whose leader is fenced or silent: what operators see, and the elections that replace that leader. */
+
 import { describe, expect, test } from 'vitest';
 import { must } from '../../../src/base/assert.ts';
 import { LOSSLESS_TOPICS } from '../../../src/base/lossless-topics.ts';
@@ -12,6 +13,7 @@ import type { PlannedMove } from '../../../src/metadata/moves/move-records.ts';
 import type { PartitionRecord } from '../../../src/metadata/records.ts';
 import type { ExplainReply, PartitionExplanation } from '../../../src/schema/commands/commands.ts';
 import { countRows, noCounts } from '../../../src/server/metrics/row-counts.ts';
+import { logTo } from '../../fixtures/reported-logs.ts';
 import { brokerEpochOf, heartbeat, kafkaFeatures, named, newIsr, registration, topic } from '../requests.ts';
 import { activeWorld } from '../world.ts';
 
@@ -86,7 +88,7 @@ class Cluster {
       for (const { request } of world.take('requestLogEnds')) {
         this.requests++;
         const offset = must(this.ends.get(request.broker.brokerId), 'the leader was asked');
-        world.controller.noteLogEnds(request, [{ offset, epoch: 0 }], world.nowMs);
+        world.controller.noteLogEnds(request, [logTo(offset)], world.nowMs);
       }
     }
   }

@@ -2,6 +2,7 @@
  * Brokers and partitions in a state that a test describes, with the context that deciding functions take. A `World`
  * would need many commands to get there, and its periodic work would not let such a state last.
  */
+
 import { must } from '../../../src/base/assert.ts';
 import { SeededRandom } from '../../../src/base/random.ts';
 import { BrokerClients } from '../../../src/controller/brokers/broker-clients.ts';
@@ -33,6 +34,7 @@ import {
 import type { Topic } from '../../../src/metadata/topics.ts';
 import type { Sickness } from '../../../src/schema/commands/commands.ts';
 import { partitionRecord, registerRecord } from '../../fixtures/records.ts';
+import { logTo } from '../../fixtures/reported-logs.ts';
 import { kafkaFeatures, named } from '../requests.ts';
 
 export type Fields = Partial<PartitionRecord>;
@@ -190,7 +192,7 @@ export class Scene {
     const { logEnds } = this.#context;
     return logEnds.takeRequests().map((request) => {
       const end = ends[request.broker.brokerId];
-      const result = typeof end === 'number' ? { offset: end, epoch: 0 } : end;
+      const result = typeof end === 'number' ? logTo(end) : end;
       if (result !== undefined)
         logEnds.complete(
           request,

@@ -1,4 +1,5 @@
 /** Every query and the probe at real brokers, with TLS and each kind of login. */
+
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { must } from '../../../src/base/assert.ts';
@@ -10,6 +11,7 @@ import { type Address, parseAddress } from '../../../src/config/address.ts';
 import { KAFKA_VERSION, kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import { freePorts } from '../../e2e/cluster.ts';
 import { TIMEOUT_MS, until } from '../../e2e/until.ts';
+import { logTo } from '../../fixtures/reported-logs.ts';
 import { TestCertificates } from '../../net/tls/test-certificates.ts';
 import { createTopic, newProducer, send, withClient } from './kafka-client.ts';
 import { KafkaProcesses } from './kafka-processes.ts';
@@ -75,7 +77,7 @@ describe.skipIf(kafkaProblem() !== null).each([KAFKA_VERSION, '3.9.2'])('a broke
     const hosted = await queries.ask(login, 'hostedReplicas', null);
     expect(hosted).toEqual([{ ...place, topicId: expect.any(String) }]);
     const requested = { ...place, topicId: must(hosted[0]?.topicId, 'the topic has an id') };
-    expect(await queries.ask(login, 'logEnds', [{ ...requested, leaderEpoch: 0 }])).toEqual([{ offset: 2, epoch: 0 }]);
+    expect(await queries.ask(login, 'logEnds', [{ ...requested, leaderEpoch: 0 }])).toEqual([logTo(2)]);
     expect(await queries.ask(login, 'logEnds', [{ ...requested, leaderEpoch: 1 }])).toEqual([
       { reason: 'the broker has not loaded this metadata yet', isPermanent: false },
     ]);

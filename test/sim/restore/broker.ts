@@ -7,8 +7,9 @@ import {
   type PartitionResponse,
 } from '../../../src/brokers/core/log-end-search.ts';
 import type { HostedReplica } from '../../../src/brokers/core/restore-guard.ts';
-import type { LogEnd } from '../../../src/metadata/partitions/log-end.ts';
+import type { ReportedLog } from '../../../src/metadata/partitions/log-end.ts';
 import type { PartitionRecord } from '../../../src/metadata/records.ts';
+import { logFrom } from '../../fixtures/reported-logs.ts';
 
 export type Partition = Pick<
   PartitionRecord,
@@ -36,7 +37,9 @@ export class Broker {
   /** Those of them that it has deleted. */
   readonly deletedReplicas: HostedReplica[] = [];
   #partitions: readonly Partition[] = [];
+  /** By partition and offset. The entries before the start of a log stay, but the broker does not show them. */
   readonly #logs = new Map<number, Entry[]>();
+  readonly #starts = new Map<number, number>();
   /** By partition: an epoch that it has begun as the leader, and that has no messages. */
   readonly #emptyEpochs = new Map<number, number>();
 
@@ -62,7 +65,12 @@ export class Broker {
   applyMetadata(partitions: readonly Partition[]): void {
     this.#partitions = partitions;
     for (const partition of this.#logs.keys())
-      if (partitions[partition]?.replicas.includes(this.id) !== true) this.#logs.delete(partition);
+      if (partitions[partition]?.replicas.includes(this.id) !== true) this.dropLog(partition);
+  }
+
+  dropLog(partition: number): void {
+    this.#logs.delete(partition);
+    this.#starts.delete(partition);
   }
 
   /** Metadata lacks the other topics. A running broker deletes their logs; one that starts only sets them aside. */
@@ -93,9 +101,26 @@ export class Broker {
     return this.#logs.get(partition) ?? [];
   }
 
-  logEnd(partition: number): LogEnd {
-    const log = this.log(partition);
-    return { offset: log.length, epoch: log.at(-1)?.epoch ?? -1 };
+  startOf(partition: number): number {
+    return this.#starts.get(partition) ?? 0;
+  }
+
+  /** Forward by retention or DeleteRecords, or back if a crash has lost the checkpoint. */
+  moveStart(partition: number, startOffset: number): void {
+    this.#starts.set(partition, startOffset);
+  }
+
+  /** The messages that are not deleted. */
+  messages(partition: number): readonly number[] {
+    return this.log(partition)
+      .slice(this.startOf(partition))
+      .map(({ message }) => message);
+  }
+
+  logEnd(partition: number): ReportedLog {
+    const start = this.startOf(partition);
+    const ends = this.log(partition).map(({ epoch }, at) => [epoch, at + 1]);
+    return logFrom(start, Object.fromEntries(ends.slice(start)));
   }
 
   /** As in Kafka, it responds only about its own replicas, in the leader epoch of its metadata. */
@@ -105,13 +130,16 @@ export class Broker {
       const known = this.#partitions[partition];
       if (known?.leaderEpoch !== asked.leaderEpoch || !known.replicas.includes(this.id))
         return { topic, partition, errorCode: ERROR_NUMBERS.UNKNOWN_LEADER_EPOCH };
-      const log = this.log(partition);
-      if (!('epoch' in asked)) return { topic, partition, errorCode: ERROR_NUMBERS.NONE, offset: log.length };
-      const reached = Math.max(this.logEnd(partition).epoch, this.#emptyEpochs.get(partition) ?? -1);
+      const log = this.logEnd(partition);
+      const found = { topic, partition, errorCode: ERROR_NUMBERS.NONE };
+      if (!('epoch' in asked)) return { ...found, offset: query.kind === 'starts' ? log.startOffset : log.offset };
+      const reached = Math.max(log.epoch, this.#emptyEpochs.get(partition) ?? -1);
       if (reached < asked.epoch) return { topic, partition, errorCode: OFFSET_OUT_OF_RANGE };
-      const upToAsked = log.filter((entry) => entry.epoch <= asked.epoch);
-      const divergingEpoch = { epoch: upToAsked.at(-1)?.epoch ?? asked.epoch, endOffset: upToAsked.length };
-      return { topic, partition, errorCode: ERROR_NUMBERS.NONE, divergingEpoch, logStartOffset: 0 };
+      const end = log.epochEnds.find((each) => each.epoch <= asked.epoch);
+      return {
+        ...found,
+        divergingEpoch: { epoch: end?.epoch ?? asked.epoch, endOffset: end?.offset ?? log.startOffset },
+      };
     });
   }
 
@@ -121,7 +149,7 @@ export class Broker {
 
   /** Drops the end of a log, by default its newer half, as a crash does with what was not flushed. */
   loseTail(partition: number, keptMessages: number = Math.floor(this.log(partition).length / 2)): void {
-    this.#logs.set(partition, this.log(partition).slice(0, keptMessages));
+    this.#logs.set(partition, this.log(partition).slice(0, Math.max(keptMessages, this.startOf(partition))));
   }
 
   /** The length of the prefix that both logs share. As in Kafka, only epochs are compared. */
@@ -131,11 +159,13 @@ export class Broker {
     return diverging < 0 ? own.length : diverging;
   }
 
-  /** Truncates the log where it diverges from the leader's, and copies up to `maxMessages`. */
+  /** Truncates the log where it diverges from the leader's, copies up to `maxMessages`, and learns the start. */
   fetch(leader: Broker, partition: number, maxMessages: number): void {
     this.#emptyEpochs.delete(partition);
     const from = this.matchedOffset(leader, partition);
-    const fetched = leader.log(partition).slice(from, from + maxMessages);
+    const leaderStart = leader.startOf(partition);
+    const fetched = leader.log(partition).slice(from, Math.max(from, leaderStart) + maxMessages);
+    this.moveStart(partition, Math.max(Math.min(this.startOf(partition), from), leaderStart));
     this.#logs.set(partition, [...this.log(partition).slice(0, from), ...fetched]);
   }
 }

@@ -3,9 +3,11 @@
  * seeds after a restore. A coordinator that gets its log sends the markers that are due, and Kafka 4.3 drops a marker
  * for a partition without a leader.
  */
+
 import { SeededRandom } from '../../../src/base/random.ts';
 import type { LogEndRequest, LogEndResult } from '../../../src/controller/partitions/log-end-reports.ts';
 import { topic } from '../../controller/requests.ts';
+import { logTo } from '../../fixtures/reported-logs.ts';
 import { allPartitions, Violation } from '../oracles/oracle.ts';
 import { between, shuffled } from '../world/random-streams.ts';
 import type { Broker } from './broker.ts';
@@ -33,7 +35,7 @@ class ControllerOfEqualLogs extends SingleController {
       if (broker === undefined) return TIMEOUT;
       const row = this.state.topics.byId(topicId)?.rowOf(partition) ?? -1;
       const isAdded = this.state.partitions.removingOf(row).includes(broker.id);
-      return isAdded ? { offset: 0, epoch: -1 } : { offset: 100, epoch: 0 };
+      return isAdded ? logTo(0) : logTo(100);
     });
   }
 }

@@ -1,7 +1,8 @@
 /** The production controller without a quorum and without disks: what it decides is committed at once. */
 import { deepStrictEqual } from 'node:assert';
+import { must } from '../../../src/base/assert.ts';
 import { offset } from '../../../src/base/ids.ts';
-import { searchLogEnds } from '../../../src/brokers/core/log-end-search.ts';
+import { MAX_EARLIER_EPOCHS, searchLogEnds } from '../../../src/brokers/core/log-end-search.ts';
 import { partitionAt } from '../../../src/controller/lookups.ts';
 import type { LogEndFailure, LogEndRequest, LogEndResult } from '../../../src/controller/partitions/log-end-reports.ts';
 import { MetadataState } from '../../../src/metadata/metadata-state.ts';
@@ -84,8 +85,11 @@ export class SingleController implements Controllers {
     while (!step.done) step = search.next(broker.respond(step.value));
     const results = step.value;
     for (const [index, { partition }] of partitions.entries()) {
-      const result = results[index] ?? {};
-      if (!('reason' in result)) deepStrictEqual(result, broker.logEnd(partition));
+      const result = must(results[index], 'each partition has a result');
+      if ('reason' in result) continue;
+      const log = broker.logEnd(partition);
+      const found = Math.max(MAX_EARLIER_EPOCHS, result.epochEnds.length);
+      deepStrictEqual(result, { ...log, epochEnds: log.epochEnds.slice(0, found) });
     }
     return results;
   }

@@ -1,5 +1,7 @@
 /** A controller's requests to the brokers for the ends of their logs. The size of disks is not modelled. */
+
 import type { ReplicaLogs } from '../../../src/engine/driver/ports.ts';
+import { logTo } from '../../fixtures/reported-logs.ts';
 import type { SimProcess } from '../world/process.ts';
 import type { SicknessWorld } from './sickness-world.ts';
 
@@ -15,9 +17,7 @@ export function simulatedReplicaLogs(world: SicknessWorld, process: SimProcess):
     requestLogEnds({ broker: { brokerId }, partitions }, done) {
       const responds = brokers.get(brokerId)?.canAppend === true && truth.reachesPort(process.nodeId, brokerId);
       const results = partitions.map(({ topic, partition }) =>
-        responds
-          ? { offset: messages.endOf(brokerId, `${topic}-${partition}`), epoch: 0 }
-          : { reason: 'timeout', isPermanent: false },
+        responds ? logTo(messages.endOf(brokerId, `${topic}-${partition}`)) : { reason: 'timeout', isPermanent: false },
       );
       later(responds ? RESPONSE_MS : TIMEOUT_MS, () => done(results));
     },
