@@ -90,6 +90,7 @@ export type {
 } from './metadata/security/security-records.ts';
 export type { RoleName } from './raft/events.ts';
 export type { LostRecords } from './raft/identity/lost-records.ts';
+export type { OtherHistory } from './raft/identity/other-history.ts';
 export type { VoterChange } from './raft/membership/voter-changes.ts';
 export type { Endpoint, ReplicaKey, VersionRange, Voter } from './raft/membership/voters.ts';
 export type { AuditEffects, AuditEntry, AuditFilter, AuditLogDescription, ValueChange } from './schema/audit.ts';

@@ -194,7 +194,12 @@ export const LOG_EVENTS = {
     'A stream from another controller was rejected. Logged once for each address and error code, and at most ten times a second.',
   'record-not-applicable':
     'Records could not be applied or encoded because of a bug. They were discarded, and this controller gave up leadership.',
-  'records-lost': 'A leader lacks committed records. This controller is held back until an operator acts.',
+  'records-lost':
+    'A leader lacks records that this controller has committed. This controller is held back until an operator acts.',
+  'hold-ended':
+    'Release 0.7.0 had held this controller back for the position of a broker. It takes part in the quorum again.',
+  'broker-history-differs':
+    'A broker has metadata that the controllers lack, so it gets no records. The quorum goes on.',
   'restart-check-failed': 'The node was asked whether it could start again, and could not. It keeps running.',
   'restart-job-changed':
     'A rolling restart has begun, gone on or ended: its state, the nodes whose turn it is, and why it has failed.',

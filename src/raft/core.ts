@@ -45,13 +45,6 @@ const IS_ANOTHER: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   'INCONSISTENT_CLUSTER_ID',
 ]);
 
-/** A loss on which a leader acts when `round` is confirmed in `epoch`. Without a round, it is proven already. */
-interface SuspectedLoss {
-  readonly lost: LostRecords;
-  readonly epoch: Epoch;
-  readonly round: number | null;
-}
-
 export class Core {
   readonly options: RaftOptions;
   readonly random: Random;
@@ -78,7 +71,6 @@ export class Core {
   reportedHighWatermark: Offset = ZERO_OFFSET;
   /** Why this node is held back; null: it takes part in the quorum. */
   lostRecords: LostRecords | null;
-  suspectedLoss: SuspectedLoss | null = null;
   /** When a leader last served a fetch from the end of this node's log. A flush that is pending began then. */
   fetchedMs: number = Number.NEGATIVE_INFINITY;
   /** What other voters said about their logs while this node's log was empty. */

@@ -6,6 +6,7 @@
 import type { Epoch, NodeId, Offset, OffsetAndEpoch } from '../base/ids.ts';
 import type { Uuid } from '../base/uuid.ts';
 import type { LostRecords } from './identity/lost-records.ts';
+import type { OtherHistory } from './identity/other-history.ts';
 import type { Endpoint, ReplicaKey } from './membership/voters.ts';
 import type { RaftRequest, RaftResponse, RequestHead, StoredBatch } from './messages.ts';
 import type { ControlRecord } from './records.ts';
@@ -158,6 +159,8 @@ export type RaftEffect =
   | { readonly kind: 'anotherProcess'; readonly leaderId: NodeId; readonly refusedForMs: number }
   /** This node no longer takes part in the quorum. To be logged, and stored for its next start. */
   | { readonly kind: 'heldBack'; readonly lost: LostRecords }
+  /** A broker is refused, and was not reported until now. */
+  | { readonly kind: 'otherHistory'; readonly history: OtherHistory }
   /** A replica has restarted with less than it had acknowledged. To be logged. */
   | {
       readonly kind: 'logShrank';

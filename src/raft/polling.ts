@@ -13,7 +13,6 @@ import {
 } from './elections/election.ts';
 import { maybeResignForIsolated } from './elections/isolated-replicas.ts';
 import { deadlineOfResigned, pollResigned, pollStop } from './handover.ts';
-import { pollSuspectedLoss } from './identity/witnesses.ts';
 import { deadlineOfLeader, pollLeader } from './leadership.ts';
 import { respondToReadOffsets } from './reads/read-offsets.ts';
 import { respondToParked } from './replication/fetch-serving.ts';
@@ -25,7 +24,6 @@ import type { Role } from './roles.ts';
 const MAX_CHANGES = 16;
 
 export function poll(core: Core): void {
-  pollSuspectedLoss(core);
   for (let changes = 0; ; changes++) {
     pollStop(core);
     if (core.stop === 'done' || core.lostRecords !== null) return;

@@ -17,11 +17,12 @@ import { onStatePersisted, onVoteFailed, onVoteResponse, onVoteTimeout } from '.
 import { handleVote } from './elections/voting.ts';
 import type { BatchDraft, RaftEffect, RaftEvent, ReplyTo } from './events.ts';
 import { beginStop, onEndQuorumEpochFailed, onEndQuorumEpochResponse, resign } from './handover.ts';
+import { type BrokerClaim, hasLost, OtherHistories, type PositionVerdict } from './identity/broker-positions.ts';
 import { handleLateResponse, isPlausibleEpoch, rejectIfImplausible, validateResponse } from './identity/claims.ts';
 import { noteLogOf } from './identity/first-leader.ts';
 import { holdBackFrom } from './identity/forgetting.ts';
 import type { LostRecords } from './identity/lost-records.ts';
-import { admitWitness, hasLost, type Witness, type WitnessVerdict } from './identity/witnesses.ts';
+import type { OtherHistory } from './identity/other-history.ts';
 import { type AppendResult, advanceHighWatermark, append, beginRead } from './leadership.ts';
 import type { RestoredLog } from './log-view.ts';
 import { noteVoterReached } from './membership/voter-addresses.ts';
@@ -67,6 +68,7 @@ export type { PlacedControlRecord } from './membership/voter-history.ts';
 /** Consensus at one replica. */
 export class Raft {
   readonly #core: Core;
+  readonly #otherHistories = new OtherHistories();
 
   /** `nowMs` is monotonic time, here and everywhere. There may already be effects to take. */
   constructor(options: RaftOptions, restored: RestoredLog, random: Random, nowMs: number) {
@@ -122,9 +124,14 @@ export class Raft {
     return this.#core.lostRecords === null && askReadOffset(this.#core);
   }
 
-  /** Compares the position of a broker with the log. A leader that has lost it is held back. */
-  admitWitness(witness: Witness): WitnessVerdict {
-    return admitWitness(this.#core, witness);
+  /** Compares the position of a broker with the log. There may be effects to take, unless it is admitted. */
+  checkPosition(claim: BrokerClaim, nowMs: number): PositionVerdict {
+    return this.#otherHistories.check(this.#core, claim, nowMs);
+  }
+
+  /** The brokers that this node refuses, and that keep asking. */
+  otherHistories(nowMs: number): OtherHistory[] {
+    return this.#otherHistories.reported(nowMs);
   }
 
   /** Whether this node leads, and can rule out that the position belongs to its history. */

@@ -6,6 +6,7 @@ import type { BoundUse } from '../base/limiter.ts';
 import type { Uuid } from '../base/uuid.ts';
 import type { RoleName } from '../raft/events.ts';
 import { type LostRecords, WITNESSES } from '../raft/identity/lost-records.ts';
+import type { OtherHistory } from '../raft/identity/other-history.ts';
 import type { Endpoint } from '../raft/membership/voters.ts';
 import type { Command, Replies } from './commands/commands.ts';
 import {
@@ -118,6 +119,8 @@ export interface ControllerDescription extends NodeStatus {
   readonly flushP99Ms: number | null;
   /** After a restore: the brokers that came to this process with newer metadata than the restored one. */
   readonly brokersWithNewerMetadata: readonly number[];
+  /** The brokers that it refuses because their metadata has another history. Left out if none has asked for 15 s. */
+  readonly otherHistories?: readonly OtherHistory[];
   /** Why its last scheduled backup has failed. Left out if that has succeeded, or if it saves none. */
   readonly backupProblem?: string;
   /** Why the Kafka broker that this node runs does not serve. Left out if it serves, or if the node runs none. */
@@ -137,6 +140,13 @@ export const lostRecords = message<LostRecords>({
   startOffset: [4, uint64],
   endOffset: [5, uint64],
   epoch: [6, uint64],
+});
+
+const otherHistory = message<OtherHistory>({
+  brokerId: [1, nodeId],
+  brokerKind: [2, stringEnum<OtherHistory['brokerKind']>(['kafka', 'native'])],
+  endOffset: [3, uint64],
+  epoch: [4, uint64],
 });
 
 export const controllerDescription = message<ControllerDescription>({
@@ -166,6 +176,7 @@ export const controllerDescription = message<ControllerDescription>({
   peerProblem: [30, absentAs(undefined, string)],
   lostRecords: [40, absentAs(undefined, lostRecords)],
   missingFiles: [41, absentAs(undefined, wrappedList(string))],
+  otherHistories: [42, absentAs(undefined, wrappedList(otherHistory))],
 });
 
 /** A change of role, epoch or known leader on a node. */

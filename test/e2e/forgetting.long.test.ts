@@ -107,7 +107,7 @@ test('a voter keeps the change that a new leader has forgotten, until it is repa
   await awaitHealthy(config);
 });
 
-test('a native broker shows that the only controller was set back, which stays held back after a restart', async () => {
+test('a native broker shows that the only controller was set back, which goes on leading', async () => {
   const { running, admin } = await startCluster({ controllers: 1 });
   const { config, bootstrap, clusterId } = running;
   const listeners = [{ name: 'PLAINTEXT', host: '127.0.0.1', port: 9, securityProtocol: 'PLAINTEXT' }] as const;
@@ -134,10 +134,9 @@ test('a native broker shows that the only controller was set back, which stays h
   await setBack();
   running.start(1);
 
-  const message = await awaitProblem(config, 'records-lost', 'that broker 101 has');
-  await running.kill(1, 'SIGTERM');
-  running.start(1);
-  await awaitProblem(config, 'records-lost', message);
+  const message = await awaitProblem(config, 'broker-history-differs', 'broker 101 has metadata');
+  await setQuota(running, 'later');
+  expect(broker.metadata?.topic('lost')?.partitionCount).toBe(500);
   await running.kill(1, 'SIGTERM');
   await runAdvised(message, 'quorum recover', { FILE: fileOf(running, 1) });
   running.start(1);

@@ -63,8 +63,8 @@ export class Script {
         world.crash(node().id);
         node().disk = { ...node().disk, ...this.#snapshots.get(node().id) };
         return;
-      case 'witness':
-        this.#witness(node(), Number(words[1]), Number(words[2]));
+      case 'broker':
+        this.#broker(node(), Number(words[1]), Number(words[2]));
         return;
       case 'move':
         this.#move(words);
@@ -170,9 +170,9 @@ export class Script {
     if (!words.includes('stopped')) for (const id of this.#world.nodes.keys()) this.#world.start(id);
   }
 
-  #witness(node: TestNode, end: number, lastEpoch: number): void {
+  #broker(node: TestNode, end: number, lastEpoch: number): void {
     const position = { offset: offset(end), epoch: epoch(lastEpoch) };
-    const verdict = node.up.admitWitness({ witness: 'kafka-broker', witnessId: 101, position, isUnserved: false });
+    const verdict = node.up.checkPosition({ brokerId: 101, brokerKind: 'kafka', position, isUnserved: false }, 0);
     this.#lines.push(`${node.id} sees a broker at ${end}@${lastEpoch}: ${verdict}`);
     this.#world.step(node, { kind: 'tick' });
   }
@@ -321,6 +321,8 @@ function effectText(effect: RaftEffect): string | null {
       return `says: ${effect.why.replaceAll(/[\w-]{22}/g, '<uuid>')}`;
     case 'anotherProcess':
       return `is told by ${effect.leaderId} for ${Math.round(effect.refusedForMs)} ms that another process is served in its name`;
+    case 'otherHistory':
+      return `reports broker ${effect.history.brokerId}`;
     case 'heldBack':
       return 'is held back';
     case 'logShrank':

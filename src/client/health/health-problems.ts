@@ -19,6 +19,10 @@ export const HEALTH_PROBLEMS = {
     what: 'A leader was elected without committed records, so a controller is held back.',
     see: 'lost-records.md#a-controller-is-held-back',
   },
+  'broker-history-differs': {
+    what: 'A broker has metadata that the controllers lack, so it gets no records.',
+    see: 'lost-records.md#a-broker-has-another-history',
+  },
   'no-leader': { what: 'No controller leads.', see: 'runbooks.md#quoratenoleader' },
   'several-leaders': { what: 'More than one controller leads.', see: 'runbooks.md#quorateactivecontrollers' },
   'plugin-failing': { what: "A controller's Java plug-in fails.", see: 'runbooks.md#quoratepluginfailing' },

@@ -23,7 +23,7 @@ import { stateAlarmText } from '../../schema/state-alarm.ts';
 import { records, seconds } from './amounts.ts';
 import { differingClusterIds } from './cluster-ids.ts';
 import { adviceWithoutLeader, directoryProblem, PEER_ADVICE, severalLeaders } from './directory-problem.ts';
-import { lostRecordsMessages, missingFilesMessages } from './disks/forgotten.ts';
+import { lostRecordsMessages, missingFilesMessages, otherHistoryMessages } from './disks/forgotten.ts';
 import { TOO_EARLY, undoEarlyAdoption } from './early-adoption.ts';
 import { type HealthProblemCode, rankOf } from './health-problems.ts';
 import { type CausedBy, KnownCauses } from './known-causes.ts';
@@ -131,6 +131,7 @@ function lossProblems({ controllers, proposal }: HealthFindings): HealthProblem[
   const canCommit = proposal !== null && !('failed' in proposal);
   return [
     ...lostRecordsMessages(statuses, canCommit).map((message) => ({ code: 'records-lost' as const, message })),
+    ...otherHistoryMessages(statuses).map((message) => ({ code: 'broker-history-differs' as const, message })),
     ...missingFilesMessages(statuses).map((message) => ({ code: 'files-missing' as const, message })),
   ];
 }

@@ -1,8 +1,8 @@
 /** Commands that wait to be executed, limited in number, each with a deadline. */
 
+import { Queue } from '../../base/collections/queue.ts';
 import { sometimes } from '../../base/coverage.ts';
 import { failure } from '../../base/error.ts';
-import { Queue } from '../../base/queue.ts';
 import type { Client } from '../../controller/access/client.ts';
 import type { Command } from '../../schema/commands/commands.ts';
 import type { LeaderAddress } from '../../schema/descriptions.ts';

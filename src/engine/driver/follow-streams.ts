@@ -55,13 +55,13 @@ interface Stream {
 export class FollowStreams {
   readonly #context: Dependencies;
   readonly #snapshots: Snapshots;
-  readonly #losses: Pick<LossGuard, 'admitNativeBroker'>;
+  readonly #losses: Pick<LossGuard, 'checkNativeBroker'>;
   readonly #messageBytes: number;
   readonly #limiter: Limiter;
   readonly #streams = new Set<Stream>();
   #stableOffset: Offset | null = null;
 
-  constructor(context: Dependencies, snapshots: Snapshots, losses: Pick<LossGuard, 'admitNativeBroker'>) {
+  constructor(context: Dependencies, snapshots: Snapshots, losses: Pick<LossGuard, 'checkNativeBroker'>) {
     const { followMessageBytes = FOLLOW_MESSAGE_BYTES, maxFollowStreams } = context.options.limits;
     this.#context = context;
     this.#snapshots = snapshots;
@@ -206,7 +206,11 @@ export class FollowStreams {
   #begin(stream: Stream, stable: Offset): Offset | null {
     const { log } = this.#context;
     const { claimed, brokerId } = stream;
-    if (claimed !== null && brokerId !== null && !this.#losses.admitNativeBroker(brokerId, claimed)) return null;
+    if (claimed !== null && brokerId !== null) {
+      const verdict = this.#losses.checkNativeBroker(brokerId, claimed);
+      if (verdict === 'refused') this.#fail(stream, otherHistory(claimed));
+      if (verdict !== 'admitted') return null;
+    }
     if (claimed !== null && claimed.offset > stable && this.#context.raft.hasLost(claimed)) {
       this.#fail(stream, notInLog(claimed));
       return null;
@@ -301,6 +305,12 @@ export class FollowStreams {
     this.#streams.delete(stream);
     stream.sink.failed(why);
   }
+}
+
+/** After POSITION_OUT_OF_RANGE, a broker would load this history, and delete the partitions that it lacks. */
+function otherHistory({ offset: endOffset, epoch }: OffsetAndEpoch): Failure {
+  const what = `this broker has metadata that the controllers lack (up to offset ${endOffset}, epoch ${epoch})`;
+  return failure('STORAGE_STATE', `${what}, so it gets no records: run quorate cluster health`);
 }
 
 function notInLog(position: OffsetAndEpoch): Failure {

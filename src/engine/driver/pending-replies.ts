@@ -8,10 +8,10 @@
  */
 
 import { assert } from '../../base/assert.ts';
+import { Queue } from '../../base/collections/queue.ts';
 import { sometimes } from '../../base/coverage.ts';
 import { type Failure, failure } from '../../base/error.ts';
 import type { Offset } from '../../base/ids.ts';
-import { Queue } from '../../base/queue.ts';
 import type { CommandResult, LeaderAddress } from '../../schema/descriptions.ts';
 
 /** A way to answer a command. */

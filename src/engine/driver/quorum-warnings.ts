@@ -1,15 +1,18 @@
 /**
- * Logs controllers whose messages are refused, and why a quorum makes no progress: each problem once, and at most
- * MAX_LOGGED of them.
+ * Logs nodes whose requests are refused, and why a quorum makes no progress: each problem once, and at most
+ * MAX_LOGGED of them. Refused nodes get only a few lines, however many ids they use.
  */
 
 import { assertNever } from '../../base/assert.ts';
 import type { Log } from '../../base/log.ts';
+import { LogRate } from '../../base/log-rate.ts';
 import { ONE_CLUSTER_ID } from '../../base/text/cluster-ids.ts';
 import type { RaftEffect } from '../../raft/events.ts';
 
 /** Number of different problems that are logged. */
 const MAX_LOGGED = 1000;
+const REFUSAL_LINES = 5;
+const REFUSAL_PERIOD_MS = 600_000;
 /** Minimum time between two lines about smaller fetches with the same cause. */
 const FETCH_SIZE_LOG_INTERVAL_MS = 60_000;
 
@@ -20,12 +23,14 @@ const FETCH_SIZE_CAUSES = {
 
 type Warning = Extract<
   RaftEffect,
-  { kind: 'refusedReplica' | 'fetchSizeReduced' | 'timeoutsChanged' | 'standstill' | 'logShrank' }
+  { kind: 'refusedReplica' | 'fetchSizeReduced' | 'timeoutsChanged' | 'standstill' | 'logShrank' | 'otherHistory' }
 >;
 
 export class QuorumWarnings {
   readonly #fetchSizeLoggedMs = new Map<string, number>();
   readonly #logged = new Set<string>();
+  readonly #controllerLines = new LogRate(REFUSAL_LINES, REFUSAL_PERIOD_MS);
+  readonly #brokerLines = new LogRate(REFUSAL_LINES, REFUSAL_PERIOD_MS);
   readonly #report: Log;
 
   constructor(report: Log) {
@@ -33,7 +38,8 @@ export class QuorumWarnings {
   }
 
   log(warning: Warning, ownClusterId: string, nowMs: number): void {
-    if (warning.kind === 'refusedReplica') this.refused(warning, ownClusterId);
+    if (warning.kind === 'refusedReplica') this.refused(warning, ownClusterId, nowMs);
+    else if (warning.kind === 'otherHistory') this.#otherHistory(warning, nowMs);
     else if (warning.kind === 'fetchSizeReduced') this.fetchSizeReduced(warning, nowMs);
     else if (warning.kind === 'timeoutsChanged') this.timeoutsChanged(warning);
     else if (warning.kind === 'standstill') this.electionStalled(warning);
@@ -46,10 +52,21 @@ export class QuorumWarnings {
     this.#report('warn', 'controller-log-shrank', { controllerId: id, acknowledgedOffset, logEndOffset, message });
   }
 
-  refused({ replica, clusterId, why }: Extract<RaftEffect, { kind: 'refusedReplica' }>, ownClusterId: string): void {
+  #otherHistory({ history }: Extract<RaftEffect, { kind: 'otherHistory' }>, nowMs: number): void {
+    if (this.#brokerLines.admit(nowMs) === null) return;
+    const message = `broker ${history.brokerId} has metadata that this controller lacks, so it gets no records: run quorate cluster health`;
+    this.#report('warn', 'broker-history-differs', { ...history, message });
+  }
+
+  refused(
+    { replica, clusterId, why }: Extract<RaftEffect, { kind: 'refusedReplica' }>,
+    ownClusterId: string,
+    nowMs: number,
+  ): void {
+    const what = `${clusterId} ${replica.id} ${replica.directoryId} ${why}`;
+    if (this.#logged.has(what) || this.#controllerLines.admit(nowMs) === null) return;
     const advice = clusterId === ownClusterId ? {} : { message: ONE_CLUSTER_ID };
-    if (this.#noteIfNew(`${clusterId} ${replica.id} ${replica.directoryId} ${why}`))
-      this.#report('warn', 'stranger-refused', { ...replica, clusterId, why, ...advice });
+    if (this.#noteIfNew(what)) this.#report('warn', 'stranger-refused', { ...replica, clusterId, why, ...advice });
   }
 
   electionStalled({ why }: Extract<RaftEffect, { kind: 'standstill' }>): void {

@@ -17,7 +17,7 @@ import { readFormatted } from '../storage/format.ts';
 import { LOG_DIRECTORY, snapshotPath } from '../storage/layout.ts';
 import { MetadataLog } from '../storage/log/log.ts';
 import type { LogEvents } from '../storage/log/log-writer.ts';
-import { readLostRecords } from '../storage/lost-records-file.ts';
+import { recoverLostRecords } from '../storage/lost-records-file.ts';
 import {
   loadQuorumState,
   type QuorumStateEvents,
@@ -99,7 +99,7 @@ export function recoverNode(
       quorumState,
       ...recovered,
       committedMark,
-      lostRecords: readLostRecords(disk),
+      lostRecords: recoverLostRecords(disk, (level, event, detail) => observer.log(level, event, detail)),
       // While the log is complete it serves every controller, and snapshots are only for brokers.
       latestSnapshotId: recovered.logStartOffset > 0 ? latestSnapshotId : null,
       // A snapshot holds only what was committed.

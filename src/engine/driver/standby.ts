@@ -8,9 +8,9 @@
  */
 
 import { assert, broken } from '../../base/assert.ts';
+import { Queue } from '../../base/collections/queue.ts';
 import { sometimes } from '../../base/coverage.ts';
 import { type Offset, offset } from '../../base/ids.ts';
-import { Queue } from '../../base/queue.ts';
 import type { ControllerWithoutHandlers } from '../../controller/access/guarded-controller.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { offsetSpan, type RecordBatch } from '../../metadata/records.ts';

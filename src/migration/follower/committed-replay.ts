@@ -6,7 +6,7 @@
  * 2. A snapshot replaces `current` only when all of it is applied.
  */
 import { must } from '../../base/assert.ts';
-import { Queue } from '../../base/queue.ts';
+import { Queue } from '../../base/collections/queue.ts';
 import type { CheckedBatch } from '../../net/kafka/log/checked-batch.ts';
 import { type FollowedBatch, readFollowedBatch } from '../../net/kafka/log/read-batches.ts';
 import type { KafkaSnapshot } from './core/events.ts';

@@ -10,8 +10,8 @@
 import { lookup } from 'node:dns/promises';
 import { isIP, type LookupFunction } from 'node:net';
 import { setTimeout as after } from 'node:timers/promises';
+import { BoundedMap } from '../../base/collections/bounded-map.ts';
 import { messageOf, QuorateError, systemCodeOf } from '../../base/error.ts';
-import { BoundedMap } from '../bounded-map.ts';
 
 /** All addresses of a name, in the system's order. Rejects with the system's error. */
 export type AskSystem = (name: string) => Promise<readonly string[]>;

@@ -10,6 +10,7 @@
 
 import { Metadata } from '@grpc/grpc-js';
 import { assert } from '../../base/assert.ts';
+import { BoundedMap } from '../../base/collections/bounded-map.ts';
 import { type Failure, failure } from '../../base/error.ts';
 import type { NodeId } from '../../base/ids.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
@@ -19,7 +20,6 @@ import type { RaftInbox } from '../../engine/driver/ports.ts';
 import type { ReplyTo } from '../../raft/events.ts';
 import type { RaftRequest, RaftResponse, RequestHead } from '../../raft/messages.ts';
 import { failureOf } from '../../schema/refuse.ts';
-import { BoundedMap } from '../bounded-map.ts';
 import type { GrpcLimits } from '../channel/options.ts';
 import { type FailedCall, failedCall } from '../channel/status.ts';
 import { asBuffer } from '../channel/stream-writer.ts';

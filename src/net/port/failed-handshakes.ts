@@ -1,9 +1,9 @@
 /** Logs clients whose TLS handshake fails: each address and reason once, with an explanation. */
 
 import type { Socket } from 'node:net';
+import { BoundedMap } from '../../base/collections/bounded-map.ts';
 import { messageOf, systemCodeOf } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
-import { BoundedMap } from '../bounded-map.ts';
 
 /** Number of logged failures that are remembered. */
 const MAX_LOGGED = 1000;

@@ -2,8 +2,9 @@
  * Logins with a delegation token: its id is the user name, and its secret in base64 is the password. Deriving the keys
  * takes milliseconds, so those of recently used tokens are cached.
  */
+
+import { BoundedMap } from '../../base/collections/bounded-map.ts';
 import type { DelegationToken, ScramMechanism } from '../../metadata/security/security-records.ts';
-import { BoundedMap } from '../bounded-map.ts';
 import { type ScramSecret, type ScramUser, secretOf } from './scram-exchange.ts';
 
 /** The present delegation tokens in this controller's metadata. */

@@ -1,6 +1,7 @@
 /** The probes of the brokers that the active controller has named, and the memory of which addresses have responded. */
+
+import { BoundedMap } from '../../base/collections/bounded-map.ts';
 import { addressText } from '../../config/address.ts';
-import { BoundedMap } from '../../net/bounded-map.ts';
 import type { BrokerSighting, WatchedBroker } from '../../schema/commands/node-reports.ts';
 import { TICK_MS } from '../../server/runtime/loop/shared-tick.ts';
 import { BrokerProbe, type BrokerProbeContext, type ProbedBroker } from './broker-probe.ts';

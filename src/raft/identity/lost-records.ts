@@ -1,7 +1,8 @@
 /** The proof that a leader's log lacks committed records. */
 
-/** A broker or a controller, the witness, has committed records that a leader lacks. */
+/** The witness has committed records that a leader lacks. */
 export interface LostRecords {
+  /** Only release 0.7.0 holds a controller back for a broker. */
   readonly witness: 'kafka-broker' | 'native-broker' | 'controller';
   readonly witnessId: number;
   /** The leader that lacks the records. */

@@ -1,6 +1,7 @@
 /** Counts the bytes of records that this leader appended and that are not committed yet. */
+
+import { Queue } from '../../base/collections/queue.ts';
 import type { Offset } from '../../base/ids.ts';
-import { Queue } from '../../base/queue.ts';
 
 export class UncommittedTail {
   readonly #batches = new Queue<{ readonly endOffset: Offset; readonly bytes: number }>();

@@ -7,12 +7,12 @@
  *    limited.
  */
 
+import { BoundedMap } from '../../base/collections/bounded-map.ts';
 import { type Failure, failure } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
 import { ROLES } from '../../base/roles.ts';
 import type { AccessState, Client, Principal, Rules } from '../../controller/access/client.ts';
 import { MetadataState } from '../../metadata/metadata-state.ts';
-import { BoundedMap } from '../../net/bounded-map.ts';
 import { type Caller, type Connected, refusing } from './caller.ts';
 import { logDenial } from './denial.ts';
 import type { ListenerPlugins } from './plugins/access-plugins.ts';

@@ -35,6 +35,7 @@ import { failedCall } from '../../net/channel/status.ts';
 import { FramedStreams } from '../../net/peer/framed-streams.ts';
 import { type RaftStreams, raftStreamLimiters } from '../../net/peer/raft-streams.ts';
 import { type Arrival, clientOf } from '../../net/port/port.ts';
+import type { OtherHistory } from '../../raft/identity/other-history.ts';
 import type { AuditLogDescription, AuditQuery } from '../../schema/audit.ts';
 import type { ControllerDescription, ElectionHistory } from '../../schema/descriptions.ts';
 import type { PrepareHandBack } from '../../schema/hand-back.ts';
@@ -72,6 +73,7 @@ export interface GrpcServerOptions {
   readonly hasBrokerWithoutLevels?: () => boolean;
   /** Left out by a server without backups, or without a broker; see {@link ControllerDescription}. */
   readonly backupProblem?: () => string | null;
+  readonly otherHistories?: () => readonly OtherHistory[];
   readonly peerProblem?: () => string | null;
   readonly brokerProblem?: (() => string | null) | undefined;
   readonly nearLimits?: (() => readonly LimitUse[] | null) | undefined;
@@ -325,13 +327,18 @@ function closed(servers: readonly Server[], health: Health, graceMs: number): Pr
 
 function nodeProblems(
   options: GrpcServerOptions,
-): Pick<ControllerDescription, 'backupProblem' | 'brokerProblem' | 'nearLimits' | 'peerProblem' | 'pluginProblem'> {
+): Pick<
+  ControllerDescription,
+  'backupProblem' | 'brokerProblem' | 'nearLimits' | 'otherHistories' | 'peerProblem' | 'pluginProblem'
+> {
   const [backupProblem, brokerProblem] = [options.backupProblem?.(), options.brokerProblem?.()];
   const [nearLimits, peerProblem] = [options.nearLimits?.(), options.peerProblem?.()];
+  const otherHistories = options.otherHistories?.() ?? [];
   const pluginProblem = sharedJvm().problems().join('; ');
   return {
     ...(backupProblem && { backupProblem }),
     ...(brokerProblem && { brokerProblem }),
+    ...(otherHistories.length > 0 && { otherHistories }),
     ...(peerProblem && { peerProblem }),
     ...(pluginProblem && { pluginProblem }),
     ...(nearLimits && { nearLimits }),

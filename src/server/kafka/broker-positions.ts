@@ -1,6 +1,7 @@
 /** The position of each Kafka broker in the log. As in Kafka, brokers appear as observers of the quorum. */
+
+import { BoundedMap } from '../../base/collections/bounded-map.ts';
 import type { Uuid } from '../../base/uuid.ts';
-import { BoundedMap } from '../../net/bounded-map.ts';
 
 export interface BrokerPosition {
   readonly replicaId: number;

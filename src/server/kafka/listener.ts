@@ -32,7 +32,7 @@ export interface KafkaListenerOptions {
   readonly maxRequestBytes: number;
   readonly log: Log;
   readonly admitFetch?: Context['admitFetch'];
-  readonly admitPosition?: Context['admitPosition'];
+  readonly checkPosition?: Context['checkPosition'];
   readonly noteEpoch?: Context['noteEpoch'];
   /** Gets the address of each client that has failed to log in. */
   readonly noteFailedLogin?: (host: string) => void;
@@ -178,7 +178,7 @@ export class KafkaListener {
       service,
       node,
       admitFetch: this.#options.admitFetch,
-      admitPosition: this.#options.admitPosition,
+      checkPosition: this.#options.checkPosition,
       noteEpoch: this.#options.noteEpoch,
       turns: PROCESS_TURNS,
       positions: this.#positions,

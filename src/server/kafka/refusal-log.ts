@@ -1,6 +1,7 @@
 /** Logs refused requests: each address and kind once, however often it occurs, and only a few each second. */
+
+import { BoundedMap } from '../../base/collections/bounded-map.ts';
 import { LogRate } from '../../base/log-rate.ts';
-import { BoundedMap } from '../../net/bounded-map.ts';
 
 /** Number of refusals that are remembered as logged. */
 const MAX_LOGGED = 1000;

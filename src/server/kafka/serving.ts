@@ -16,6 +16,7 @@ import {
 import type { ApiName, ResponseFields } from '../../net/kafka/wire/apis.ts';
 import type { EncodedList } from '../../net/kafka/wire/coder.ts';
 import { type Request, type RequestOf, responseList } from '../../net/kafka/wire/frames.ts';
+import type { PositionVerdict } from '../../raft/identity/broker-positions.ts';
 import type { Command, DescribeBrokersCommand, Replies } from '../../schema/commands/commands.ts';
 import type { CommandResult, LeaderAddress, Origin } from '../../schema/descriptions.ts';
 import type { Caller, RequestHead } from '../access/caller.ts';
@@ -63,8 +64,8 @@ export interface Context {
   readonly admitFetch?:
     | ((brokerId: number, position: OffsetAndEpoch, quorumEpoch: number) => FetchAdmission)
     | undefined;
-  /** Compares the position of a Fetch with the log. false: the client gets nothing for now. */
-  readonly admitPosition?: ((fetch: KafkaFetch) => boolean) | undefined;
+  /** Compares the position of a Fetch with the log. If left out, each is admitted. */
+  readonly checkPosition?: ((fetch: KafkaFetch) => PositionVerdict) | undefined;
   /** Reports that a member of the cluster is in an epoch that this controller has not reached. */
   readonly noteEpoch?: ((epoch: Epoch) => void) | undefined;
   /** Reports a request of the controller of Kafka with this id. */

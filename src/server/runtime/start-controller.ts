@@ -248,7 +248,7 @@ export async function startHoldingController(
     log: observer.log,
     noteEpoch: (epoch) => driver.noteEpoch(epoch),
     noteFailedLogin: (host) => driver.noteFailedLogin(host),
-    admitPosition: (fetch) => driver.losses.admitKafkaFetch({ ...fetch, sentBy: lastLeaderOf?.(fetch) }),
+    checkPosition: (fetch) => driver.losses.checkKafkaFetch({ ...fetch, sentBy: lastLeaderOf?.(fetch) }),
     admitFetch: brokers.restore?.admit.bind(brokers.restore),
   });
   const grpc: GrpcServer = createGrpcServer({
@@ -267,6 +267,7 @@ export async function startHoldingController(
     ],
     flushP99Ms: () => metrics.flushP99Ms,
     brokersWithNewerMetadata: () => brokers.restore?.guard.brokersWithNewerMetadata() ?? [],
+    otherHistories: () => driver.losses.otherHistories(),
     peerProblem: () => transport.problemWith(driver.status().leader?.id ?? null),
     backupProblem: () => backups?.problem ?? null,
     brokerProblem,

@@ -172,7 +172,7 @@ test.for([0, 1, 2])('tells two histories of one epoch apart, with %i more record
   const noOps = Array.from({ length }, (): SingleRecord => ({ kind: 'NoOp' }));
   writeCopy(1, [...withPartition('later'), ...noOps], { appendTimeMs: 3000 });
   writeCopy(2, [...withPartition('forgotten'), { kind: 'NoOp' }], { appendTimeMs: 2000 });
-  await expectRefusal(ALL, '--history-of 2 for the records that the controllers have lost');
+  await expectRefusal(ALL, 'If one of them comes from another cluster, leave its copy out');
   await restore(...ALL, '--history-of', '2');
   expect(restoredTopics()).toEqual(['forgotten', 'old']);
 });

@@ -2,13 +2,13 @@
 import { expect, test } from 'vitest';
 import { must } from '../../../src/base/assert.ts';
 import { epoch, type OffsetAndEpoch, offset } from '../../../src/base/ids.ts';
-import { missingFilesMessages } from '../../../src/client/health/disks/forgotten.ts';
+import { missingFilesMessages, otherHistoryMessages } from '../../../src/client/health/disks/forgotten.ts';
 import { followedWithoutSecrets } from '../../../src/engine/driver/follow-without-secrets.ts';
 import { FILE_CHECK_INTERVAL_MS } from '../../../src/engine/driver/forgetting/file-watch.ts';
 import type { FollowSink } from '../../../src/engine/driver/ports.ts';
 import { createMarkOps, readCommittedMark } from '../../../src/engine/storage/committed-mark.ts';
 import { COMMITTED_MARK, LOST_RECORDS, segmentPath } from '../../../src/engine/storage/layout.ts';
-import { readLostRecords } from '../../../src/engine/storage/lost-records-file.ts';
+import { lostRecordsOps, readLostRecords } from '../../../src/engine/storage/lost-records-file.ts';
 import { MemoryDisk } from '../storage/memory-disk.ts';
 import { SmallCluster } from './small-cluster.ts';
 
@@ -20,42 +20,88 @@ function leading(voters: readonly number[] = [1], observers: readonly number[] =
 
 const at = (end: number, lastEpoch: number): OffsetAndEpoch => ({ offset: offset(end), epoch: epoch(lastEpoch) });
 
-test('a leader is held back if the first Kafka broker already has records of its epoch', () => {
+/** The codes with which a stream has failed. */
+function failuresOf(follow: (sink: FollowSink) => void): string[] {
+  const codes: string[] = [];
+  follow({
+    snapshotBegin: () => true,
+    snapshotChunk: () => true,
+    snapshotEnd: () => true,
+    batches: () => true,
+    failed: ({ code }) => void codes.push(code),
+  });
+  return codes;
+}
+
+test('a leader refuses the first Kafka broker if that already has records of its epoch, and goes on', () => {
   const cluster = leading();
   const driver = cluster.driver(1);
-  expect(driver.losses.admitKafkaFetch({ brokerId: 101, position: at(3, 1), knownEpoch: 1 })).toBe(false);
+  expect(driver.losses.checkKafkaFetch({ brokerId: 101, position: at(3, 1), knownEpoch: 1 })).toBe('refused');
   cluster.advance(10);
-  expect(driver.status()).toMatchObject({ active: false, lostRecords: { witness: 'kafka-broker', witnessId: 101 } });
+  expect(driver.status().active).toBe(true);
+  expect(driver.losses.otherHistories()).toMatchObject([{ brokerId: 101, brokerKind: 'kafka' }]);
 });
 
-test('a follower is held back if its broker has followed another leader of the same epoch', () => {
+test('a follower reports its broker if that has followed another leader of the same epoch', () => {
   const cluster = leading([1], [2]);
   const driver = cluster.driver(2);
   cluster.until('the follower to know the leader', () => driver.status().leader !== null);
-  driver.losses.admitKafkaFetch({ brokerId: 2, position: at(3, 1), knownEpoch: 1, sentBy: 3 });
+  driver.losses.checkKafkaFetch({ brokerId: 2, position: at(3, 1), knownEpoch: 1, sentBy: 3 });
   cluster.advance(10);
-  expect(driver.status().lostRecords).toMatchObject({ witness: 'kafka-broker', witnessId: 2, leaderId: 1 });
+  expect(driver.status().role).toBe('follower');
+  expect(driver.losses.otherHistories()).toMatchObject([{ brokerId: 2 }]);
 });
 
 test('a broker may bring records that this leader has sent to another one', () => {
   const { losses } = leading().driver(1);
-  expect(losses.admitKafkaFetch({ brokerId: 101, position: at(0, 0), knownEpoch: 1 })).toBe(true);
-  expect(losses.admitKafkaFetch({ brokerId: 102, position: at(3, 1), knownEpoch: 1 })).toBe(true);
+  expect(losses.checkKafkaFetch({ brokerId: 101, position: at(0, 0), knownEpoch: 1 })).toBe('admitted');
+  expect(losses.checkKafkaFetch({ brokerId: 102, position: at(3, 1), knownEpoch: 1 })).toBe('admitted');
 });
 
-test('a client that may only read cannot hold a leader back, and does not wait for a lost position', () => {
+test('a native broker with another history gets an error after which it keeps its metadata', () => {
+  const cluster = leading([1, 2, 3]);
+  const driver = cluster.driver(must(cluster.leader, 'it leads'));
+  const request = { position: at(900, 50), followerName: '', brokerId: 101, client: null };
+  const codes = failuresOf((sink) => driver.follow(request, sink));
+  cluster.until('the refusal', () => codes.length > 0);
+  expect(codes).toEqual(['STORAGE_STATE']);
+  expect(driver.status().active).toBe(true);
+});
+
+test('an unknown node with thousands of ids costs one problem in health, and a few lines in the log', () => {
+  const cluster = leading();
+  const { losses } = cluster.driver(1);
+  for (let brokerId = 0; brokerId < 5_000; brokerId++)
+    losses.checkKafkaFetch({ brokerId, position: at(900, 1), knownEpoch: 1 });
+  cluster.advance(10);
+  const messages = otherHistoryMessages([{ nodeId: 1, otherHistories: losses.otherHistories() }]);
+  expect(messages).toEqual([expect.stringContaining('4001, 4002, 4003, 4004, 4005 and 994 more')]);
+  expect(cluster.nodes.get(1)?.events.filter(({ event }) => event === 'broker-history-differs')).toHaveLength(5);
+});
+
+test.for([
+  ['kafka-broker', false],
+  ['native-broker', false],
+  ['controller', true],
+] as const)('a note of release 0.7.0 about a %s holds the controller back: %s', ([witness, isHeldBack]) => {
+  const cluster = leading();
+  const disk = cluster.kill(1);
+  disk.runSync(lostRecordsOps({ witness, witnessId: 7, leaderId: 1, startOffset: 3, endOffset: 9, epoch: 1 }));
+  cluster.start(1, disk);
+  cluster.advance(1_000);
+  expect(cluster.driver(1).status().active).toBe(!isHeldBack);
+  expect(readLostRecords(disk) !== null).toBe(isHeldBack);
+});
+
+test('a client that may only read is not reported, and does not wait for a lost position', () => {
   const cluster = leading();
   const driver = cluster.driver(1);
-  const codes: string[] = [];
-  const sink: FollowSink = {
-    ...{ snapshotBegin: () => true, snapshotChunk: () => true, snapshotEnd: () => true, batches: () => true },
-    failed: ({ code }) => void codes.push(code),
-  };
-  followedWithoutSecrets(driver).follow({ position: at(900, 1), followerName: '', brokerId: 101, client: null }, sink);
-  driver.losses.admitKafkaFetch({ brokerId: null, position: at(900, 1), knownEpoch: 1 });
+  const request = { position: at(900, 1), followerName: '', brokerId: 101, client: null };
+  const codes = failuresOf((sink) => followedWithoutSecrets(driver).follow(request, sink));
+  driver.losses.checkKafkaFetch({ brokerId: null, position: at(900, 1), knownEpoch: 1 });
   cluster.advance(10);
   expect(codes).toEqual(['POSITION_OUT_OF_RANGE']);
-  expect(driver.status().active).toBe(true);
+  expect(driver.losses.otherHistories()).toEqual([]);
 });
 
 test('a controller notices by the checksums that its leader has written the same epoch twice', () => {

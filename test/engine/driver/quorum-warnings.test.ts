@@ -12,6 +12,20 @@ test('the refusal of a controller names the cure only if that has another cluste
   const messages: unknown[] = [];
   const warnings = new QuorumWarnings((_level, _event, detail) => messages.push(detail?.message));
   for (const clusterId of ['other', 'own'])
-    warnings.refused({ kind: 'refusedReplica', replica: { id: 2, directoryId: null }, clusterId, why: '' }, 'own');
+    warnings.refused({ kind: 'refusedReplica', replica: { id: 2, directoryId: null }, clusterId, why: '' }, 'own', 0);
   expect(messages).toEqual([expect.stringContaining('must be formatted with the same id'), undefined]);
+});
+
+test('an unknown node gets a few lines however many ids it uses, and a later problem is logged again', () => {
+  const ids: unknown[] = [];
+  const warnings = new QuorumWarnings((_level, _event, detail) => ids.push(detail?.id));
+  const refuse = (id: number, nowMs: number): void =>
+    warnings.refused(
+      { kind: 'refusedReplica', replica: { id, directoryId: null }, clusterId: 'other', why: '' },
+      'own',
+      nowMs,
+    );
+  for (let id = 0; id < 5_000; id++) refuse(id, id);
+  refuse(77, 600_000);
+  expect(ids).toEqual([0, 1, 2, 3, 4, 77]);
 });

@@ -2,6 +2,7 @@
 import { cpSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { must } from '../../../src/base/assert.ts';
 import { quorate } from '../../e2e/cluster.ts';
 import { awaitHealthy, awaitProblem, runAdvised } from '../../e2e/health-advice.ts';
 import { run } from '../../e2e/program.ts';
@@ -85,7 +86,7 @@ class ForgettingNodes {
 
   async restoreAsAdvised(): Promise<void> {
     const { ids, dir } = this.nodes;
-    const message = await awaitProblem(this.config, 'records-lost', '--from-brokers', WAIT_MS);
+    const message = await awaitProblem(this.config, 'broker-history-differs', '--from-brokers', WAIT_MS);
     console.info(message);
     await this.stop(ids, 'SIGTERM');
     for (const id of ids) renameSync(this.controllerDir(id), join(dir, `moved-${id}`));
@@ -97,7 +98,8 @@ class ForgettingNodes {
       await restore(id, []).catch((thrown: unknown) => {
         expect(String(thrown)).toContain('two histories');
         console.info(String(thrown));
-        return restore(id, /--history-of \d+/.exec(message)?.[0].split(' ') ?? []);
+        // The test knows that the controllers were set back, so it keeps the history of the broker that was refused.
+        return restore(id, ['--history-of', must(/^broker (\d+)/.exec(message)?.[1], 'health names a broker')]);
       });
     this.launch(ids);
     await this.awaitHealthy();

@@ -104,9 +104,9 @@ export const SEPARATE_COVERAGE: Readonly<Record<SeparateProfile, SeparateCoverag
     seeds: 200,
     counts: {
       'end.whole': 50,
-      'end.heldBack.kafka-broker': 5,
-      'end.heldBack.native-broker': 2,
-      'end.heldBack.controller': 1,
+      'end.brokerRefused.kafka': 5,
+      'end.brokerRefused.native': 2,
+      'end.heldBack': 1,
       'files.startRefused': 10,
       'logged.controller-log-shrank': 2,
       'logged.files-written-again': 20,

@@ -1,5 +1,4 @@
 /** Plays the faults of a plan, lets the cluster settle, cuts the power of all nodes once more, and checks the end. */
-import { lostRecordsMessages } from '../../../src/client/health/disks/forgotten.ts';
 import { FILE_CHECK_INTERVAL_MS } from '../../../src/engine/driver/forgetting/file-watch.ts';
 import type { SimNode } from '../world/node.ts';
 import { pick, uniform } from '../world/random-streams.ts';
@@ -109,19 +108,22 @@ function activeIn({ nodes }: ForgettingWorld): SimNode | undefined {
 function checkEnd(world: ForgettingWorld, brokers: readonly Witness[]): string {
   const leader = activeIn(world);
   const statuses = world.nodes.flatMap(({ driver }) => driver?.status() ?? []);
-  if (lostRecordsMessages(statuses, leader !== undefined).length > 0)
-    return `heldBack.${statuses.find(({ lostRecords }) => lostRecords)?.lostRecords?.witness}`;
+  if (statuses.some(({ lostRecords }) => lostRecords !== undefined)) return 'heldBack';
   if (leader === undefined && statuses.length < world.nodes.length) return 'votersDown';
   if (leader === undefined) throw violation('G5', 'there is no leader');
   const history = world.changesOf(leader);
+  const refused = world.nodes.flatMap(({ driver }) => driver?.losses.otherHistories() ?? []);
+  const reported = brokers.filter(({ id }) => refused.some(({ brokerId }) => brokerId === id));
+  if (reported.length > 0 && !world.hasForgotten) throw violation('G2', `broker ${reported[0]?.id} is reported`);
   const copies = [
     ...world.nodes.filter(({ isUp }) => isUp).map((node) => ({ id: node.id, changes: world.changesOf(node) })),
-    ...brokers.filter(({ isRetired }) => !isRetired),
+    ...brokers.filter((broker) => !broker.isRetired && !reported.includes(broker)),
   ];
   const other = copies.find(({ changes }) => changes.join() !== history.join());
   if (other !== undefined) throw violation('G5', `node ${other.id} has ${other.changes}, but the leader ${history}`);
   if (!world.isOneHistory(history)) throw violation('G5', `the leader has joined two histories: ${history}`);
   const lost = world.acknowledged.filter((id) => !history.includes(id));
   if (lost.length > 0 && !world.hasForgotten) throw violation('G8', `controller ${leader.id} lacks ${lost}`);
+  if (reported.length > 0) return `brokerRefused.${reported[0] instanceof KafkaWitness ? 'kafka' : 'native'}`;
   return lost.length === 0 ? 'whole' : 'lostWithoutWitness';
 }

@@ -267,7 +267,7 @@ export class QuorateServer {
     world.peers.listen(process, driver.inbox);
     this.#listen('quorate', driver, () => ({
       noteEpoch: (epoch) => driver.noteEpoch(epoch),
-      admitPosition: (fetch) => driver.losses.admitKafkaFetch(fetch),
+      checkPosition: (fetch) => driver.losses.checkKafkaFetch(fetch),
     }));
   }
 

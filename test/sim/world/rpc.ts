@@ -423,7 +423,7 @@ export function kafkaConnection(timeline: Timeline, { process, service }: Served
   };
   if (!(service instanceof Driver)) return new ServedConnection(service, turns, release, undefined, CACHE_BYTES);
   return new ServedConnection(service, turns, release, undefined, CACHE_BYTES, {
-    admitPosition: (fetch) => service.losses.admitKafkaFetch(fetch),
+    checkPosition: (fetch) => service.losses.checkKafkaFetch(fetch),
     noteEpoch: (epoch) => service.noteEpoch(epoch),
   });
 }

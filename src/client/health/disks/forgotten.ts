@@ -1,23 +1,42 @@
-/** Says what the disks of controllers have forgotten, and which commands mend it. Pure. */
+/** Says which records or files a controller lacks, and what to do. The harmless step comes first. Pure. */
+import { firstNames } from '../../../base/text/sentences.ts';
 import { LOST_RECORDS_PAGE, type LostRecords, lostRecordsText } from '../../../raft/identity/lost-records.ts';
-import type { NodeStatus } from '../../../schema/descriptions.ts';
+import type { ControllerDescription } from '../../../schema/descriptions.ts';
 
-type Status = Pick<NodeStatus, 'nodeId' | 'lostRecords' | 'missingFiles'>;
+type Status = Pick<ControllerDescription, 'nodeId' | 'lostRecords' | 'missingFiles' | 'otherHistories'>;
+
+const MAX_NAMED_BROKERS = 5;
 
 const RESTORE =
   'stop all controllers and brokers. On each controller, move its directory away (on a combined node only __cluster_metadata-1), ' +
-  'and run `quorate snapshot restore -c FILE --from-brokers DIR…` with a copy of the metadata of every broker. Then start them';
+  "and run `quorate snapshot restore -c FILE --from-brokers DIR…` with a copy of the metadata of each of this cluster's brokers. Then start them";
+
+/** One message for all brokers, because a client chooses its ids. It takes no side, because nothing proves one. */
+export function otherHistoryMessages(statuses: readonly Status[]): string[] {
+  const all = statuses.flatMap(({ otherHistories }) => otherHistories ?? []);
+  const [first] = all;
+  if (first === undefined) return [];
+  const others = [...new Set(all.map(({ brokerId }) => brokerId))].slice(1).map(String);
+  const seen = `broker ${first.brokerId} has metadata that the controllers lack (up to offset ${first.endOffset}, epoch ${first.epoch}), so it gets no records`;
+  const more = others.length === 0 ? '' : `. So do these brokers: ${firstNames(others, MAX_NAMED_BROKERS)}`;
+  const cure = first.brokerKind === 'kafka' ? RESTORE : recover('the controller with the newest log');
+  return [
+    `${seen}${more}. Either it comes from another cluster, or the controllers' disks were set back. ` +
+      'First find out where it comes from. If it is from another cluster, stop it: this cluster needs nothing else. ' +
+      `Only if the controllers have lost changes of yours, ${cure}. See ${LOST_RECORDS_PAGE}`,
+  ];
+}
 
 /** `canCommit`: the other controllers have a leader that works. */
 export function lostRecordsMessages(statuses: readonly Status[], canCommit: boolean): string[] {
   const losses = statuses.flatMap(({ lostRecords }) => lostRecords ?? []);
   const ofBroker = losses.find(({ witness }) => witness !== 'controller');
-  // Brokers have acted on the lost records, so it is not enough to drop them from one controller.
-  if (ofBroker?.witness === 'kafka-broker') {
-    const choice = `If the restore finds two histories, \`--history-of ${ofBroker.witnessId}\` keeps these records`;
-    return [message(ofBroker, `To get them back, ${RESTORE}. ${choice}`)];
+  if (ofBroker !== undefined) {
+    const seen = `release 0.7.0 holds controllers back because broker ${ofBroker.witnessId} has metadata that they lack`;
+    return [
+      `${seen}. That broker may come from another cluster. Upgrade the controllers, which ends the hold, and run this command again`,
+    ];
   }
-  if (ofBroker !== undefined) return [message(ofBroker, `To go on, ${recover('the controller with the newest log')}`)];
   if (canCommit) return losses.map((lost) => message(lost, repair(lost)));
   return losses.slice(0, 1).map((lost) => {
     const others = `Without Kafka's brokers, ${recover('the controller whose records you want to keep')}`;

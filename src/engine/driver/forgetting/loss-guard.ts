@@ -1,11 +1,12 @@
 /**
  * The driver's part in the defence against disks that forget. It brings consensus the evidence that only the driver
- * has, and keeps the files that hold such evidence. `raft/identity/forgetting.ts` and `witnesses.ts` decide.
+ * has, and keeps the files that hold such evidence. `raft/identity/forgetting.ts` and `broker-positions.ts` decide.
  */
 import type { Epoch, OffsetAndEpoch } from '../../../base/ids.ts';
 import type { RaftEvent } from '../../../raft/events.ts';
+import type { BrokerClaim, PositionVerdict } from '../../../raft/identity/broker-positions.ts';
 import { LOST_RECORDS_PAGE, type LostRecords, lostRecordsText } from '../../../raft/identity/lost-records.ts';
-import type { Witness } from '../../../raft/identity/witnesses.ts';
+import type { OtherHistory } from '../../../raft/identity/other-history.ts';
 import type { Raft } from '../../../raft/raft.ts';
 import type { NodeStatus } from '../../../schema/descriptions.ts';
 import { EPOCH_MARGIN } from '../../storage/base-snapshot.ts';
@@ -16,7 +17,7 @@ import { FileWatch, type FileWatchDependencies } from './file-watch.ts';
 import { SmallFiles, type SmallFilesDependencies } from './small-files.ts';
 
 interface OwnDependencies {
-  readonly raft: Pick<Raft, 'admitWitness' | 'ledEpoch' | 'status'>;
+  readonly raft: Pick<Raft, 'checkPosition' | 'ledEpoch' | 'otherHistories' | 'status'>;
 }
 
 type Dependencies = OwnDependencies & FileWatchDependencies & SmallFilesDependencies;
@@ -61,25 +62,32 @@ export class LossGuard {
     this.#small.writeSoon();
   }
 
-  admitKafkaFetch({ brokerId, position, knownEpoch, sentBy }: KafkaFetch): boolean {
+  otherHistories(): OtherHistory[] {
+    return this.#context.raft.otherHistories(this.#context.clock.monotonicMs());
+  }
+
+  checkKafkaFetch({ brokerId, position, knownEpoch, sentBy }: KafkaFetch): PositionVerdict {
     const { ledEpoch } = this.#context.raft;
     const isUnserved = this.#servedEpoch !== ledEpoch;
     // An adoption or a hand-back skips this many epochs. Records from before it may come from Kafka's controllers,
     // which also send and keep uncommitted ones.
     const mayBeKafkas = Math.max(knownEpoch, ledEpoch ?? knownEpoch) - position.epoch >= EPOCH_MARGIN;
-    const isAdmitted =
-      brokerId === null ||
-      mayBeKafkas ||
-      this.#admit({ witness: 'kafka-broker', witnessId: brokerId, position, isUnserved, sentBy });
+    const verdict =
+      brokerId === null || mayBeKafkas
+        ? 'admitted'
+        : this.#check({ brokerId, brokerKind: 'kafka', position, isUnserved, sentBy });
     // Other controllers send no records in this protocol. They only name the leader.
-    if (ledEpoch === null) return true;
-    if (!isAdmitted) return false;
-    if (knownEpoch === ledEpoch) this.#servedEpoch = ledEpoch;
-    return true;
+    if (ledEpoch === null && verdict === 'waits') return 'admitted';
+    if (verdict !== 'admitted') this.#context.wake();
+    else if (knownEpoch === ledEpoch) this.#servedEpoch = ledEpoch;
+    return verdict;
   }
 
-  admitNativeBroker(brokerId: number, position: OffsetAndEpoch): boolean {
-    return this.#admit({ witness: 'native-broker', witnessId: brokerId, position, isUnserved: false });
+  checkNativeBroker(brokerId: number, position: OffsetAndEpoch): PositionVerdict {
+    const verdict = this.#check({ brokerId, brokerKind: 'native', position, isUnserved: false });
+    // A stream that waits is checked in every turn, so it must not request the next one.
+    if (verdict === 'refused') this.#context.wake();
+    return verdict;
   }
 
   /** Replaces a response by `logsDiffer` if the checksums show that the leader has other records in the same epoch. */
@@ -91,10 +99,8 @@ export class LossGuard {
     return epoch === this.#context.raft.status().epoch ? { kind: 'logsDiffer', leaderId: event.from } : event;
   }
 
-  #admit(witness: Witness): boolean {
-    const { raft, wake } = this.#context;
-    const verdict = raft.admitWitness(witness);
-    if (verdict === 'raises-suspicion') wake();
-    return verdict === 'admitted';
+  #check(claim: BrokerClaim): PositionVerdict {
+    const { clock, raft } = this.#context;
+    return raft.checkPosition(claim, clock.monotonicMs());
   }
 }

@@ -8,8 +8,8 @@
  * 2. Each read is called back exactly once.
  */
 
+import { Queue } from '../../../base/collections/queue.ts';
 import { type Failure, failure } from '../../../base/error.ts';
-import { Queue } from '../../../base/queue.ts';
 import type { Raft } from '../../../raft/raft.ts';
 import type { DriverContext } from '../context.ts';
 

@@ -7,8 +7,8 @@
  * 2. A batch that is not durable is never dropped, whatever the limit.
  */
 import { assert } from '../../../base/assert.ts';
+import { Queue } from '../../../base/collections/queue.ts';
 import type { Offset } from '../../../base/ids.ts';
-import { Queue } from '../../../base/queue.ts';
 
 /**
  * The number of batches is limited too. The objects around a no-op take several times its bytes, and an idle cluster

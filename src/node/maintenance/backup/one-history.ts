@@ -1,6 +1,6 @@
 /**
- * Keeps a restore from choosing between two histories by itself. Controllers that have forgotten records begin a second
- * one. Its copy soon looks like the newest, although it lacks those records.
+ * Keeps a restore from choosing between two histories by itself. The second one may be that of another cluster, or of
+ * controllers that have forgotten records. Either can look like the newest.
  */
 import { stateError, usageError } from '../../../base/common-errors.ts';
 import { inDirectory } from '../../../directories/format-node.ts';
@@ -37,17 +37,14 @@ function batchAt({ dir }: BrokerCopy, offset: number): ReturnType<BatchAt> {
   });
 }
 
-function refusalText(older: BrokerCopies, newer: BrokerCopies): string {
-  // Within one epoch, the history that the controllers have lost can be the longer one.
-  const isReversed =
-    older.newest.end.epoch === newer.newest.end.epoch && older.newest.lastAppendMs > newer.newest.lastAppendMs;
-  const [earlier, later] = isReversed ? [newer, older] : [older, newer];
-  const [first, second] = [earlier.newest.brokerId, later.newest.brokerId];
+function refusalText(one: BrokerCopies, other: BrokerCopies): string {
+  const [first, second] = [one.newest.brokerId, other.newest.brokerId];
   return [
     `brokers ${first} and ${second} have two histories of the metadata, and only one can be restored`,
-    ...ownTopics(earlier, later),
-    ...ownTopics(later, earlier),
-    `On every voter, add --history-of ${first} for the records that the controllers have lost, or --history-of ${second} for their changes since`,
+    ...ownTopics(one, other),
+    ...ownTopics(other, one),
+    'If one of them comes from another cluster, leave its copy out. The controllers may then need no restore',
+    `Otherwise choose the history that has your topics, and give --history-of ${first} or --history-of ${second} on every voter`,
   ].join('. ');
 }
 

@@ -2,6 +2,7 @@
 
 import { setTimeout as after } from 'node:timers/promises';
 import { must } from '../../../base/assert.ts';
+import { BoundedMap } from '../../../base/collections/bounded-map.ts';
 import type { NodeConfig } from '../../../config/config.ts';
 import type { AccessState } from '../../../controller/access/client.ts';
 import { type ControllerService, THIS_NODE } from '../../../engine/driver/ports.ts';
@@ -10,7 +11,6 @@ import { PluginError } from '../../../jvm/plugin-error.ts';
 import type { PluginJvm } from '../../../jvm/plugin-jvm.ts';
 import type { ConfigsView } from '../../../metadata/configs.ts';
 import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
-import { BoundedMap } from '../../../net/bounded-map.ts';
 import { AclCommands, type Mutation } from './acl-commands.ts';
 import { AclFeed, type AclList } from './acl-feed.ts';
 import { submitAskingAgain } from './ask-again.ts';

@@ -6,9 +6,10 @@
  * 2. While it is down, nobody waits for it. A request either gets the earlier yes, or fails at once.
  * 3. An earlier yes counts for at most EARLIER_YES_MS after the plug-in went down. A no ends it, even if it comes late.
  */
+
+import { BoundedMap } from '../../../base/collections/bounded-map.ts';
 import type { JavaService } from '../../../jvm/java-service.ts';
 import { PluginError } from '../../../jvm/plugin-error.ts';
-import { BoundedMap } from '../../../net/bounded-map.ts';
 
 /** Long enough to replace a JVM twice, even if the plug-in needs two minutes to start. */
 export const EARLIER_YES_MS: number = 5 * 60_000;

@@ -20,6 +20,7 @@ import { idForBroker } from '../../../net/kafka/log/control-records.ts';
 import { LOG_TOPIC } from '../../../net/kafka/log/metadata-partition.ts';
 import type { KafkaBatch } from '../../../net/kafka/log/stored-batch.ts';
 import type { RequestBody, ResponseFields } from '../../../net/kafka/wire/apis.ts';
+import type { PositionVerdict } from '../../../raft/identity/broker-positions.ts';
 import type { NodeStatus } from '../../../schema/descriptions.ts';
 import type { Followed } from '../broker-follower.ts';
 import { type Context, endpointOf, type Handler, senderIn } from '../serving.ts';
@@ -41,6 +42,9 @@ export const NO_LEADER_DELAY_MS = 50;
 
 /** How soon to check again whether a broker that is held back may have the metadata. */
 const HELD_RETRY_MS = 50;
+
+/** Kafka's error for a position that a log lacks. A broker logs it, keeps its copy of the metadata, and asks again. */
+const OFFSET_OUT_OF_RANGE = 1;
 
 const NOTHING = new Uint8Array();
 
@@ -113,9 +117,13 @@ interface PendingFetch {
 
 function serve(context: Context, fetch: PendingFetch): void {
   if (context.isOver()) return;
-  if (!admitPosition(context, fetch)) {
-    if (context.turns.nowMs() >= fetch.untilMs) fetch.disconnect();
-    else context.turns.after(HELD_RETRY_MS, () => serve(context, fetch));
+  const verdict = checkPosition(context, fetch);
+  if (verdict !== 'admitted') {
+    // A broker repeats its request at once, so a refusal waits too.
+    if (context.turns.nowMs() < fetch.untilMs) context.turns.after(HELD_RETRY_MS, () => serve(context, fetch));
+    else if (verdict === 'waits') fetch.disconnect();
+    else
+      fetch.respond(OFFSET_OUT_OF_RANGE, { currentLeader: noLeader(fetch.partition.currentLeaderEpoch).currentLeader });
     return;
   }
   const status = context.service.status();
@@ -160,10 +168,10 @@ function serve(context: Context, fetch: PendingFetch): void {
 }
 
 /** A client that may only read is not a broker, whatever id it names. */
-function admitPosition(context: Context, { replicaId, partition }: PendingFetch): boolean {
+function checkPosition(context: Context, { replicaId, partition }: PendingFetch): PositionVerdict {
   const brokerId = replicaId >= 0 && context.caller?.canReadSecrets !== false ? replicaId : null;
   const position = { offset: offset(partition.fetchOffset), epoch: epoch(partition.lastFetchedEpoch) };
-  return context.admitPosition?.({ brokerId, position, knownEpoch: partition.currentLeaderEpoch }) ?? true;
+  return context.checkPosition?.({ brokerId, position, knownEpoch: partition.currentLeaderEpoch }) ?? 'admitted';
 }
 
 /**

@@ -215,9 +215,11 @@ type DescribeClusterResponse struct {
 	// Why it is held back: it neither votes nor copies the log until an operator acts.
 	LostRecords *DescribeClusterResponse_LostRecords `protobuf:"bytes,40,opt,name=lost_records,json=lostRecords,proto3" json:"lost_records,omitempty"`
 	// Files that were removed from its directory, until it has written their content again.
-	MissingFiles  *DescribeClusterResponse_MissingFiles `protobuf:"bytes,41,opt,name=missing_files,json=missingFiles,proto3" json:"missing_files,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	MissingFiles *DescribeClusterResponse_MissingFiles `protobuf:"bytes,41,opt,name=missing_files,json=missingFiles,proto3" json:"missing_files,omitempty"`
+	// The brokers that it refuses because their metadata has another history. Left out if none has asked for 15 s.
+	OtherHistories *DescribeClusterResponse_OtherHistories `protobuf:"bytes,42,opt,name=other_histories,json=otherHistories,proto3" json:"other_histories,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *DescribeClusterResponse) Reset() {
@@ -411,10 +413,133 @@ func (x *DescribeClusterResponse) GetMissingFiles() *DescribeClusterResponse_Mis
 	return nil
 }
 
-// A broker or a controller, the witness, has committed records that a leader lacks.
+func (x *DescribeClusterResponse) GetOtherHistories() *DescribeClusterResponse_OtherHistories {
+	if x != nil {
+		return x.OtherHistories
+	}
+	return nil
+}
+
+type DescribeClusterResponse_OtherHistories struct {
+	state         protoimpl.MessageState                  `protogen:"open.v1"`
+	Brokers       []*DescribeClusterResponse_OtherHistory `protobuf:"bytes,1,rep,name=brokers,proto3" json:"brokers,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DescribeClusterResponse_OtherHistories) Reset() {
+	*x = DescribeClusterResponse_OtherHistories{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DescribeClusterResponse_OtherHistories) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DescribeClusterResponse_OtherHistories) ProtoMessage() {}
+
+func (x *DescribeClusterResponse_OtherHistories) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DescribeClusterResponse_OtherHistories.ProtoReflect.Descriptor instead.
+func (*DescribeClusterResponse_OtherHistories) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{3, 0}
+}
+
+func (x *DescribeClusterResponse_OtherHistories) GetBrokers() []*DescribeClusterResponse_OtherHistory {
+	if x != nil {
+		return x.Brokers
+	}
+	return nil
+}
+
+// A broker that gets no records, because its metadata has another history than the controllers' log.
+type DescribeClusterResponse_OtherHistory struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The id that it names. It need not be registered.
+	BrokerId int32 `protobuf:"varint,1,opt,name=broker_id,json=brokerId,proto3" json:"broker_id,omitempty"`
+	// "kafka" or "native".
+	BrokerKind string `protobuf:"bytes,2,opt,name=broker_kind,json=brokerKind,proto3" json:"broker_kind,omitempty"`
+	// The end of its copy of the metadata, and the epoch of its last record.
+	EndOffset     uint64 `protobuf:"varint,3,opt,name=end_offset,json=endOffset,proto3" json:"end_offset,omitempty"`
+	Epoch         uint64 `protobuf:"varint,4,opt,name=epoch,proto3" json:"epoch,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DescribeClusterResponse_OtherHistory) Reset() {
+	*x = DescribeClusterResponse_OtherHistory{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[5]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DescribeClusterResponse_OtherHistory) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DescribeClusterResponse_OtherHistory) ProtoMessage() {}
+
+func (x *DescribeClusterResponse_OtherHistory) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[5]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DescribeClusterResponse_OtherHistory.ProtoReflect.Descriptor instead.
+func (*DescribeClusterResponse_OtherHistory) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{3, 1}
+}
+
+func (x *DescribeClusterResponse_OtherHistory) GetBrokerId() int32 {
+	if x != nil {
+		return x.BrokerId
+	}
+	return 0
+}
+
+func (x *DescribeClusterResponse_OtherHistory) GetBrokerKind() string {
+	if x != nil {
+		return x.BrokerKind
+	}
+	return ""
+}
+
+func (x *DescribeClusterResponse_OtherHistory) GetEndOffset() uint64 {
+	if x != nil {
+		return x.EndOffset
+	}
+	return 0
+}
+
+func (x *DescribeClusterResponse_OtherHistory) GetEpoch() uint64 {
+	if x != nil {
+		return x.Epoch
+	}
+	return 0
+}
+
+// The witness has committed records that a leader lacks.
 type DescribeClusterResponse_LostRecords struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// "kafka-broker", "native-broker" or "controller".
+	// "controller". Only release 0.7.0 also sends "kafka-broker" and "native-broker".
 	Witness   string `protobuf:"bytes,1,opt,name=witness,proto3" json:"witness,omitempty"`
 	WitnessId int32  `protobuf:"varint,2,opt,name=witness_id,json=witnessId,proto3" json:"witness_id,omitempty"`
 	LeaderId  int32  `protobuf:"varint,3,opt,name=leader_id,json=leaderId,proto3" json:"leader_id,omitempty"`
@@ -429,7 +554,7 @@ type DescribeClusterResponse_LostRecords struct {
 
 func (x *DescribeClusterResponse_LostRecords) Reset() {
 	*x = DescribeClusterResponse_LostRecords{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[4]
+	mi := &file_quorate_v1_admin_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -441,7 +566,7 @@ func (x *DescribeClusterResponse_LostRecords) String() string {
 func (*DescribeClusterResponse_LostRecords) ProtoMessage() {}
 
 func (x *DescribeClusterResponse_LostRecords) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[4]
+	mi := &file_quorate_v1_admin_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -454,7 +579,7 @@ func (x *DescribeClusterResponse_LostRecords) ProtoReflect() protoreflect.Messag
 
 // Deprecated: Use DescribeClusterResponse_LostRecords.ProtoReflect.Descriptor instead.
 func (*DescribeClusterResponse_LostRecords) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{3, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{3, 2}
 }
 
 func (x *DescribeClusterResponse_LostRecords) GetWitness() string {
@@ -509,7 +634,7 @@ type DescribeClusterResponse_MissingFiles struct {
 
 func (x *DescribeClusterResponse_MissingFiles) Reset() {
 	*x = DescribeClusterResponse_MissingFiles{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[5]
+	mi := &file_quorate_v1_admin_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -521,7 +646,7 @@ func (x *DescribeClusterResponse_MissingFiles) String() string {
 func (*DescribeClusterResponse_MissingFiles) ProtoMessage() {}
 
 func (x *DescribeClusterResponse_MissingFiles) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[5]
+	mi := &file_quorate_v1_admin_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -534,7 +659,7 @@ func (x *DescribeClusterResponse_MissingFiles) ProtoReflect() protoreflect.Messa
 
 // Deprecated: Use DescribeClusterResponse_MissingFiles.ProtoReflect.Descriptor instead.
 func (*DescribeClusterResponse_MissingFiles) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{3, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{3, 3}
 }
 
 func (x *DescribeClusterResponse_MissingFiles) GetPaths() []string {
@@ -558,7 +683,7 @@ type DescribeClusterResponse_Bound struct {
 
 func (x *DescribeClusterResponse_Bound) Reset() {
 	*x = DescribeClusterResponse_Bound{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[6]
+	mi := &file_quorate_v1_admin_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -570,7 +695,7 @@ func (x *DescribeClusterResponse_Bound) String() string {
 func (*DescribeClusterResponse_Bound) ProtoMessage() {}
 
 func (x *DescribeClusterResponse_Bound) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[6]
+	mi := &file_quorate_v1_admin_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -583,7 +708,7 @@ func (x *DescribeClusterResponse_Bound) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClusterResponse_Bound.ProtoReflect.Descriptor instead.
 func (*DescribeClusterResponse_Bound) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{3, 2}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{3, 4}
 }
 
 func (x *DescribeClusterResponse_Bound) GetName() string {
@@ -627,7 +752,7 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\tLimitUses\x12(\n" +
 	"\x04uses\x18\x01 \x03(\v2\x14.quorate.v1.LimitUseR\x04uses\"N\n" +
 	"\x16DescribeClusterRequest\x124\n" +
-	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\xbc\v\n" +
+	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\xfb\r\n" +
 	"\x17DescribeClusterResponse\x12\x1d\n" +
 	"\n" +
 	"cluster_id\x18\x01 \x01(\tR\tclusterId\x12\x17\n" +
@@ -656,7 +781,17 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\vnear_limits\x18\x13 \x01(\v2\x15.quorate.v1.LimitUsesR\n" +
 	"nearLimits\x12R\n" +
 	"\flost_records\x18( \x01(\v2/.quorate.v1.DescribeClusterResponse.LostRecordsR\vlostRecords\x12U\n" +
-	"\rmissing_files\x18) \x01(\v20.quorate.v1.DescribeClusterResponse.MissingFilesR\fmissingFiles\x1a\xbb\x01\n" +
+	"\rmissing_files\x18) \x01(\v20.quorate.v1.DescribeClusterResponse.MissingFilesR\fmissingFiles\x12[\n" +
+	"\x0fother_histories\x18* \x01(\v22.quorate.v1.DescribeClusterResponse.OtherHistoriesR\x0eotherHistories\x1a\\\n" +
+	"\x0eOtherHistories\x12J\n" +
+	"\abrokers\x18\x01 \x03(\v20.quorate.v1.DescribeClusterResponse.OtherHistoryR\abrokers\x1a\x81\x01\n" +
+	"\fOtherHistory\x12\x1b\n" +
+	"\tbroker_id\x18\x01 \x01(\x05R\bbrokerId\x12\x1f\n" +
+	"\vbroker_kind\x18\x02 \x01(\tR\n" +
+	"brokerKind\x12\x1d\n" +
+	"\n" +
+	"end_offset\x18\x03 \x01(\x04R\tendOffset\x12\x14\n" +
+	"\x05epoch\x18\x04 \x01(\x04R\x05epoch\x1a\xbb\x01\n" +
 	"\vLostRecords\x12\x18\n" +
 	"\awitness\x18\x01 \x01(\tR\awitness\x12\x1d\n" +
 	"\n" +
@@ -698,33 +833,37 @@ func file_quorate_v1_admin_proto_rawDescGZIP() []byte {
 	return file_quorate_v1_admin_proto_rawDescData
 }
 
-var file_quorate_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 7)
+var file_quorate_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 9)
 var file_quorate_v1_admin_proto_goTypes = []any{
-	(*LimitUse)(nil),                             // 0: quorate.v1.LimitUse
-	(*LimitUses)(nil),                            // 1: quorate.v1.LimitUses
-	(*DescribeClusterRequest)(nil),               // 2: quorate.v1.DescribeClusterRequest
-	(*DescribeClusterResponse)(nil),              // 3: quorate.v1.DescribeClusterResponse
-	(*DescribeClusterResponse_LostRecords)(nil),  // 4: quorate.v1.DescribeClusterResponse.LostRecords
-	(*DescribeClusterResponse_MissingFiles)(nil), // 5: quorate.v1.DescribeClusterResponse.MissingFiles
-	(*DescribeClusterResponse_Bound)(nil),        // 6: quorate.v1.DescribeClusterResponse.Bound
-	(*RequestContext)(nil),                       // 7: quorate.v1.RequestContext
-	(*LeaderAddress)(nil),                        // 8: quorate.v1.LeaderAddress
+	(*LimitUse)(nil),                               // 0: quorate.v1.LimitUse
+	(*LimitUses)(nil),                              // 1: quorate.v1.LimitUses
+	(*DescribeClusterRequest)(nil),                 // 2: quorate.v1.DescribeClusterRequest
+	(*DescribeClusterResponse)(nil),                // 3: quorate.v1.DescribeClusterResponse
+	(*DescribeClusterResponse_OtherHistories)(nil), // 4: quorate.v1.DescribeClusterResponse.OtherHistories
+	(*DescribeClusterResponse_OtherHistory)(nil),   // 5: quorate.v1.DescribeClusterResponse.OtherHistory
+	(*DescribeClusterResponse_LostRecords)(nil),    // 6: quorate.v1.DescribeClusterResponse.LostRecords
+	(*DescribeClusterResponse_MissingFiles)(nil),   // 7: quorate.v1.DescribeClusterResponse.MissingFiles
+	(*DescribeClusterResponse_Bound)(nil),          // 8: quorate.v1.DescribeClusterResponse.Bound
+	(*RequestContext)(nil),                         // 9: quorate.v1.RequestContext
+	(*LeaderAddress)(nil),                          // 10: quorate.v1.LeaderAddress
 }
 var file_quorate_v1_admin_proto_depIdxs = []int32{
-	0, // 0: quorate.v1.LimitUses.uses:type_name -> quorate.v1.LimitUse
-	7, // 1: quorate.v1.DescribeClusterRequest.context:type_name -> quorate.v1.RequestContext
-	8, // 2: quorate.v1.DescribeClusterResponse.leader:type_name -> quorate.v1.LeaderAddress
-	6, // 3: quorate.v1.DescribeClusterResponse.bounds:type_name -> quorate.v1.DescribeClusterResponse.Bound
-	1, // 4: quorate.v1.DescribeClusterResponse.near_limits:type_name -> quorate.v1.LimitUses
-	4, // 5: quorate.v1.DescribeClusterResponse.lost_records:type_name -> quorate.v1.DescribeClusterResponse.LostRecords
-	5, // 6: quorate.v1.DescribeClusterResponse.missing_files:type_name -> quorate.v1.DescribeClusterResponse.MissingFiles
-	2, // 7: quorate.v1.AdminService.DescribeCluster:input_type -> quorate.v1.DescribeClusterRequest
-	3, // 8: quorate.v1.AdminService.DescribeCluster:output_type -> quorate.v1.DescribeClusterResponse
-	8, // [8:9] is the sub-list for method output_type
-	7, // [7:8] is the sub-list for method input_type
-	7, // [7:7] is the sub-list for extension type_name
-	7, // [7:7] is the sub-list for extension extendee
-	0, // [0:7] is the sub-list for field type_name
+	0,  // 0: quorate.v1.LimitUses.uses:type_name -> quorate.v1.LimitUse
+	9,  // 1: quorate.v1.DescribeClusterRequest.context:type_name -> quorate.v1.RequestContext
+	10, // 2: quorate.v1.DescribeClusterResponse.leader:type_name -> quorate.v1.LeaderAddress
+	8,  // 3: quorate.v1.DescribeClusterResponse.bounds:type_name -> quorate.v1.DescribeClusterResponse.Bound
+	1,  // 4: quorate.v1.DescribeClusterResponse.near_limits:type_name -> quorate.v1.LimitUses
+	6,  // 5: quorate.v1.DescribeClusterResponse.lost_records:type_name -> quorate.v1.DescribeClusterResponse.LostRecords
+	7,  // 6: quorate.v1.DescribeClusterResponse.missing_files:type_name -> quorate.v1.DescribeClusterResponse.MissingFiles
+	4,  // 7: quorate.v1.DescribeClusterResponse.other_histories:type_name -> quorate.v1.DescribeClusterResponse.OtherHistories
+	5,  // 8: quorate.v1.DescribeClusterResponse.OtherHistories.brokers:type_name -> quorate.v1.DescribeClusterResponse.OtherHistory
+	2,  // 9: quorate.v1.AdminService.DescribeCluster:input_type -> quorate.v1.DescribeClusterRequest
+	3,  // 10: quorate.v1.AdminService.DescribeCluster:output_type -> quorate.v1.DescribeClusterResponse
+	10, // [10:11] is the sub-list for method output_type
+	9,  // [9:10] is the sub-list for method input_type
+	9,  // [9:9] is the sub-list for extension type_name
+	9,  // [9:9] is the sub-list for extension extendee
+	0,  // [0:9] is the sub-list for field type_name
 }
 
 func init() { file_quorate_v1_admin_proto_init() }
@@ -740,7 +879,7 @@ func file_quorate_v1_admin_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_quorate_v1_admin_proto_rawDesc), len(file_quorate_v1_admin_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   7,
+			NumMessages:   9,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

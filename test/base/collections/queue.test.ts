@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { Queue } from '../../src/base/queue.ts';
-import { SeededRandom } from '../../src/base/random.ts';
+import { Queue } from '../../../src/base/collections/queue.ts';
+import { SeededRandom } from '../../../src/base/random.ts';
 
 test('a queue behaves like an array while it grows, shrinks and runs empty', () => {
   const random = new SeededRandom(1);

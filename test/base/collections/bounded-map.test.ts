@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { BoundedMap } from '../../src/net/bounded-map.ts';
+import { BoundedMap } from '../../../src/base/collections/bounded-map.ts';
 
 test('a full map drops the entry that was set longest ago', () => {
   const map = new BoundedMap<string, number>(2);
