@@ -23,6 +23,7 @@ const STEPS = [
   partOf('kafka', "test/kafka/real/hand-back.test.ts -t 'survives a kill'", 'hand-back'),
   partOf('manual', ''),
   partOf('mistakes', '--requests 1-50'),
+  partOf('histories', '--seeds 1-6'),
   partOf('kafka-own', '--short'),
   partOf('long-life', '--short'),
   partOf('mutation', '--count 100'),

@@ -80,6 +80,10 @@ await runTask('npm test', {
     help: 'generated mistakes in files and in requests; --help lists the options (needs Linux, Java and Maven)',
     steps: (args) => [BUILD_FOR_TESTS, ['mistakes', `${program('kafka/mistakes/main')} ${args}`]],
   },
+  histories: {
+    help: "operators' histories on Kafka's controllers and on Quorate; --help lists the options (needs Linux, Java and Maven)",
+    steps: (args) => [BUILD_FOR_TESTS, ['histories', `${program('kafka/histories/main')} ${args}`]],
+  },
   containers: {
     help: 'builds the images and the archive, and runs them; --help lists the options (needs root and podman)',
     steps: (args) => [BUILD_FOR_TESTS, ['containers', `${program('containers/main')} ${args}`]],

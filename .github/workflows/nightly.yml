@@ -37,6 +37,10 @@ jobs:
             command: npm test -- mistakes --seeds 142,25,94,16,22 --passing 22 --restarts 1 --changes none
           - name: Mistaken requests
             command: npm test -- mistakes --requests 1-500
+          - name: Histories on combined nodes
+            command: npm test -- histories --seeds "$(seq -s, 1 2 39)"
+          - name: Histories with separate controllers
+            command: npm test -- histories --seeds "$(seq -s, 2 2 40)"
           - name: Faults
             command: npm test -- faults brokers --seed "$GITHUB_RUN_NUMBER"
           - name: Faults on the Python store
