@@ -61,7 +61,7 @@ export const LOG_EVENTS = {
     'A controller has restarted without records that it had flushed. It copies them again from this leader.',
   'controller-started': 'The controller has started: cluster, directory, address.',
   'cut-records-not-saved': 'The disk had no space for a copy of the records that were cut off the log.',
-  diagnostics: 'Figures of the process, on request (SIGUSR2).',
+  diagnostics: 'The state of the controller and figures of its process, on request (SIGQUIT or SIGUSR2).',
   'election-history-lost':
     'The history of elections could not be read or written. The controller continues without it.',
   'disk-space-unknown':

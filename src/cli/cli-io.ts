@@ -20,6 +20,8 @@ export interface CliIo extends NodeHost, BrokerClientAccess {
   readLines(options: LineOptions): AsyncIterable<string>;
   /** The output goes to a terminal, and the user has not turned off colours. */
   readonly color: boolean;
+  /** Keeps SIGQUIT, SIGUSR1 and SIGUSR2 from ending the process. Left out: the command shares its process. */
+  surviveDiagnosticSignals?(): void;
   /** Version of this package. */
   readonly version: string;
 }

@@ -8,6 +8,7 @@ import { systemCodeOf } from '../base/error.ts';
 import type { Admin, OpenAdminOptions } from '../client/admin.ts';
 import { systemRandom } from '../client/system-random.ts';
 import { systemUser } from '../client/system-user.ts';
+import { surviveDiagnosticSignals } from '../jvm/diagnostic-signals.ts';
 import { writeWhole } from '../server/runtime/output/write-whole.ts';
 import { ownVersion } from '../server/runtime/own-version.ts';
 import { standardStream } from '../server/runtime/standard-stream.ts';
@@ -33,6 +34,7 @@ export function processIo(): CliIo {
     argv: process.argv.slice(1),
     // This fails only if that command has ended. Then nothing waits for the message.
     reportStarted: () => void process.send?.('started', () => undefined),
+    surviveDiagnosticSignals,
     wallMs: () => Date.now(),
     monotonicMs: () => performance.now(),
     pause: (ms, over) => sleep(ms, undefined, over && { signal: over }).catch(() => undefined),

@@ -1,7 +1,9 @@
 /** One run of the JVM. It matches responses with calls; `java/host/Host.java` describes the lines. */
+
 import { type ChildProcess, spawn } from 'node:child_process';
 import { Socket } from 'node:net';
 import { createInterface } from 'node:readline';
+import { IGNORE_DIAGNOSTIC_SIGNALS } from './diagnostic-signals.ts';
 import type { HostCommand } from './host-command.ts';
 import { withoutEchoedOptions } from './java-options.ts';
 import { Liveness, SILENT_MS } from './liveness.ts';
@@ -32,7 +34,7 @@ const MAX_LINE = 1_000;
 /** Neither a part of a stack trace, nor one of the two lines that follow the cause of each failed start. */
 const TELLING_LINE = /^(?!Error: (Could not create the Java|A fatal exception))\S/;
 /** Node cannot read from a child's standard input, so the shell makes descriptor 3 that input. */
-const WITH_SOCKET = ['-c', 'exec "$@" <&3 3<&- 2>&1', 'sh'];
+const WITH_SOCKET = ['-c', `${IGNORE_DIAGNOSTIC_SIGNALS}; exec "$@" <&3 3<&- 2>&1`, 'sh'];
 
 export class HostProcess {
   readonly #child: ChildProcess;

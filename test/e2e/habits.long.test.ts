@@ -1,6 +1,7 @@
-/** A node is started and stopped as Kafka's scripts do it. A script stands for the broker. */
+/** A node is started, stopped and asked for its threads as with Kafka. A script stands for the broker. */
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { constants } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { scratchForEachTest } from '../fixtures/scratch.ts';
@@ -15,6 +16,10 @@ const file = join(dir, 'server.properties');
 const FORMAT = ['--format-if-empty', '-t', 'vPeOCWypqUOSepEvx0cbog'];
 const VARIABLES = { wrapper: ['env', `JAVA_HOME=${dir}`, `KAFKA_HOME=${dir}`, `LOG_DIR=${dir}`] };
 const onLinux = test.runIf(process.platform === 'linux');
+/** Like a JVM, it handles SIGQUIT only after its start, which lasts until the file `go` exists. */
+const DUMPING_BROKER = `echo starting; until [ -e "${dir}/go" ]; do sleep 0.05; done
+exec "${process.execPath}" -e 'process.on("SIGQUIT", () => console.log("Full thread dump"));
+  console.log("handles signals"); setInterval(() => {}, 1000)'`;
 const read = (name: string): string => readFileSync(join(dir, name), 'utf8');
 
 async function writeFile(roles: string): Promise<void> {
@@ -83,4 +88,56 @@ onLinux('a controller serves and stops while its log file hangs', async () => {
   expect(await run(['topics', 'list', '-c', file])).toMatchObject({ code: 0 });
   expect(await node.stop()).toMatchObject({ code: 0 });
   expect(node.stdout).toContain('log-file-failed');
+});
+
+test.each(['broker', 'broker,controller'])(
+  'a node with the roles %s passes SIGQUIT on to its broker, and the signal does not end a broker that is starting',
+  async (roles) => {
+    writeFakeRelease(dir, DUMPING_BROKER);
+    const node = await startNode(roles);
+    await node.prints(/"line":"starting"/);
+    process.kill(Number(/"kafka-broker-started","pid":(\d+)/.exec(node.stdout)?.[1]), 'SIGQUIT');
+    writeFileSync(join(dir, 'go'), '');
+    await node.prints(/"line":"handles signals"/);
+    node.signal('SIGQUIT');
+    await node.prints(/"line":"Full thread dump"/);
+    expect(await node.stop()).toMatchObject({ code: 0 });
+    expect(node.stdout.match(/kafka-broker-started/g)).toHaveLength(1);
+    expect(node.stdout.includes('"event":"diagnostics"')).toBe(roles.includes('controller'));
+  },
+);
+
+onLinux.each(['server', 'controller'])(
+  'quorate %s logs its state at SIGQUIT, and opens no debugger',
+  async (command) => {
+    await writeFile('controller');
+    const node = Program.quorate([command, file, ...FORMAT], VARIABLES);
+    onTestFinished(async () => void (await node.crash()));
+    await node.prints(/active-controller/);
+    expect(await run(['topics', 'list', '-c', file])).toMatchObject({ code: 0 });
+    for (const signal of ['SIGUSR1', 'SIGPIPE', 'SIGQUIT'] as const) node.signal(signal);
+    await node.prints(/"event":"diagnostics".*"role":"leader"/);
+    expect(await node.stop()).toMatchObject({ code: 0 });
+    expect(node.stderr).not.toMatch(/debugger|inspector/i);
+  },
+);
+
+/** Whether the process ignores or handles each of the signals. */
+function survives(pid: number, signals: readonly NodeJS.Signals[]): boolean {
+  const masks = readFileSync(`/proc/${pid}/status`, 'utf8').matchAll(/^Sig(?:Ign|Cgt):\s*(\w+)/gm);
+  const mask = [...masks].reduce((all, [, hex]) => all | BigInt(`0x${hex}`), 0n);
+  return signals.every((signal) => (mask >> BigInt(constants.signals[signal] - 1)) & 1n);
+}
+
+onLinux.each([
+  { roles: 'controller', helpers: [/quorate-log-writer/, /quorate-stop-marker/] },
+  { roles: 'broker,controller', helpers: [/quorate-guard/] },
+])('the helpers of a node with the roles $roles survive a request for a thread dump', async ({ roles, helpers }) => {
+  writeFakeRelease(dir, DUMPING_BROKER);
+  const node = await startNode(roles);
+  await node.prints(/active-controller/);
+  for (const helper of helpers) {
+    const pid = await findChild(node.pid, helper);
+    await until(() => survives(pid, ['SIGQUIT', 'SIGUSR1', 'SIGUSR2']), `${helper} to ignore the signals`);
+  }
 });

@@ -9,8 +9,8 @@ import { Cluster } from './cluster.ts';
 import { QUORATE } from './program.ts';
 import { until } from './until.ts';
 
-/** More than the buffers of a pipe and of this process can hold. */
-const UNREAD_LINES = 600;
+/** More than the buffers of a pipe and of this process can hold, and less than the controller keeps. */
+const UNREAD_LINES = 400;
 
 let cluster: Cluster | undefined;
 let child: ChildProcess | undefined;

@@ -36,6 +36,7 @@ export function listenAddress(text: string): Address {
 }
 
 async function run({ io, exitWith }: CliContext, given: OptionsOf<typeof CONTROLLER>, named?: string): Promise<void> {
+  io.surviveDiagnosticSignals?.();
   const options = withFile(given, named);
   const written = readNode(io, options);
   exitWith(await runOnlyController(io, { ...written, http: options.http ?? written.http }, options));

@@ -25,6 +25,7 @@ type ServerOptions = OptionsOf<typeof SERVER>;
 export const SERVER_COMMAND = runs(SERVER, run);
 
 async function run({ io, exitWith }: CliContext, given: ServerOptions, named?: string): Promise<void> {
+  io.surviveDiagnosticSignals?.();
   const options = withFile(given, named);
   if (options.daemon === true) return exitWith(await startDaemon(io));
   exitWith(await runServer(io, withHttp(readConfiguredNode(io, options), options.http), options));

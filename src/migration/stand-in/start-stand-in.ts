@@ -17,6 +17,7 @@ import type { ProcessEvidence } from '../../controller/brokers/broker-evidence.t
 import { checkNotHeld } from '../../directories/format-node.ts';
 import { javaHolderOf } from '../../engine/storage/directory-lock.ts';
 import { NodeDisk } from '../../engine/storage/node-disk.ts';
+import { onStateRequest } from '../../jvm/diagnostic-signals.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import { ChannelTls } from '../../net/channel/channel-tls.ts';
 import type { Ready } from '../../server/http/probe-routes.ts';
@@ -101,6 +102,7 @@ class StandInProcess implements RunningNode {
   #controller: RunningController | null = null;
   #isEnding = false;
   #stopRegistering: () => void = () => {};
+  #stopDiagnostics: () => void = () => {};
 
   constructor(options: StandInOptions, log: Log, held: Held) {
     [this.#options, this.#log, this.#held] = [options, log, held];
@@ -118,7 +120,11 @@ class StandInProcess implements RunningNode {
     await this.#serve(standIn, link, tls);
     logger.setEpochSource(() => standIn.follower.status().epoch);
     this.#log('info', 'stand-in-started', { ...standIn.identity, address: this.address });
-    process.on('SIGUSR2', this.#diagnose);
+    this.#stopDiagnostics = onStateRequest(() => {
+      const { rss: rssBytes, heapUsed: heapUsedBytes } = process.memoryUsage();
+      const bounds = this.#parts?.listener.bounds() ?? [];
+      this.#log('info', 'diagnostics', { status: standIn.follower.status(), rssBytes, heapUsedBytes, bounds });
+    });
     standIn.start();
     if (standIn.firstKafkaEpoch !== null) {
       const registration = { quorum: standIn.follower, link, turns: PROCESS_TURNS, log: this.#log };
@@ -251,7 +257,7 @@ class StandInProcess implements RunningNode {
     const { link, standIn, servers, listener } = this.#parts;
     this.#parts = null;
     this.#stopRegistering();
-    process.off('SIGUSR2', this.#diagnose);
+    this.#stopDiagnostics();
     const isIdle = new Promise<void>((resolve) => standIn.stop(resolve));
     listener.close();
     link.close();
@@ -260,10 +266,4 @@ class StandInProcess implements RunningNode {
     });
     await isIdle;
   }
-
-  /** `kill -USR2` logs one line of figures, as for a controller. */
-  readonly #diagnose = (): void => {
-    const { rss: rssBytes, heapUsed: heapUsedBytes } = process.memoryUsage();
-    this.#log('info', 'diagnostics', { rssBytes, heapUsedBytes, bounds: this.#parts?.listener.bounds() ?? [] });
-  };
 }

@@ -8,18 +8,21 @@
  *    inherits the orphans, but Node does not reap them.
  * 3. The guard ends with the child, because another process may get the child's id.
  */
+
 import { type ChildProcess, spawn } from 'node:child_process';
 import { readdir, readFile } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf, systemCodeOf } from '../../base/error.ts';
+import { IGNORE_DIAGNOSTIC_SIGNALS } from '../../jvm/diagnostic-signals.ts';
 
+const WAIT = `${IGNORE_DIAGNOSTIC_SIGNALS}; read -r _ && exec "$@" </dev/null`;
 /** The first words of the child's command. Its input must be a pipe. The program keeps the process id. */
-export const WAITING_FOR_GUARD: readonly string[] = ['sh', '-c', 'read -r _ && exec "$@" </dev/null', 'sh'];
+export const WAITING_FOR_GUARD: readonly string[] = ['sh', '-c', WAIT, 'sh'];
 
 /** The name of a guard whose parent has ended. By it, the next node tells an orphan from a broker that must stay. */
 const STOPPING = 'quorate-guard-stopping';
 /** Each line of input is a timeout in seconds, and the last one counts. The input ends with this process. */
-const GUARD = `left=0; while read -r line; do left=$line; done
+const GUARD = `${IGNORE_DIAGNOSTIC_SIGNALS}; left=0; while read -r line; do left=$line; done
 [ "$left" = 0 ] || exec sh -c "$2" ${STOPPING} "$1" "$left"
 kill -9 "$1"`;
 const STOP = `kill -TERM "$1"; kill -CONT "$1"; left=$2

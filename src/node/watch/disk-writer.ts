@@ -5,17 +5,20 @@
  * ports open. It ends when the node does, after a failed write, and when Kafka has given the directory up. Then nothing
  * of the node keeps the disk from being unmounted.
  */
+
 import { type ChildProcess, spawn } from 'node:child_process';
 import { constants } from 'node:fs';
 import { access, type FileHandle, open, rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { IGNORE_DIAGNOSTIC_SIGNALS } from '../../jvm/diagnostic-signals.ts';
 import type { DiskOperation } from '../../schema/commands/node-reports.ts';
 
 /** Kafka has this file in each directory that it uses, and deletes it when the directory fails. */
 const KAFKA_LOCK = '.lock';
 /** The file has this name only while it is opened. Kafka ignores plain files in its directories. */
 const FILE_NAME = '.quorate-probe';
-const SCRIPT = 'while read -r bytes && [ -e "$1" ] && printf %"$bytes"s x >&3; do echo; done';
+const SCRIPT = `${IGNORE_DIAGNOSTIC_SIGNALS}
+while read -r bytes && [ -e "$1" ] && printf %"$bytes"s x >&3; do echo; done`;
 /**
  * When a device takes no more pages, Linux holds a writer back only after it has dirtied eight new ones. So single
  * bytes go on for minutes while the broker waits. A large write counts as several, which keeps the file below 64 MiB.

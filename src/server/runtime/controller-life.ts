@@ -4,12 +4,14 @@
  * Stop: health turns NOT_SERVING, leadership is transferred, and the log is closed. Then open calls are cancelled and
  * the lock is released.
  */
+
 import { messageOf, QuorateError } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
 import type { ConfigWatch } from '../../brokers/config-watch.ts';
 import type { ListenerWatch } from '../../brokers/probe/listener-watch.ts';
 import type { Driver } from '../../engine/driver/driver.ts';
 import type { DirectoryLock } from '../../engine/storage/directory-lock.ts';
+import { onStateRequest } from '../../jvm/diagnostic-signals.ts';
 import type { PeerTransport } from '../../net/peer/peer-transport.ts';
 import type { AuditLog } from '../audit/audit-log.ts';
 import type { BackupSchedule } from '../backups/backup-schedule.ts';
@@ -82,6 +84,7 @@ export class ControllerLife {
   #failedAsLeader = false;
   #stopping = false;
   #ended = false;
+  #stopDiagnostics: () => void = () => {};
 
   constructor(parts: Started) {
     this.#parts = parts;
@@ -116,8 +119,9 @@ export class ControllerLife {
     monitor.every(READINESS_CHECK_MS, look);
     monitor.every(SAMPLE_INTERVAL_MS, () => metrics.look());
     if (this.#parts.ports.hasPlugins) monitor.every(CONNECT_VOTERS_MS, () => this.#connectVoters(driver));
-    // `kill -USR2` logs one line of figures.
-    process.on('SIGUSR2', this.#diagnose);
+    this.#stopDiagnostics = onStateRequest(() =>
+      log('info', 'diagnostics', { status: driver.status(), ...monitor.take(), bounds: grpc.bounds() }),
+    );
   }
 
   /** Followers need each other only in an election. Plug-ins must admit them before, as they may be down then. */
@@ -149,7 +153,7 @@ export class ControllerLife {
     if (this.#ended) return;
     this.#ended = true;
     const { log, lock, transport, ports, monitor } = this.#parts;
-    process.off('SIGUSR2', this.#diagnose);
+    this.#stopDiagnostics();
     monitor.stop();
     transport.close();
     ports.close();
@@ -170,11 +174,4 @@ export class ControllerLife {
         this.#settle({ exitCode, problem: this.#problem, ...(this.#failedAsLeader && { failedAsLeader: true }) });
       });
   }
-
-  readonly #diagnose = (): void => {
-    this.#parts.log('info', 'diagnostics', {
-      ...this.#parts.monitor.take(),
-      bounds: this.#serving?.grpc.bounds() ?? [],
-    });
-  };
 }

@@ -2,9 +2,11 @@
  * The process of `reader-process.ts`. Its arguments are the directories. With several, it has a thread for each, so
  * that one that hangs blocks no other. A single one needs no thread, which saves nearly half of the memory.
  */
+
 import { parentPort, Worker } from 'node:worker_threads';
 import { must } from '../../../base/assert.ts';
 import { messageOf } from '../../../base/error.ts';
+import { surviveDiagnosticSignals } from '../../../jvm/diagnostic-signals.ts';
 import type { LogResult, ReaderRequest, ReaderResponse } from './log-queries.ts';
 import { queryDirectory } from './query-directory.ts';
 
@@ -14,6 +16,7 @@ const SEND_INTERVAL_MS = 10;
 type Reader = (request: ReaderRequest) => void;
 
 function runProcess([program, ...dirs]: readonly string[]): void {
+  surviveDiagnosticSignals();
   const start = (): Reader => (dirs.length === 1 ? inMainThread() : inThread(must(program, 'a process has a program')));
   const readers = new Map(dirs.map((dir) => [dir, start()]));
   process.on('message', (request: ReaderRequest) => readers.get(request.dir)?.(request));

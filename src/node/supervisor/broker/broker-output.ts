@@ -13,6 +13,8 @@ const LEVELS: Readonly<Record<string, LogLevel>> = {
   FATAL: 'error',
 };
 const EXCEPTION = /^(?:Caused by: |Exception in thread "[^"]*" )?((?:[\w$]+\.)+[\w$]*(?:Exception|Error)\b.*)$/;
+/** The first line of a thread dump has only the time. */
+const THREAD_DUMP = /^(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d$|Full thread dump )/;
 const STACK_FRAME = /^\s+(at |\.\.\. )/;
 /** Java explains a wrong option in this many lines. */
 const LAST_LINES = 4;
@@ -48,6 +50,7 @@ export class BrokerOutput {
 
   /** Takes the next line, and returns its level. */
   add(line: string): LogLevel {
+    if (THREAD_DUMP.test(line)) this.#level = 'info';
     const word = findLevel(line);
     this.#level = LEVELS[word?.[1] ?? ''] ?? this.#level;
     if (STACK_FRAME.test(line) || line.startsWith('Picked up JAVA_TOOL_OPTIONS')) return this.#level;

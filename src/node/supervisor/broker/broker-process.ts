@@ -1,8 +1,10 @@
 /** One process of a Kafka broker. It is killed so that its clients notice, and a stop never waits for its disk. */
+
 import { messageOf } from '../../../base/error.ts';
 import type { Log } from '../../../base/log.ts';
 import { brokerAddressesOf } from '../../../brokers/broker-addresses.ts';
 import type { Address } from '../../../config/address.ts';
+import { onDumpRequest } from '../../../jvm/diagnostic-signals.ts';
 import type { NodeLogger } from '../../../server/runtime/logger.ts';
 import { type MetricsSender, SupervisedProcess, settlesWithin } from '../../children/child-process.ts';
 import { isEndOfStop, isJvmStopping } from '../kafka-conventions/outside-stop.ts';
@@ -64,6 +66,8 @@ export class BrokerProcess {
         options.onEnd(how, output.failure);
       },
     });
+    const stopDumps = onDumpRequest(() => this.#child.signal('SIGQUIT'));
+    void this.#child.ended.then(stopDumps);
     const log: Log = (level, event, detail) => options.logger.log(level, event, detail);
     this.#sockets = options.sockets.socketsOf(this.#child, log);
     this.#lockOut = new LockOut({ sockets: this.#sockets, ports: options.ports, means: options.sockets.means, log });

@@ -8,15 +8,17 @@
  * 1. This process never touches the directory.
  * 2. The lines that wait have a limit. Lost lines are reported.
  */
+
 import { type ChildProcess, spawn } from 'node:child_process';
 import { messageOf } from '../../../base/error.ts';
+import { IGNORE_DIAGNOSTIC_SIGNALS } from '../../../jvm/diagnostic-signals.ts';
 import { settlesWithin } from '../../children/child-process.ts';
 
 /**
  * A line of input is `append FILE TEXT` or `roll FILE MAX_BYTES`. The shell ends with its input. It ignores the signals
  * that systemd sends to all processes of a unit, because the node logs its stop after them.
  */
-const SCRIPT = `trap '' HUP INT TERM
+const SCRIPT = `${IGNORE_DIAGNOSTIC_SIGNALS}; trap '' HUP INT TERM
 while read -r action name rest; do
   [ -d "$1" ] || mkdir -p "$1"
   file=$1/$name

@@ -3,12 +3,13 @@
  * command has the words `java` and `kafka.Kafka`. It reads `node.id` and `process.roles` from the last argument.
  * The shell reports the signal, and stays until the node has stopped, because other scripts wait for its end.
  */
+
 import { spawn } from 'node:child_process';
 import { resolve } from 'node:path';
 import type { Log } from '../../../base/log.ts';
+import { IGNORE_DIAGNOSTIC_SIGNALS } from '../../../jvm/diagnostic-signals.ts';
 
-/** SIGQUIT asks a JVM for its threads, and must stop nothing. */
-const SCRIPT = `trap '' QUIT; trap 'trap "" HUP INT TERM; echo; read -r _; exit' HUP INT TERM; read -r _`;
+const SCRIPT = `${IGNORE_DIAGNOSTIC_SIGNALS}; trap 'trap "" HUP INT TERM; echo; read -r _; exit' HUP INT TERM; read -r _`;
 
 /** Returns the function that ends the shell. */
 export function startStopMarker(file: string, onSignal: () => void, log: Log): () => void {

@@ -40,3 +40,13 @@ test('keeps the cause of a fatal error if the shutdown after it fails too', () =
   );
   expect(failure).toBe('ERROR a.B - Fatal error in the start: java.lang.ClassNotFoundException: a.Missing');
 });
+
+test('does not take a thread dump for the rest of an error', () => {
+  const { levels } = read(
+    '[main] ERROR a.B - failed',
+    '2026-03-01 10:00:00',
+    'Full thread dump OpenJDK 64-Bit Server VM (17.0.15+6 mixed mode, sharing):',
+    '\tat a.B.c(B.java:1)',
+  );
+  expect(levels).toEqual(['error', 'info', 'info', 'info']);
+});

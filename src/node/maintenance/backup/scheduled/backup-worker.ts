@@ -1,4 +1,5 @@
 /** The main program of the process that `src/server/backups/backup-process.ts` starts. It does one task. */
+
 import { on } from 'node:events';
 import { constants, getPriority, setPriority } from 'node:os';
 import { assert } from '../../../../base/assert.ts';
@@ -8,9 +9,11 @@ import { FollowReader } from '../../../../client/follow-reader.ts';
 import type { FollowedMessage } from '../../../../client/follow-records.ts';
 import { replayMetadata } from '../../../../client/metadata-snapshot.ts';
 import { systemRandom } from '../../../../client/system-random.ts';
+import { surviveDiagnosticSignals } from '../../../../jvm/diagnostic-signals.ts';
 import type { WorkerInput, WorkerOutput, WorkerTask } from '../../../../server/backups/worker-messages.ts';
 import { type BackupPorts, backUp, listBackupDirectory } from './back-up.ts';
 
+surviveDiagnosticSignals();
 const inbox = on(process, 'message');
 
 async function receive(): Promise<WorkerTask | WorkerInput> {

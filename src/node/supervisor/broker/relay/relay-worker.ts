@@ -1,5 +1,7 @@
 /** The program of the relay's process. If its parent dies, it stays for the broker's controlled shutdown. */
+
 import { messageOf } from '../../../../base/error.ts';
+import { surviveDiagnosticSignals } from '../../../../jvm/diagnostic-signals.ts';
 import { BootstrapRelay, type Heartbeat, SILENT_AFTER_MS } from './bootstrap-relay.ts';
 
 export type RelayInput = Heartbeat | 'unchanged';
@@ -48,6 +50,7 @@ async function listen(port: number): Promise<readonly number[]> {
   }
 }
 
+surviveDiagnosticSignals();
 const [host = '', ownAddress = '', ...wantedPorts] = process.argv.slice(2);
 const relay = new BootstrapRelay(ownAddress, report);
 const silence = setTimeout(() => relay.noteSilence(), SILENT_AFTER_MS);
