@@ -1,4 +1,5 @@
 /** The part of each broker's disk that should stay free. Copies never use it, and a disk that does is nearly full. */
+import { wholeNumberOf } from './settings/config-values.ts';
 
 /** It is stored as a config of all brokers, which they ignore. */
 export const DISK_RESERVE = 'quorate.disk.reserve.percent';
@@ -9,7 +10,7 @@ export const NO_DISK_CHECKS = -1;
 
 /** null: disk space is not checked. Kafka and earlier releases store any text, so a bad one means the default. */
 export function reservePercentOf(value: string | null | undefined): number | null {
-  const percent = /^[-+]?\d+$/.test(value?.trim() ?? '') ? Number(value) : DEFAULT_RESERVE_PERCENT;
+  const percent = wholeNumberOf(value);
   if (percent === NO_DISK_CHECKS) return null;
   return percent >= 0 && percent <= MAX_RESERVE_PERCENT ? percent : DEFAULT_RESERVE_PERCENT;
 }

@@ -2,9 +2,9 @@
 
 import { type Failure, failure } from '../base/error.ts';
 import { ACCEPTED_RISKS, type Risk } from '../base/settings/accepted-risks.ts';
+import { itemsOf } from '../base/settings/config-values.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../metadata/configs.ts';
 import type { ReadonlyState } from '../metadata/readonly-state.ts';
-import { itemsOf } from './configs/config-types.ts';
 
 export function isAccepted({ configs }: Pick<ReadonlyState, 'configs'>, risk: Risk): boolean {
   return itemsOf(configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, ACCEPTED_RISKS) ?? '').includes(risk);

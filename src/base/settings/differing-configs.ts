@@ -1,4 +1,5 @@
 /** Compares the stored configs of a Kafka broker with those that it uses, and has the words for a difference. */
+import { parseBoolean, parseDouble, parseList, parseLong, trimmed } from './config-values.ts';
 
 /** A config as a broker describes it. */
 export interface ConfigInUse {
@@ -8,8 +9,6 @@ export interface ConfigInUse {
   readonly type: string;
   readonly isSensitive: boolean;
 }
-
-const WHOLE_NUMBER = /^[+-]?\d+$/;
 
 /**
  * Those of `inUse` that have another value than the stored one, by name. Nothing is known about a secret, a config that
@@ -27,11 +26,10 @@ export function differingConfigs<C extends ConfigInUse>(stored: ReadonlyMap<stri
 
 /** A broker reports a value as it has parsed it. */
 function normalized(value: string, type: string): string {
-  const text = value.trim();
-  if (type === 'BOOLEAN') return text.toLowerCase();
-  if (type === 'LIST') return [...new Set(text.split(',').map((item) => item.trim()))].join();
-  if (type === 'DOUBLE') return String(Number.parseFloat(text));
-  return WHOLE_NUMBER.test(text) ? String(BigInt(text)) : text;
+  if (type === 'BOOLEAN') return String(parseBoolean(value) ?? value);
+  if (type === 'LIST') return [...new Set(parseList(value))].join();
+  if (type === 'DOUBLE') return String(parseDouble(value) ?? value);
+  return String(parseLong(value) ?? trimmed(value));
 }
 
 export function differingConfigsText(brokerId: number, names: readonly string[]): string {

@@ -1,3 +1,5 @@
+import { wholeNumberOf } from './config-values.ts';
+
 /** The config of the cluster that says how long the nodes keep the files of a deleted topic. 0: they keep nothing. */
 export const KEEP_DELETED_TOPICS = 'quorate.keep.deleted.topics.ms';
 /** The config of the cluster that says how many deleted topics the nodes keep. Each takes memory on every node. */
@@ -16,6 +18,6 @@ export function maxKeptTopicsOf(value: string | null | undefined): number {
 
 /** Kafka and earlier releases store any text, so a bad one means the default. */
 function numberIn(value: string | null | undefined): number | null {
-  const text = value?.trim() ?? '';
-  return /^\+?\d+$/.test(text) ? Math.min(Number(text), Number.MAX_SAFE_INTEGER) : null;
+  const number = wholeNumberOf(value);
+  return number >= 0 ? Math.min(number, Number.MAX_SAFE_INTEGER) : null;
 }

@@ -3,6 +3,7 @@
 import { usageError } from '../../base/common-errors.ts';
 import { errorOf, type Failure, isFailure, QuorateError, succeeded, throwFailure } from '../../base/error.ts';
 import { MAX_INT32 } from '../../base/ids.ts';
+import { wholeNumberOf } from '../../base/settings/config-values.ts';
 import { parseUuid, uuidProblem } from '../../base/uuid.ts';
 import type { Admin } from '../../client/admin.ts';
 import { defaultsRequests } from '../../client/broker-requests.ts';
@@ -123,7 +124,7 @@ async function create({ io, print }: CliContext, options: CreateOptions): Promis
       return;
     }
     const { value: minimum = '1' } = topic.configs.find(({ name }) => name === 'min.insync.replicas') ?? {};
-    if (Number(minimum) > result.replicationFactor) {
+    if (wholeNumberOf(minimum) > result.replicationFactor) {
       const why = `min.insync.replicas is ${minimum}, and the topic has ${result.replicationFactor} replica(s)`;
       io.err(`warning: brokers may refuse producers with acks=all: ${why}\n`);
     }

@@ -4,7 +4,9 @@
  * acks=all, because Kafka's brokers may have a higher value in their own files. So this finds the value that the
  * brokers use.
  */
+
 import { isFailure, QuorateError, throwFailure } from '../../base/error.ts';
+import { wholeNumberOf } from '../../base/settings/config-values.ts';
 import { ELR_FEATURE } from '../../metadata/features.ts';
 import { type BrokerMinimum, MIN_INSYNC_REPLICAS } from '../../metadata/min-isr.ts';
 import type { UpdateFeaturesCommand } from '../../schema/commands/commands.ts';
@@ -67,7 +69,7 @@ async function findCommonMinimum(ports: FeatureUpdatePorts): Promise<CommonMinim
     warn('the brokers', "the controllers' value", result?.message ?? 'the controllers did not describe it');
     return null;
   }
-  const ofControllers = Number(result.configs[0]?.value ?? 1);
+  const ofControllers = wholeNumberOf(result.configs[0]?.value ?? '1');
   const brokers = await kafkaBrokers(admin, options);
   if (typeof brokers === 'string') {
     warn('the brokers', String(ofControllers), brokers);

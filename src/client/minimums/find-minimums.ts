@@ -2,7 +2,9 @@
  * Finds the min.insync.replicas of Kafka's brokers, for a client. The controller reports it. Only if the controller
  * does not know it, because it has no login or is of an earlier release, the client asks the broker with its own login.
  */
+
 import { type Failure, isFailure, succeeded } from '../../base/error.ts';
+import { wholeNumberOf } from '../../base/settings/config-values.ts';
 import type { ConfigReport } from '../../brokers/config-reader.ts';
 import { isDynamic } from '../../brokers/effective-configs.ts';
 import {
@@ -47,7 +49,7 @@ export async function findMinimums(
     const resource = { resourceType: 'BROKER', resourceName: String(brokerId) } as const;
     const stored = await storedMinimum(admin, resource);
     // A value that is set in the cluster overrides the broker's file, and the broker may not have applied it yet.
-    if (stored !== undefined && !isFailure(stored) && isDynamic(stored)) return [brokerId, Number(stored.value)];
+    if (stored !== undefined && !isFailure(stored) && isDynamic(stored)) return [brokerId, wholeNumberOf(stored.value)];
     return [brokerId, reportedMinimum(await requestReports(resource, [broker]), brokerId)];
   };
   const minimums: BrokerMinimum[] = [];
@@ -79,7 +81,7 @@ export async function findDefaults(
       minInsyncReplicas?.value ?? reportedMinimum(reports, brokerId),
     ],
   );
-  const defaults = defaultMinimums(minimums, Number(stored?.value ?? 1));
+  const defaults = defaultMinimums(minimums, wholeNumberOf(stored?.value ?? '1'));
   if (stored !== undefined && isDynamic(stored)) return { defaults, warnings: [] };
   const problems =
     typeof brokers === 'string'

@@ -1,4 +1,5 @@
 /** Finds the min.insync.replicas of the partitions of described topics. */
+import { wholeNumberOf } from '../../base/settings/config-values.ts';
 import { firstNames } from '../../base/text/sentences.ts';
 import { defaultMinimums, MIN_INSYNC_REPLICAS, minIsrOf } from '../../metadata/min-isr.ts';
 import type { TopicDescription } from '../../schema/commands/commands.ts';
@@ -29,5 +30,5 @@ export async function findMinIsr(
 
 function ownValue({ configs }: Topic): number | null {
   const own = configs.find(({ name }) => name === MIN_INSYNC_REPLICAS);
-  return own === undefined ? null : Number(own.value);
+  return own === undefined ? null : wholeNumberOf(own.value);
 }

@@ -9,7 +9,13 @@ import {
   unthrottleCommand,
 } from '../../metadata/moves/found-throttles.ts';
 import { gainedBy } from '../../metadata/moves/move-tables.ts';
-import { FOLLOWER_RATE, FOLLOWER_REPLICAS, LEADER_RATE, LEADER_REPLICAS } from '../../metadata/moves/throttles.ts';
+import {
+  FOLLOWER_RATE,
+  FOLLOWER_REPLICAS,
+  LEADER_RATE,
+  LEADER_REPLICAS,
+  throttledEntries,
+} from '../../metadata/moves/throttles.ts';
 import type {
   ConfigResource,
   DescribeMoveJobsCommand,
@@ -38,7 +44,9 @@ export async function plannedThrottleNotes(
   // The job's rates apply to every replica that any topic lists.
   const topics = await topicsWithConfigs(admin);
   const configs = await readThrottles(admin, topics, copies);
-  const listing = topics.filter((topic) => LISTS.some((name) => configs.valueOf('TOPIC', topic, name)?.trim()));
+  const listing = topics.filter((topic) =>
+    LISTS.some((name) => throttledEntries(configs.valueOf('TOPIC', topic, name) ?? '').size > 0),
+  );
   const rated = brokersOf(copies).filter((id) => RATES.some((name) => configs.valueOf('BROKER', id, name) !== null));
   const shared = `topic ${firstOf(listing)} already lists throttled replicas, whose traffic counts against the job's throttle`;
   return [

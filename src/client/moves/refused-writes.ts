@@ -3,7 +3,9 @@
  * replicas. A move adds a replica that is not in sync yet, and so can raise the cap above what the partition has in
  * sync.
  */
+
 import { isFailure, QuorateError } from '../../base/error.ts';
+import { wholeNumberOf } from '../../base/settings/config-values.ts';
 import { counted } from '../../base/text/sentences.ts';
 import { MIN_INSYNC_REPLICAS, minIsrOf } from '../../metadata/min-isr.ts';
 import type { PartitionMove } from '../../schema/commands/commands.ts';
@@ -41,7 +43,7 @@ export async function findTopicMinimums(
     if (isFailure(result)) continue;
     const own = result.configs.find(({ source }) => source === 'DYNAMIC_TOPIC_CONFIG');
     if (own !== undefined) {
-      byTopic.set(name, Number(own.value));
+      byTopic.set(name, wholeNumberOf(own.value));
       continue;
     }
     found ??= await findDefaults(name);

@@ -1,5 +1,7 @@
 /** Checks moves and cancellations with the controller's rules before anything is changed, and for dry runs. */
+
 import { type Failure, QuorateError, succeeded } from '../../base/error.ts';
+import { isTrue } from '../../base/settings/config-values.ts';
 import { brokerKindOf } from '../../metadata/brokers.ts';
 import { decommissionedText } from '../../metadata/moves/move-tables.ts';
 import {
@@ -131,5 +133,5 @@ async function electsUncleanly(admin: Admin, resourceName: string): Promise<bool
   const resource = { resourceType: 'TOPIC', resourceName, names: ['unclean.leader.election.enable'] } as const;
   const { resources } = await admin.execute({ kind: 'DescribeConfigs', resources: [resource] });
   const [config] = resources.flatMap(({ result }) => succeeded(result).configs);
-  return config?.value?.trim().toLowerCase() === 'true';
+  return isTrue(config?.value);
 }

@@ -9,13 +9,14 @@
  * 2. Unless the process is known to be gone, a lossless topic keeps its leader, and no successor may show a symptom.
  * 3. Native brokers keep nothing. They have no such coordinators, and rely on a fenced broker leading no partition.
  */
+
 import { must } from '../../base/assert.ts';
 import { LOSSLESS_TOPICS, matchesTopic } from '../../base/lossless-topics.ts';
+import { itemsOf } from '../../base/settings/config-values.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { NO_LEADER } from '../../metadata/records.ts';
-import { itemsOf } from '../configs/config-types.ts';
 import type { ControllerContext, Decision } from '../context.ts';
 import { AcceptableReplicas } from '../partitions/acceptable-replicas.ts';
 

@@ -14,6 +14,7 @@
 
 import { assertNever } from '../../base/assert.ts';
 import { type Failure, failure, isFailure } from '../../base/error.ts';
+import { filledItemsOf } from '../../base/settings/config-values.ts';
 import { type ConfigsView, DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
 import { CORDONED_DIRECTORIES } from '../../metadata/features.ts';
 import { MIN_INSYNC_REPLICAS, MINIMUM_FROM_FILE } from '../../metadata/min-isr.ts';
@@ -39,7 +40,7 @@ import { isReservation } from '../topics/reserved-names.ts';
 import { droppedProtection, TopicProtection } from '../topics/topic-protection.ts';
 import { brokerConfigProblem, otherNamesOf } from './broker-configs.ts';
 import { CONFIG_DEFINITIONS, defaultListOf, RESOURCE_NAMES, resourceProblem } from './config-resources.ts';
-import { type ConfigDefinitions, itemsOf } from './config-types.ts';
+import type { ConfigDefinitions } from './config-types.ts';
 import { topicConfigsFor } from './former-topic-configs.ts';
 import { groupConflict, groupRangeOf, otherConfigProblem } from './other-configs.ts';
 import { elrEnabled, UNCLEAN_LEADER_ELECTION } from './replication-rules.ts';
@@ -171,9 +172,9 @@ class ConfigAlteration {
         const unset = defaultListOf(resource.resourceType, name);
         if (typeof unset === 'object') return unset;
         const current = this.#configsOf(resource).get(name) ?? null;
-        const items = itemsOf(current ?? unset);
+        const items = filledItemsOf(current ?? unset);
         const known = new Set(items);
-        const others = new Set(itemsOf(value ?? ''));
+        const others = new Set(filledItemsOf(value ?? ''));
         const after =
           operation === 'APPEND'
             ? [...items, ...[...others].filter((item) => !known.has(item))]

@@ -2,6 +2,7 @@
  * Configs that Kafka's brokers can change while they run, except the defaults for topics. Names, types, ranges and
  * defaults are those of Kafka 4.4. Other brokers may have others.
  */
+import { parseList, trimmed } from '../../base/settings/config-values.ts';
 import { sortedByKey } from '../../base/text/text-order.ts';
 import {
   ANY_LIST,
@@ -12,7 +13,6 @@ import {
   defineConfig,
   definitionsOf,
   int,
-  itemsOf,
   long,
   NUMBER,
   oneOf,
@@ -27,11 +27,19 @@ const THREADS: ConfigValues = int(1);
 const NAMES: ConfigValues = { type: 'LIST', problemOf: () => null };
 const COUNTS_BY_HOST: ConfigValues = {
   type: 'STRING',
-  problemOf: (value) =>
-    itemsOf(value).every((item) => item === '' || /:\s*[+-]?[0-9]{1,10}$/.test(item))
-      ? null
-      : 'a list like host:200,127.0.0.1:100',
+  problemOf: (value) => {
+    const items = parseList(value);
+    // Only the items at the end may be empty.
+    const counts = items.slice(0, items.findLastIndex((item) => item !== '') + 1);
+    return counts.every(isCountOfHost) ? null : 'a list like host:200,127.0.0.1:100';
+  },
 };
+
+function isCountOfHost(item: string): boolean {
+  const colon = item.lastIndexOf(':');
+  const isHost = colon >= 0 && /^[\w%.:-]*$/.test(trimmed(item.slice(0, colon)));
+  return isHost && int().problemOf(item.slice(colon + 1)) === null;
+}
 
 const FOR_ALL = definitionsOf({
   'background.threads': defineConfig(THREADS, '10', { what: 'The number of threads for background tasks.' }),

@@ -9,6 +9,7 @@ import { type Failure, failure } from '../../base/error.ts';
 import { isTopicPattern, LOSSLESS_TOPICS } from '../../base/lossless-topics.ts';
 import { isSecretConfig } from '../../base/secret-configs.ts';
 import { ACCEPTED_RISKS, RISKS } from '../../base/settings/accepted-risks.ts';
+import { itemsOf, wholeNumberOf } from '../../base/settings/config-values.ts';
 import { KEEP_DELETED_TOPICS, MAX_KEPT_TOPICS } from '../../base/settings/kept-topics.ts';
 import { PROTECTED_TOPICS, UNPROTECTED_TOPICS } from '../../base/settings/protected-topics.ts';
 import { sortedByKey } from '../../base/text/text-order.ts';
@@ -25,7 +26,6 @@ import {
   DISTINCT_LIST,
   defineConfig,
   int,
-  itemsOf,
   listOf,
   long,
   missingValue,
@@ -92,7 +92,7 @@ const KAFKA_VALUES: ReadonlyMap<string, ConfigValues> = new Map([
   ['log.flush.interval.ms', long()],
   [
     'log.retention.ms',
-    both(long(), { type: 'LONG', problemOf: (value) => (Number(value) === 0 ? 'at least 1, or -1' : null) }),
+    both(long(), { type: 'LONG', problemOf: (value) => (wholeNumberOf(value) === 0 ? 'at least 1, or -1' : null) }),
   ],
   ['log.segment.bytes', int(KAFKA_SEGMENT_BYTES)],
 ]);

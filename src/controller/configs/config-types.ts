@@ -1,8 +1,10 @@
 /**
- * Configs and the types of their values, with Kafka's rules for reading them from text: spaces around a value are
- * ignored. For an invalid value, each type says what is allowed.
+ * Configs and the types of their values, which accept the same texts as in Kafka. For an invalid value, each type says
+ * what is allowed.
  */
+
 import { type Failure, failure } from '../../base/error.ts';
+import { parseBoolean, parseDouble, parseList, parseLong, trimmed } from '../../base/settings/config-values.ts';
 import { sortedByKey } from '../../base/text/text-order.ts';
 import type { ConfigType } from '../../schema/commands/commands.ts';
 
@@ -53,7 +55,7 @@ export function missingValue(name: string, wayOut: 'delete it' | 'leave it out')
 
 /** Describes the accepted values, with the message for a value that no type accepts. */
 export function wantedOf({ problemOf }: ConfigValues): string {
-  const wanted = problemOf(' , ') ?? 'any text';
+  const wanted = problemOf(',?') ?? 'any text';
   return wanted.replace(/( of at least -9223372036854775808)? that fits 64 bits/, '');
 }
 
@@ -70,7 +72,7 @@ export function intOf(...ranges: readonly (readonly [number, number])[]): Config
   return {
     type: 'INT',
     problemOf: (value) => {
-      const number = parseWhole(value);
+      const number = parseLong(value);
       const fits = number !== null && ranges.some(([min, max]) => number >= min && number <= max);
       return fits ? null : `a whole number, ${text}`;
     },
@@ -81,42 +83,31 @@ export function long(min: bigint = -MAX_LONG - 1n): ConfigValues {
   return {
     type: 'LONG',
     problemOf: (value) => {
-      const number = parseWhole(value);
-      const fits = number !== null && number >= min && number <= MAX_LONG;
+      const number = parseLong(value);
+      const fits = number !== null && number >= min;
       return fits ? null : `a whole number of at least ${min} that fits 64 bits`;
     },
   };
 }
 
-function parseWhole(value: string): bigint | null {
-  return /^[+-]?[0-9]{1,20}$/.test(value.trim()) ? BigInt(value.trim().replace(/^\+/, '')) : null;
-}
-
 export const BOOLEAN: ConfigValues = {
   type: 'BOOLEAN',
-  problemOf: (value) => {
-    const text = value.trim().toLowerCase();
-    return text === 'true' || text === 'false' ? null : 'true or false';
-  },
+  problemOf: (value) => (parseBoolean(value) === null ? 'true or false' : null),
 };
 
-/** A number from 0 to 1. */
+/** A number from 0 to 1. Kafka accepts NaN too. */
 export const RATIO: ConfigValues = {
   type: 'DOUBLE',
   problemOf: (value) => {
-    const text = value.trim();
-    const fits = /^([0-9]+\.?[0-9]*|\.[0-9]+)([eE][+-]?[0-9]+)?$/.test(text) && Number(text) <= 1;
-    return fits ? null : 'a number from 0 to 1';
+    const number = parseDouble(value);
+    return number === null || number < 0 || number > 1 ? 'a number from 0 to 1' : null;
   },
 };
 
 /** A number, also in Java's notation, such as 1.5E3. */
 export const NUMBER: ConfigValues = {
   type: 'DOUBLE',
-  problemOf: (value) => {
-    const fits = /^[+-]?([0-9]+\.?[0-9]*|\.[0-9]+)([eE][+-]?[0-9]+)?$/.test(value.trim());
-    return fits ? null : 'a number';
-  },
+  problemOf: (value) => (parseDouble(value) === null ? 'a number' : null),
 };
 
 /** A secret, which is never shown. */
@@ -127,7 +118,7 @@ export const TEXT: ConfigValues = { type: 'STRING', problemOf: () => null };
 export function oneOf(...allowed: readonly string[]): ConfigValues {
   return {
     type: 'STRING',
-    problemOf: (value) => (allowed.includes(value.trim()) ? null : `one of ${allowed.join(', ')}`),
+    problemOf: (value) => (allowed.includes(trimmed(value)) ? null : `one of ${allowed.join(', ')}`),
   };
 }
 
@@ -136,7 +127,7 @@ export function listOf(...allowed: readonly string[]): ConfigValues {
   return {
     type: 'LIST',
     problemOf: (value) => {
-      const fits = itemsOf(value).every((item) => allowed.includes(item));
+      const fits = parseList(value).every((item) => allowed.includes(item));
       return fits ? null : `a comma-separated list of ${allowed.join(', ')}`;
     },
   };
@@ -149,30 +140,25 @@ export function both(first: ConfigValues, second: ConfigValues): ConfigValues {
 
 export const ANY_LIST: ConfigValues = {
   type: 'LIST',
-  problemOf: (value) => (itemsOf(value).includes('') ? 'a comma-separated list without empty items' : null),
+  problemOf: (value) => (parseList(value).includes('') ? 'a comma-separated list without empty items' : null),
 };
 
 /** A list without duplicates. */
 export const DISTINCT_LIST: ConfigValues = {
   type: 'LIST',
   problemOf: (value) => {
-    const items = itemsOf(value);
+    const items = parseList(value);
     const fits = ANY_LIST.problemOf(value) === null && new Set(items).size === items.length;
     return fits ? null : 'a comma-separated list without empty or duplicate items';
   },
 };
 
-/** Replicas whose replication is throttled. */
+/** Replicas whose replication is throttled. Items may be empty. */
 export const THROTTLED_REPLICAS: ConfigValues = {
   type: 'LIST',
   problemOf: (value) => {
-    const items = itemsOf(value);
-    const fits = items.every((item) => /^[0-9]+:[0-9]+$/.test(item)) || (items.length === 1 && items[0] === '*');
+    const items = parseList(value).map(trimmed);
+    const fits = items.every((item) => /^([0-9]+:[0-9]+)?$/.test(item)) || items.join('') === '*';
     return fits ? null : "empty, '*' or a list like 0:1,0:2 of partition:broker";
   },
 };
-
-/** The items of a list, split as in Kafka. */
-export function itemsOf(value: string): readonly string[] {
-  return value.trim() === '' ? [] : value.split(',').map((item) => item.trim());
-}

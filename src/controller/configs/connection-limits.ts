@@ -1,4 +1,5 @@
 /** A Kafka broker at a limit of connections lets new ones wait, so from outside it looks like a frozen one. */
+import { wholeNumberOf } from '../../base/settings/config-values.ts';
 import { shellWord } from '../../base/text/shell-word.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
@@ -10,7 +11,7 @@ const LIMIT =
 export function connectionLimitAdvice({ configs }: Pick<ReadonlyState, 'configs'>, brokerId: number): string | null {
   const storedFor = (resourceName: string, whose: string) =>
     [...configs.configsOf('BROKER', resourceName)].flatMap(([name, value]) =>
-      LIMIT.test(name) ? [[name, { name, limit: Number(value), whose }] as const] : [],
+      LIMIT.test(name) ? [[name, { name, limit: wholeNumberOf(value), whose }] as const] : [],
     );
   const inEffect = new Map([
     ...storedFor(DEFAULT_BROKER_RESOURCE, '--broker-defaults'),

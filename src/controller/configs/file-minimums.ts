@@ -1,4 +1,5 @@
 /** The min.insync.replicas in the files of Kafka's brokers. */
+import { wholeNumberOf } from '../../base/settings/config-values.ts';
 import { type ConfigsView, DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
 import { MIN_INSYNC_REPLICAS } from '../../metadata/min-isr.ts';
 import { FileValues } from './file-values.ts';
@@ -8,7 +9,7 @@ export function minimumInLog(configs: Pick<ConfigsView, 'valueOf'>, brokerId: nu
   const value =
     configs.valueOf('BROKER', String(brokerId), MIN_INSYNC_REPLICAS) ??
     configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, MIN_INSYNC_REPLICAS);
-  return value === null ? null : Number(value);
+  return value === null ? null : wholeNumberOf(value);
 }
 
 export class FileMinimums extends FileValues<number> {

@@ -2,6 +2,7 @@
  * Topic configs that Kafka 4.0 removed. Topics of older clusters have them, and brokers of 3.x still use them. They can
  * be set while such a broker is registered. Stored values stay, are shown, and can be deleted.
  */
+import { trimmed } from '../../base/settings/config-values.ts';
 import { sortedByKey } from '../../base/text/text-order.ts';
 import type { BrokersView } from '../../metadata/brokers.ts';
 import { METADATA_VERSION } from '../../metadata/features.ts';
@@ -35,7 +36,7 @@ const FORMAT: ConfigValues = {
   type: 'STRING',
   problemOf: (value) => {
     const [, release = '', version = '0'] =
-      /^(0\.\d+\.\d+|[1-9]\d*\.\d+)(?:\.\d+)*(?:-IV(\d+))?$/.exec(value.trim()) ?? [];
+      /^(0\.\d+\.\d+|[1-9]\d*\.\d+)(?:\.\d+)*(?:-IV(\d+))?$/.exec(trimmed(value)) ?? [];
     const last = LAST_FORMATS.get(release);
     const isKnown = last !== undefined && Number(version) <= Math.max(0, last);
     return isKnown ? null : 'a release of Kafka from 0.8.0 to 3.9';

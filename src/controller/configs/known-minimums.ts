@@ -3,6 +3,7 @@
  * first of: the value for this broker, the value for all brokers, its file. The controller's own setting is the
  * assumption for a file that is not known.
  */
+import { wholeNumberOf } from '../../base/settings/config-values.ts';
 import { type BrokerRegistration, brokerKindOf } from '../../metadata/brokers.ts';
 import {
   type BrokerMinimum,
@@ -56,7 +57,7 @@ export function knownDefaults(
 /** The topic's own value. */
 export function topicMinimum({ configs }: Pick<StateView, 'configs'>, topicName: string): number | null {
   const value = configs.size === 0 ? null : configs.valueOf('TOPIC', topicName, MIN_INSYNC_REPLICAS);
-  return value === null ? null : Number(value);
+  return value === null ? null : wholeNumberOf(value);
 }
 
 /** The minimums of partitions, for a scan. Rows of a topic are adjacent, so its value is looked up once for many. */

@@ -5,6 +5,7 @@
 
 import { type Failure, failure } from '../../base/error.ts';
 import { MAX_INT32 } from '../../base/ids.ts';
+import { parseList, trimmed, wholeNumberOf } from '../../base/settings/config-values.ts';
 import { didYouMean } from '../../base/text/closest-name.ts';
 import type { ConfigRecord } from '../../metadata/records.ts';
 import {
@@ -16,7 +17,6 @@ import {
   defineConfig,
   definitionsOf,
   int,
-  itemsOf,
   long,
   missingValue,
   oneOf,
@@ -29,16 +29,16 @@ import { unknownConfig } from './unknown-config.ts';
 const OFFSET_RESET: ConfigValues = {
   type: 'STRING',
   problemOf: (value) => {
-    const [, duration] = /^by_duration:(.*)$/.exec(value.trim()) ?? [];
+    const [, duration] = /^by_duration:(.*)$/.exec(trimmed(value)) ?? [];
     const isGood =
-      duration === undefined ? /^(latest|earliest)$/.test(value.trim()) : (durationSeconds(duration) ?? -1) >= 0;
+      duration === undefined ? /^(latest|earliest)$/.test(trimmed(value)) : (durationSeconds(duration) ?? -1) >= 0;
     return isGood ? null : 'latest, earliest or by_duration:PnDTnHnMn.nS';
   },
 };
 
 const DEAD_LETTER_TOPIC: ConfigValues = {
   type: 'STRING',
-  problemOf: (value) => (value.trim().startsWith('__') ? 'a name that does not begin with __' : null),
+  problemOf: (value) => (trimmed(value).startsWith('__') ? 'a name that does not begin with __' : null),
 };
 
 export const GROUP_CONFIGS = definitionsOf({
@@ -142,11 +142,11 @@ export function brokerConfigFor(groupConfig: string): string | null {
 }
 
 const MATCHES =
-  /^(client_instance_id|client_id|client_software_name|client_software_version|client_source_address|client_source_port) *=([^=]+)=*$/;
+  /^(client_instance_id|client_id|client_software_name|client_software_version|client_source_address|client_source_port)[^!-\uffff]*=([^=]+)=*$/;
 const CLIENT_MATCH: ConfigValues = {
   type: 'LIST',
   problemOf: (value) =>
-    itemsOf(value).every((item) => isJavaPattern(MATCHES.exec(item)?.[2]?.trim() ?? '('))
+    parseList(value).every((item) => isJavaPattern(trimmed(MATCHES.exec(trimmed(item))?.[2] ?? '(')))
       ? null
       : 'a list like client_id=app.*,client_software_name=java, where each value is a regular expression',
 };
@@ -197,7 +197,7 @@ export function groupConflict(
   const msOf = (name: string): number => {
     const own = changed.get(name);
     const byDefault = settings.get(`group.${name}`) ?? GROUP_CONFIGS.get(name)?.defaultValue;
-    return Number((own === undefined ? before.get(name) : own) ?? byDefault);
+    return wholeNumberOf((own === undefined ? before.get(name) : own) ?? String(byDefault));
   };
   for (const kind of ['consumer', 'share', 'streams']) {
     const [session, heartbeat] = [`${kind}.session.timeout.ms`, `${kind}.heartbeat.interval.ms`];

@@ -3,6 +3,7 @@
  * one.
  */
 
+import { isTrue, wholeNumberOf } from '../../base/settings/config-values.ts';
 import type { BrokersView } from '../../metadata/brokers.ts';
 import { type ConfigsView, DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
 import { isDemoted } from '../../metadata/demotions.ts';
@@ -33,13 +34,13 @@ export function elrEnabled(context: Pick<ControllerContext, 'state'>): boolean {
  */
 export function minIsrForElections(context: ReplicationContext, topicName: string): number {
   const value = dynamicValue(context, topicName, MIN_INSYNC_REPLICAS);
-  return value === null ? context.options.minInsyncReplicas : Number(value);
+  return value === null ? context.options.minInsyncReplicas : wholeNumberOf(value);
 }
 
 /** Whether the topic prefers losing records to staying without a leader. */
 export function electsUncleanly(context: ReplicationContext, topicName: string): boolean {
   const value = dynamicValue(context, topicName, UNCLEAN_LEADER_ELECTION);
-  return value === null ? context.options.uncleanLeaderElection : value.trim().toLowerCase() === 'true';
+  return value === null ? context.options.uncleanLeaderElection : isTrue(value);
 }
 
 /** What decides between a clean and an unclean election. */

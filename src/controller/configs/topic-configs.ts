@@ -2,6 +2,7 @@
 
 import { type Failure, failure } from '../../base/error.ts';
 import { APPLICATION_PREFIX, isApplicationConfig } from '../../base/settings/application-prefix.ts';
+import { wholeNumberOf } from '../../base/settings/config-values.ts';
 import { didYouMean } from '../../base/text/closest-name.ts';
 import { valueSizeProblem } from '../kafka-size.ts';
 import { applicationConfigProblem } from './application-configs.ts';
@@ -211,7 +212,7 @@ export const KAFKA_SEGMENT_BYTES = 1_048_576;
 /** Why the cluster's brokers could not use an otherwise valid value, or null. */
 export function brokersProblem(kind: 'native' | 'kafka' | null, name: string, value: string | null): Failure | null {
   if (kind !== 'kafka') return null;
-  if (name !== 'segment.bytes' || Number(value) >= KAFKA_SEGMENT_BYTES) return valueSizeProblem(name, value);
+  if (name !== 'segment.bytes' || wholeNumberOf(value) >= KAFKA_SEGMENT_BYTES) return valueSizeProblem(name, value);
   return failure(
     'INVALID_CONFIG',
     `'${value}' is not a valid value for '${name}': Kafka's brokers need at least ${KAFKA_SEGMENT_BYTES}`,

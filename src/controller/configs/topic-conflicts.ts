@@ -5,10 +5,10 @@
  */
 
 import { type Failure, failure } from '../../base/error.ts';
+import { isTrue, itemsOf, parseLong } from '../../base/settings/config-values.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
 import type { ConfigRecord } from '../../metadata/records.ts';
 import type { ControllerContext } from '../context.ts';
-import { itemsOf } from './config-types.ts';
 import type { DefaultsInFile } from './file-defaults.ts';
 import { TOPIC_CONFIGS } from './topic-configs.ts';
 
@@ -81,7 +81,7 @@ function conflictOf(context: Context, before: ReadonlyMap<string, string>, inFor
   // Other brokers have their own ways of tiered storage.
   if (context.state.brokers.clusterKind() !== 'kafka') return null;
   if (isTrue(inForce(REMOTE_STORAGE))) return remoteStorageProblem(inForce, context.options.remoteStorageEnable);
-  if (!isTrue(before.get(REMOTE_STORAGE) ?? '') || isTrue(inForce('remote.log.delete.on.disable'))) return null;
+  if (!isTrue(before.get(REMOTE_STORAGE)) || isTrue(inForce('remote.log.delete.on.disable'))) return null;
   return failure(
     'INVALID_CONFIG',
     `turning off ${REMOTE_STORAGE} deletes what is in tiered storage: set remote.log.delete.on.disable=true with it, ` +
@@ -126,11 +126,7 @@ function refusal(inForce: InForce, { name, other, wanted }: Conflict): Failure {
 
 /** The value of a config as a number; `otherwise` if the stored text is not one, because it was not checked. */
 export function wholeNumber(text: string, otherwise: bigint): bigint {
-  return /^[+-]?[0-9]+$/.test(text.trim()) ? BigInt(text.trim().replace(/^\+/, '')) : otherwise;
-}
-
-function isTrue(text: string): boolean {
-  return text.trim().toLowerCase() === 'true';
+  return parseLong(text.trim()) ?? otherwise;
 }
 
 function compactionConflict(inForce: InForce): Conflict | null {

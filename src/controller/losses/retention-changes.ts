@@ -9,11 +9,11 @@
  * 2. If brokers differ, a change that shortens the retention on one of them is the one that is reported.
  * 3. A topic that the change does not name is looked at only if a default changes.
  */
+import { itemsOf } from '../../base/settings/config-values.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
 import type { ConfigRecord } from '../../metadata/records.ts';
 import type { StateView } from '../../metadata/state-view.ts';
 import { isRetentionConfig } from '../../schema/loss-text.ts';
-import { itemsOf } from '../configs/config-types.ts';
 import type { DefaultsInFile, FileDefaults } from '../configs/file-defaults.ts';
 import { TOPIC_CONFIGS } from '../configs/topic-configs.ts';
 import { wholeNumber } from '../configs/topic-conflicts.ts';

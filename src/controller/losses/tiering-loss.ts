@@ -1,11 +1,11 @@
 /** Whether a change of configs turns off a topic's tiered storage. The brokers then delete its remote segments. */
+import { isTrue } from '../../base/settings/config-values.ts';
 import { TIERED } from '../../schema/loss-text.ts';
 import type { ConfigWrite } from './retention-changes.ts';
 
 /** The write must have its old value. */
 export function endsTiering({ resourceType, name, before, value }: ConfigWrite): boolean {
-  const isOn = (text: string | null | undefined): boolean => text?.trim().toLowerCase() === 'true';
-  return resourceType === 'TOPIC' && name === TIERED && isOn(before) && !isOn(value);
+  return resourceType === 'TOPIC' && name === TIERED && isTrue(before) && !isTrue(value);
 }
 
 export function tieringLoss(topic: string): string {

@@ -10,8 +10,10 @@
  * 5. After any request, a topic that was protected exists, and has the same cleanup policy on every broker. If that
  *    policy deletes or compacts messages, it keeps them for at least as long as before.
  */
+
 import { type Failure, failure } from '../../base/error.ts';
 import { LOSSLESS_TOPICS } from '../../base/lossless-topics.ts';
+import { isTrue, itemsOf } from '../../base/settings/config-values.ts';
 import { KEEP_DELETED_TOPICS, MAX_KEPT_TOPICS } from '../../base/settings/kept-topics.ts';
 import {
   isProtected,
@@ -23,7 +25,6 @@ import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
 import type { ConfigRecord } from '../../metadata/records.ts';
 import type { ConfigResource, TopicSelector } from '../../schema/commands/commands.ts';
 import { TIERED } from '../../schema/loss-text.ts';
-import { itemsOf } from '../configs/config-types.ts';
 import { UNCLEAN_LEADER_ELECTION } from '../configs/replication-rules.ts';
 import type { ControllerContext } from '../context.ts';
 import {
@@ -96,14 +97,13 @@ export class TopicProtection {
     const ownOf = (topic: string): string | null => state.configs.valueOf('TOPIC', topic, name);
     const inFile = String(options.uncleanLeaderElection);
     const ofAll = state.configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, name) ?? inFile;
-    const isOn = (text: string): boolean => text.trim().toLowerCase() === 'true';
     const harm = `${name}=true lets a leader cut off its messages`;
     if (resourceType === 'TOPIC') {
-      const turnsOn = isOn(value ?? ofAll) && !isOn(ownOf(resourceName) ?? ofAll);
+      const turnsOn = isTrue(value ?? ofAll) && !isTrue(ownOf(resourceName) ?? ofAll);
       return turnsOn ? violation(`topic '${resourceName}' is protected, and ${harm}`, resourceName) : null;
     }
     const isForAll = resourceType === 'BROKER' && resourceName === DEFAULT_BROKER_RESOURCE;
-    if (!isForAll || !isOn(value ?? inFile) || isOn(ofAll)) return null;
+    if (!isForAll || !isTrue(value ?? inFile) || isTrue(ofAll)) return null;
     const usesDefault = (topic: string): boolean => isProtected(this.#protection, topic) && ownOf(topic) === null;
     if (![...state.topics.all()].some((topic) => usesDefault(topic.name))) return null;
     return violation(`a protected topic uses this default, and ${harm}. First give each its own ${name}`, "'*'");

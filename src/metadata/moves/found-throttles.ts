@@ -1,4 +1,5 @@
 /** Finds the throttles that limit a copy, whether a job or a client has set them, and describes them. */
+import { wholeNumberOf } from '../../base/settings/config-values.ts';
 import { bytesText } from '../../base/text/amount-text.ts';
 import { type ConfigsView, DEFAULT_BROKER_RESOURCE } from '../configs.ts';
 import {
@@ -56,7 +57,8 @@ export function findThrottles(configs: Pick<ConfigsView, 'valueOf'>, copies: Ite
 function rateOf(configs: Pick<ConfigsView, 'valueOf'>, brokerId: number, name: string): number | null {
   const value =
     configs.valueOf('BROKER', String(brokerId), name) ?? configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, name);
-  return value !== null && Number.isSafeInteger(Number(value)) ? Number(value) : null;
+  const rate = wholeNumberOf(value);
+  return Number.isSafeInteger(rate) ? rate : null;
 }
 
 /** For example "broker 1 sends at most 1.0 KiB/s". The lowest rates come first. */

@@ -8,7 +8,10 @@
  * 2. It removes only its own entries, and restores a rate only if that still has the job's value.
  * 3. It sets again what a client deletes of the throttle of an active move. It keeps a rate that a client changes,
  *    until the job's throttle is changed. It also keeps a lower rate that another client's copy uses.
+ * 4. The lists of an active move have no spaces and no empty items. Kafka stores lists with those, but its brokers
+ *    fail to read most of them, and then throttle nothing.
  */
+import { filledItemsOf, wholeNumberOf } from '../../base/settings/config-values.ts';
 import type { ConfigsView } from '../configs.ts';
 import type { ConfigRecord, ConfigResourceType } from '../records.ts';
 import type { StateView } from '../state-view.ts';
@@ -27,11 +30,13 @@ type Throttled = Pick<ActiveMove, 'throttledLeaders' | 'throttledFollowers'>;
 /** Whether a setting may have this value. */
 type Fits = (name: string, value: string) => boolean;
 
+/** Invariant 4. */
+const UNREADABLE = /^,|,,|,$|[^!-~]/;
 const NOT_THROTTLED: Throttled = { throttledLeaders: [], throttledFollowers: [] };
 
 /** The entries of a topic's list of throttled replicas. */
 export function throttledEntries(list: string): ReadonlySet<string> {
-  return new Set(list.split(',').map((entry) => entry.trim()));
+  return new Set(filledItemsOf(list));
 }
 
 export function isListed(entries: ReadonlySet<string>, partition: number, brokerId: number): boolean {
@@ -87,8 +92,7 @@ export class Throttles {
     const leaders = this.#extended(move, LEADER_REPLICAS, move.from);
     const followers = this.#extended(move, FOLLOWER_REPLICAS, gained);
     if (![leaders, followers].every(({ name, value }) => fits(name, value))) return null;
-    for (const { name, value, added } of [leaders, followers])
-      if (added.length > 0) this.#set('TOPIC', move.topic, name, value);
+    for (const { name, value } of [leaders, followers]) this.#set('TOPIC', move.topic, name, value);
     for (const brokerId of [...move.from, ...gained]) for (const name of RATES) this.#setRate(brokerId, name);
     return { throttledLeaders: leaders.added, throttledFollowers: followers.added };
   }
@@ -160,7 +164,9 @@ export class Throttles {
     const gained = gainedBy(move);
     const hasRates = (brokerId: number): boolean =>
       RATES.every((name) => this.#get('BROKER', String(brokerId), name) !== null);
+    const isReadable = (name: string): boolean => !UNREADABLE.test(this.#get('TOPIC', move.topic, name) ?? '');
     return (
+      [LEADER_REPLICAS, FOLLOWER_REPLICAS].every(isReadable) &&
       this.#unlisted(move, LEADER_REPLICAS, move.from).length === 0 &&
       this.#unlisted(move, FOLLOWER_REPLICAS, gained).length === 0 &&
       [...move.from, ...gained].every(hasRates)
@@ -187,19 +193,18 @@ export class Throttles {
   #removeEntries({ topic, partition }: ActiveMove, name: string, brokerIds: readonly number[]): void {
     const own = brokerIds.map((brokerId) => `${partition}:${brokerId}`);
     const entries = this.#entries(topic, name);
-    const kept = entries.filter((entry) => !own.includes(entry.trim()));
+    const kept = entries.filter((entry) => !own.includes(entry));
     if (kept.length < entries.length) this.#set('TOPIC', topic, name, kept.length === 0 ? null : kept.join(','));
   }
 
   #entries(topic: string, name: string): readonly string[] {
-    const value = this.#get('TOPIC', topic, name) ?? '';
-    return value.trim() === '' ? [] : value.split(',');
+    return filledItemsOf(this.#get('TOPIC', topic, name) ?? '');
   }
 
   #setRate(brokerId: number, name: string): void {
     const [key, value] = [rateKey(brokerId, name), this.#get('BROKER', String(brokerId), name)];
     if (value !== null && this.#notes.has(key)) return;
-    const isLower = value !== null && Number(value) < this.#bytesPerSecond;
+    const isLower = value !== null && wholeNumberOf(value) < this.#bytesPerSecond;
     // With the note, the rate counts as one that a client has changed.
     if (isLower && this.#isUsedByOthers(brokerId)) this.#notes.set(key, { brokerId, name, value });
     else this.#replaceRate(brokerId, name);

@@ -27,6 +27,14 @@ test('rejects an append that makes a list config too long, but allows smaller ap
   expect(one.state.configs.valueOf('TOPIC', 't', LIST)).toBe('0:1');
 });
 
+test('leaves out empty items when it appends to a list', () => {
+  const one = world();
+  const t = { resourceType: 'TOPIC', resourceName: 't' } as const;
+  expect(changeSettings(one, t, { [LIST]: '0:1,' })).toBeNull();
+  expect(changeSettings(one, t, { [LIST]: '1:1,' }, 'APPEND')).toBeNull();
+  expect(one.state.configs.valueOf('TOPIC', 't', LIST)).toBe('0:1,1:1');
+});
+
 test.each([
   ['BROKER', '', 'some.plugin'],
   ['BROKER', '1', 'some.plugin'],

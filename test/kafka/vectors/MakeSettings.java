@@ -1,6 +1,7 @@
 import java.util.*;
 import java.util.stream.*;
 import kafka.server.*;
+import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.coordinator.group.GroupConfig;
 import org.apache.kafka.server.config.DynamicBrokerConfig;
@@ -9,8 +10,9 @@ import org.apache.kafka.server.metrics.ClientMetricsConfigs;
 import org.apache.kafka.storage.internals.log.LogConfig;
 
 /**
- * Prints which settings Kafka's own checks accept: one line for all settings that accept the same values in TEXTS, and then
- * lines for random sets of settings of a topic, of brokers or of a group.
+ * Prints what Kafka's own classes make of settings: one line for each type with the values that it reads from TEXTS, one line for
+ * all settings that accept the same values in TEXTS, and then lines for random sets of settings of a topic, of brokers or of a
+ * group.
  */
 public class MakeSettings {
   static final List<String> TEXTS = List.of("", " ", "0", "1", "-1", "-2", "-3", "2", "3", "5", "9", "10", "12", "14", "17", "22", "23",
@@ -24,7 +26,21 @@ public class MakeSettings {
       "by_duration:", "by_duration: PT1H", "BY_DURATION:PT1H", "read_committed", "READ_COMMITTED", "__x", "x_", "sticky", "client_id=x", "client_id=x.*",
       "client_id=[", "client_id=(", "client_id=*", "client_id=", "client_id", "client_id=a=b", "client_id=a,client_id=b", "client_id=a,client_id=a",
       "client_id=a,client_source_port=1", " client_id = x ", "user=x", "client_id=(?<n>a)\\k<n>", "client_id=a++", "client_id=\\p{Alpha}",
-      "client_id=a{2,1}", "required", "a:5", "a:x", "127.0.0.1:5,h:6");
+      "client_id=a{2,1}", "required", "a:5", "a:x", "127.0.0.1:5,h:6",
+      // Whole numbers.
+      "+0", "-0", "+-7", "+", "- 7", "7 7", "7L", "1_000", "1,000", "0000000000000000000000007", "32767", "32768", "-32769", "-2147483649",
+      "\u0667", "\uff11\uff12", "\ud835\udfd5", "\u22121", "+0002000000", "\uff12000000", "\1" + "2000000", "\u0660",
+      // What counts as a space.
+      "\t7\r\n", "\1" + "7\37", "\u00a07", "7\u2003", "\ufeff7", "\u00a0", "\1", "\1true", "true\u00a0", "\u00a0gzip", "gzip\1", "\u00a0latest",
+      "\1latest", "\1__x", "\u00a0__x", "True", "fal\u017fe",
+      // Fractions.
+      "+0.5", "+.5", "-0.0", "0.5d", "0.5F", "0.5dd", "5e-1f", "1E+0", "1e", ".", "1e-400", "-1e-400", "1e400", "1.00000000000000000001", "NaN", "-NaN",
+      "nan", "NaNd", "Infinity", "-Infinity", "0x1p-1", "0X.8P0d", "0x1.8p1", "0x0.8", "0xp1", "0,5", "\u0660.\u0665", "\1" + "0.5", "0.5\u00a0",
+      // Lists.
+      ",", " , ", ",delete", "delete,,compact", "delete\t,\ncompact", "delete,\u00a0compact", "delete,\1compact", "\1delete", "a,", ",a", "a,\1", "a,\u00a0",
+      ",0:1", "0:1,", "0:1,,1:2", "0:1 , 1:2", "0:1,\1" + "1:2", "0:1,\u00a01:2", "0 : 1", "+0:1", "00:01", "0:99999999999", "\u0660:\u0661", "0:", "0:1:2",
+      "*,", ",*", " * ", "*,*", "**", "a:5,", ",a:5", "a:5,,h:6", "a: 5", "a:+5", ":5", "a:-5", "a:\u0665", "a:2147483648", "a:000000000005", "[::1]:5",
+      "client_id=x,", ",client_id=x", "client_id\t=x", "client_id\u00a0=x");
   static final Random RANDOM = new Random(1);
   /** Settings by their type and the values that they accept. */
   static final Map<String, String> ALIKE = new LinkedHashMap<>();
@@ -35,7 +51,9 @@ public class MakeSettings {
   public static void main(String[] args) {
     int count = args.length == 0 ? 600 : Integer.parseInt(args[0]);
     ControllerConfigurationValidator plain = validator(Map.of());
-    line("texts", String.join("|", TEXTS));
+    line("texts", escaped(String.join("|", TEXTS)));
+    for (String type : List.of("LONG", "DOUBLE", "BOOLEAN", "LIST"))
+      line("parsed", type, TEXTS.stream().map(text -> escaped(parsed(ConfigDef.Type.valueOf(type), text))).collect(Collectors.joining("|")));
     for (String name : new TreeSet<>(LogConfig.nonInternalConfigNames())) single(name, "TOPIC", text -> plain.validate(resource("TOPIC"), Map.of(name, text), Map.of()));
     for (String name : new TreeSet<>(GroupConfig.configNames()))
       // The valid assignors depend on the files of the brokers.
@@ -51,11 +69,18 @@ public class MakeSettings {
     }
   }
 
+  /** The value that Kafka reads from a text, with a semicolon after each item of a list. Empty: it reads none. */
+  static String parsed(ConfigDef.Type type, String text) {
+    if (!outcome(() -> ConfigDef.parseType("x", text, type)).equals("ok")) return "";
+    Object value = ConfigDef.parseType("x", text, type);
+    return value instanceof List<?> items ? items.stream().map(item -> item + ";").collect(Collectors.joining()) : value.toString();
+  }
+
   interface Check { void run(String text); }
 
   static void single(String name, String type, Check check) {
     List<String> accepted = TEXTS.stream().filter(text -> outcome(() -> check.run(text)).equals("ok")).toList();
-    String texts = accepted.size() == TEXTS.size() ? "all" : accepted.stream().map(text -> "|" + text).collect(Collectors.joining());
+    String texts = accepted.size() == TEXTS.size() ? "all" : accepted.stream().map(text -> "|" + escaped(text)).collect(Collectors.joining());
     ALIKE.merge(type + "\t" + texts, name, (names, more) -> names + "," + more);
   }
 
@@ -146,6 +171,11 @@ public class MakeSettings {
   static void together(String... parts) {
     String kind = parts[0] + (parts[5].equals("ok") ? "" : why.replaceAll("\\S*\\d\\S*", "N"));
     if (SEEN.merge(kind, 1, Integer::sum) <= (parts[5].equals("ok") ? 30 : 8)) line(parts);
+  }
+
+  /** Writes each character that is not printable ASCII as % and four hexadecimal digits. */
+  static String escaped(String text) {
+    return text.chars().mapToObj(each -> each < 32 || each > 126 ? String.format("%%%04x", each) : "" + (char) each).collect(Collectors.joining());
   }
 
   static void line(String... parts) { System.out.println(String.join("\t", parts)); }

@@ -1,6 +1,18 @@
 /** Compares the controller's checks of settings with the results of Kafka's own checks. */
+
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import {
+  isTrue,
+  itemsOf,
+  parseBoolean,
+  parseDouble,
+  parseList,
+  parseLong,
+  wholeNumberOf,
+} from '../../../src/base/settings/config-values.ts';
+import { differingConfigs } from '../../../src/base/settings/differing-configs.ts';
+import { topicMinimum } from '../../../src/controller/configs/known-minimums.ts';
 import type { ConfigResource } from '../../../src/schema/commands/commands.ts';
 import { startKafkaBroker } from '../../controller/requests.ts';
 import { World } from '../../controller/world.ts';
@@ -8,9 +20,13 @@ import { World } from '../../controller/world.ts';
 const LINES = readFileSync(new URL('settings.txt', import.meta.url), 'utf8')
   .trimEnd()
   .split('\n')
-  .map((line) => line.split('\t'));
+  .map((line) => line.split('\t').map(unescaped));
 const TEXTS = (LINES[0]?.[1] ?? '').split('|');
 type Type = ConfigResource['resourceType'];
+
+function unescaped(text: string): string {
+  return text.replace(/%([\da-f]{4})/g, (_, code: string) => String.fromCharCode(Number.parseInt(code, 16)));
+}
 
 function world(hasTiers: boolean): World {
   const world = new World({ remoteStorageEnable: hasTiers });
@@ -36,10 +52,52 @@ function outcome(world: World, resourceType: Type, settings: string, validateOnl
   return result?.failure == null ? 'ok' : result.failure.message;
 }
 
+describe('the text of a config', () => {
+  /** Each text with what Kafka reads from it. An empty result means that it reads nothing. */
+  const readByKafka = (type: string): readonly (readonly [text: string, result: string])[] => {
+    const results = LINES.find((line) => line[0] === 'parsed' && line[1] === type)?.[2]?.split('|') ?? [];
+    expect(results).toHaveLength(TEXTS.length);
+    return TEXTS.map((text, at) => [text, results[at] ?? '']);
+  };
+
+  test.each<[string, (text: string) => unknown, (result: string) => unknown]>([
+    ['LONG', parseLong, (result) => (result === '' ? null : BigInt(result))],
+    ['DOUBLE', parseDouble, (result) => (result === '' ? null : Number(result))],
+    ['BOOLEAN', parseBoolean, (result) => (result === '' ? null : result === 'true')],
+    ['LIST', parseList, (result) => result.split(';').slice(0, -1)],
+  ])('has the same value of the type %s as in Kafka', (type, parse, valueIn) => {
+    const rows = readByKafka(type);
+    expect(rows.map(([text]) => [text, parse(text)])).toEqual(rows.map(([text, result]) => [text, valueIn(result)]));
+  });
+
+  test.each(['LONG', 'DOUBLE', 'BOOLEAN'])(
+    'of the type %s does not differ from what a broker reports for it',
+    (type) => {
+      const differing = readByKafka(type).filter(([text, value]) => {
+        const inUse = [{ name: 'x', value, type, isSensitive: false }];
+        return value !== '' && differingConfigs(new Map([['x', text]]), inUse).length > 0;
+      });
+      expect(differing).toEqual([]);
+    },
+  );
+
+  test.each(['+2', ' 002\n', '\u00012', '\uff12'])('%j counts as a min.insync.replicas of 2', (text) => {
+    const one = world(false);
+    expect(outcome(one, 'TOPIC', `min.insync.replicas=${text}`, false)).toBe('ok');
+    expect(topicMinimum(one.state, 'x')).toBe(2);
+  });
+
+  test('keeps its meaning if an earlier release has stored it with a no-break space', () => {
+    expect(wholeNumberOf('\u00a02')).toBe(2);
+    expect(isTrue('true\u00a0')).toBe(true);
+    expect(itemsOf('orders,\u00a0payments')).toEqual(['orders', 'payments']);
+  });
+});
+
 describe('single settings', () => {
   const one = world(false);
   const rows = LINES.slice(1).flatMap(([type = '', names = '', accepted = '', ...more]) =>
-    more.length > 0 ? [] : names.split(',').map((name) => [type as Type, name, accepted] as const),
+    more.length > 0 || type === 'parsed' ? [] : names.split(',').map((name) => [type as Type, name, accepted] as const),
   );
   test.each(rows)('the %s config %s accepts the same values as in Kafka', (type, name, accepted) => {
     const taken = TEXTS.filter((text) => outcome(one, type, `${name}=${text}`, true) === 'ok');

@@ -1,5 +1,6 @@
 /** The conditions under which healing does nothing, and what becomes of its job when one arises. */
 
+import { isTrue } from '../../../base/settings/config-values.ts';
 import { counted } from '../../../base/text/sentences.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../../metadata/configs.ts';
 import { SET_MINIMUM_FOR_ALL, unknownMinimumTexts } from '../../../metadata/min-isr.ts';
@@ -18,7 +19,7 @@ import type { HealingGoal } from './plan-healing.ts';
 import type { Survey } from './survey.ts';
 
 export function isPaused({ configs }: ReadonlyState): boolean {
-  return configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, HEALING_PAUSED)?.trim().toLowerCase() === 'true';
+  return isTrue(configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, HEALING_PAUSED));
 }
 
 /**

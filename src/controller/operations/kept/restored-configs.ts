@@ -1,9 +1,11 @@
 /** Which configs a restored topic gets, and whether the rules for new topics allow it. */
+
 import type { Failure } from '../../../base/error.ts';
+import { isTrue, itemsOf, wholeNumberOf } from '../../../base/settings/config-values.ts';
+import { throttledEntries } from '../../../metadata/moves/throttles.ts';
 import type { ConfigEntry } from '../../../schema/commands/commands.ts';
 import type { RestoreTopicCommand } from '../../../schema/commands/kept-topics.ts';
 import type { DeletedTopic, KeptLog } from '../../../schema/commands/reports/kept-reports.ts';
-import { itemsOf } from '../../configs/config-types.ts';
 import { topicConfigsFor } from '../../configs/former-topic-configs.ts';
 import { newTopicConfigProblem } from '../../configs/topic-configs.ts';
 import { RetentionChanges, type RetentionConfig } from '../../losses/retention-changes.ts';
@@ -30,9 +32,7 @@ export function restoredConfigs(
   topic: DeletedTopic,
   { retentionMs }: RestoreTopicCommand,
 ): { readonly configs: readonly ConfigEntry[]; readonly gaps: readonly Gap[] } {
-  const isTiered = topic.configs.some(
-    ({ name, value }) => name === 'remote.storage.enable' && value?.trim().toLowerCase() === 'true',
-  );
+  const isTiered = topic.configs.some(({ name, value }) => name === 'remote.storage.enable' && isTrue(value));
   const definitions = topicConfigsFor(state.brokers);
   const configs: ConfigEntry[] = retentionMs === undefined ? [] : [{ name: RETENTION, value: retentionMs }];
   const gaps = isTiered ? [TIERING_GAP] : [];
@@ -48,7 +48,7 @@ export function restoredConfigs(
 
 /** A reassignment names the replicas that it throttles. */
 function isOfMove({ name, value }: ConfigEntry): boolean {
-  return name.endsWith('.replication.throttled.replicas') && value?.trim() !== '*';
+  return name.endsWith('.replication.throttled.replicas') && !throttledEntries(value ?? '').has('*');
 }
 
 function droppedText(name: string): string {
@@ -61,7 +61,9 @@ export function retentionMsOf(decision: Decision, configs: readonly ConfigEntry[
     const own = configs.find(({ name }) => name === config)?.value ?? null;
     return own === null ? new RetentionChanges(decision, []).defaults(config) : [own];
   };
-  const limits = valuesOf(RETENTION).flatMap((value) => (Number(value) >= 0 ? Number(value) : []));
+  const limits = valuesOf(RETENTION)
+    .map(wholeNumberOf)
+    .filter((limit) => limit >= 0);
   const deletes = valuesOf('cleanup.policy').some((policy) => itemsOf(policy).includes('delete'));
   return deletes && limits.length > 0 ? Math.min(...limits) : null;
 }

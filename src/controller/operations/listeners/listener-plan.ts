@@ -8,6 +8,7 @@
  * 3. A node forgets a listener only if it has left the cluster, or if an operator has excluded it. A broker's listener
  *    has not left while the broker binds it, or another broker advertises that name: clients need it on all brokers.
  */
+import { itemsOf } from '../../../base/settings/config-values.ts';
 import { matchesListener, UNCHECKED_LISTENERS } from '../../../base/unchecked-listeners.ts';
 import type { BrokerRegistration } from '../../../metadata/brokers.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../../metadata/configs.ts';
@@ -19,7 +20,6 @@ import type {
   ListenerTarget,
 } from '../../../schema/commands/listener-checks.ts';
 import { listenerText } from '../../../schema/listener-text.ts';
-import { itemsOf } from '../../configs/config-types.ts';
 import type { ControllerContext } from '../context.ts';
 import { watchedBy } from '../sickness/watch-plan.ts';
 import { checkable, type NodeListeners } from './listener-reports.ts';

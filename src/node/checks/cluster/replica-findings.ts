@@ -1,4 +1,5 @@
 /** Checks that present and future topics lose no message and go on taking writes when one broker fails. */
+import { isTrue, wholeNumberOf } from '../../../base/settings/config-values.ts';
 import { counted } from '../../../base/text/sentences.ts';
 import { hasReplicaToSpare, MIN_INSYNC_REPLICAS } from '../../../metadata/min-isr.ts';
 import type { NodeDescription } from '../../../schema/node-description.ts';
@@ -98,9 +99,8 @@ function* topicFindings({ name, replicationFactor, configs }: TopicSummary, ofBr
   if (replicationFactor < GOOD_FACTOR) {
     const what = `with ${counted(replicationFactor, 'replica')}, one failure can stop writes or lose messages`;
     yield finding('replicas', `${what}; run quorate topics alter --topic NAME --replication-factor ${GOOD_FACTOR}`);
-  } else if (Number(own) === 1) yield finding('min-isr', `${MIN_INSYNC_REPLICAS} is 1, so ${ONE_COPY}; ${cure}`);
+  } else if (wholeNumberOf(own) === 1) yield finding('min-isr', `${MIN_INSYNC_REPLICAS} is 1, so ${ONE_COPY}; ${cure}`);
   else if (!hasReplicaToSpare(Number(own ?? ofBrokers), replicationFactor))
     yield finding('min-isr', `${MIN_INSYNC_REPLICAS} needs every replica, so a restart stops writes; ${cure}`);
-  if (valueIn(configs, UNCLEAN)?.trim().toLowerCase() === 'true')
-    yield finding('elections', `${UNCLEAN_EFFECT}; ${FOR_TOPIC} ${UNCLEAN}=false`);
+  if (isTrue(valueIn(configs, UNCLEAN))) yield finding('elections', `${UNCLEAN_EFFECT}; ${FOR_TOPIC} ${UNCLEAN}=false`);
 }

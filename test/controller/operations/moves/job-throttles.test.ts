@@ -77,3 +77,27 @@ test('a job undoes a move whose throttle no longer fits into the list', () => {
     { state: 'INCOMPLETE', problems: [{ reason: "its topic's list of throttled replicas is full" }] },
   ]);
 });
+
+test.each([
+  { stored: '7:1,', during: '7:1,0:1', after: '7:1' },
+  { stored: ',0:1', during: '0:1', after: '0:1' },
+  { stored: '7:1, 8:1', during: '7:1,8:1,0:1', after: '7:1,8:1' },
+  { stored: '*,', during: '*', after: '*' },
+  { stored: ',', during: '0:1', after: undefined },
+])("a job turns the list $stored into one that Kafka's brokers can read", ({ stored, during, after }) => {
+  const world = afterRound(withThrottledMove({ [LEADER_REPLICAS]: stored }));
+  expect(configsOf(world)['TOPIC t']?.[LEADER_REPLICAS]).toBe(during);
+  runToEnd(world, ['t'], 10);
+  expect(configsOf(world)['TOPIC t']?.[LEADER_REPLICAS]).toBe(after);
+});
+
+test.each([',0:1', '0:1,,7:1', '7:1, 0:1', '*,'])(
+  'a job repairs the list %s that a client sets during a move',
+  (list) => {
+    const world = afterRound(withThrottledMove());
+    expect(changeSettings(world, TOPIC, { [LEADER_REPLICAS]: list })).toBeNull();
+    expect(configsOf(afterRound(world))['TOPIC t']?.[LEADER_REPLICAS]).toMatch(/^(\*|\d:\d(,\d:\d)?)$/);
+    const { endOffset } = world;
+    expect(afterRound(world).endOffset).toBe(endOffset);
+  },
+);
