@@ -32,6 +32,7 @@ test('the topics of a history have different pasts', () => {
 test('records are deleted only in topics that are not compacted, where Kafka allows it', () => {
   for (const { topics, steps } of HISTORIES) {
     const named = steps.flatMap(({ event }) => (event.kind === 'delete-records' ? event.topics : []));
+    named.push(...steps.flatMap(({ purges }) => purges));
     expect(topics.filter(({ name, isCompacted }) => isCompacted && named.includes(name))).toEqual([]);
   }
 });

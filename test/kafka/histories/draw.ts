@@ -25,7 +25,7 @@ export const WEIGHTS: Readonly<Record<Kind, number>> = {
   start: 5,
   pause: 2,
   signal: 2,
-  'delete-records': 5,
+  'delete-records': 3,
   expire: 3,
   compact: 2,
   'elect-unclean': 3,
@@ -68,7 +68,10 @@ class Drawing {
     let event: Event | null = null;
     while (event === null) event = this.#event(this.#nextKind());
     this.#apply(event);
-    return { day, event, writes: this.#someTopics(3) };
+    // Some topics are busy, and others hardly ever get a message.
+    const written = this.topics.filter((_, index) => this.#random.nextInt(2 + (index % 4) ** 2) === 0);
+    const purges = this.#oneOf([this.#someTopics(3, false), []]);
+    return { day, event, writes: written.map(({ name }) => name), purges };
   }
 
   /** While the cluster is down, little can happen but that more nodes fail, or that some start. */
@@ -93,7 +96,7 @@ class Drawing {
       case 'signal':
         return { kind, node: this.#oneOf(running), signal: this.#oneOf(SIGNALS) };
       case 'delete-records':
-        return { kind, topics: this.#someTopics(2, false), part: this.#oneOf(['all', 'all', 'half']) };
+        return { kind, topics: this.#someTopics(2, false), part: this.#oneOf(['all', 'half']) };
       case 'expire':
         return { kind, topics: this.#someTopics(2, false) };
       case 'compact':

@@ -47,6 +47,8 @@ export interface Step {
   readonly event: Event;
   /** The topics that get messages with acks=all after the event. */
   readonly writes: readonly string[];
+  /** The topics in which an application then deletes all records, as Kafka Streams does with those that it has read. */
+  readonly purges: readonly string[];
 }
 
 export interface History {
@@ -77,6 +79,9 @@ export function topicText({ name, replicas, minIsr, allowsUnclean, isCompacted }
 }
 
 export function historyText({ seed, layout, topics, steps }: History): string {
-  const lines = [...topics.map(topicText), ...steps.map((step) => `${stepText(step)}; writes to ${step.writes}`)];
+  const lines = [
+    ...topics.map(topicText),
+    ...steps.map((step) => `${stepText(step)}; writes=${step.writes} purges=${step.purges}`),
+  ];
   return [`seed ${seed}, ${layout.name} controllers`, ...lines].join('\n  ');
 }

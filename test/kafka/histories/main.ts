@@ -8,7 +8,7 @@ import { drawHistory } from './draw.ts';
 import { type History, historyText, stepText } from './history.ts';
 import { shrink } from './shrink.ts';
 import { type Trial, Trials } from './trials.ts';
-import { type Harm, harmOnlyIn, harmText, type Outcome, verdictLines } from './verdict.ts';
+import { type Harm, harmOnlyIn, harmText, hasHarm, type Outcome, verdictLines } from './verdict.ts';
 
 const USAGE = `usage: npm test -- histories [options]
 
@@ -60,7 +60,7 @@ async function main(): Promise<void> {
   });
   const failed: number[] = [];
   for (const history of histories) {
-    const trial = await trials.run(history, (quorate) => !values.lazy || harmOnlyIn(quorate, []).length > 0);
+    const trial = await trials.run(history, (quorate) => !values.lazy || hasHarm(quorate));
     report(history, trial);
     const [harm] = trial.verdict?.worse ?? [];
     if (harm === undefined) continue;

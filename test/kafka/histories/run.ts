@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { pause } from '../../e2e/until.ts';
 import { Cluster, eventually, REST_TIMEOUT_MS } from './cluster.ts';
 import { nodesForReplacement } from './draw.ts';
-import { type Disk, type Engine, type Event, type History, nodesOf, stepText } from './history.ts';
+import { type Disk, type Engine, type Event, type History, nodesOf, type Step, stepText } from './history.ts';
 import { CLUSTER_ID, copyFolder, FOREIGN_BROKER, Nodes, SESSION_MS } from './nodes.ts';
 import type { Prepared } from './prepare.ts';
 import { Traffic } from './traffic.ts';
@@ -31,6 +31,7 @@ class Run {
   readonly #cluster: Cluster;
   readonly #traffic: Traffic;
   readonly #notes: string[] = [];
+  readonly #raced = new Set<string>();
   readonly #lastDay: number;
 
   constructor(history: History, nodes: Nodes, foreignDisk: string, logFile: string) {
@@ -50,13 +51,15 @@ class Run {
       for (const step of this.#history.steps) {
         this.#traffic.day = step.day;
         this.#log(stepText(step));
-        await this.#happen(step.event);
+        await this.#happen(step);
         await this.#cluster.settle();
         this.#logPartitions();
         await this.#traffic.write(step.writes);
+        await this.#administer({ kind: 'delete-records', topics: step.purges, part: 'all' });
       }
       const end = await this.#end();
-      return { ...end, notes: this.#notes, seconds: Math.round((performance.now() - beginMs) / 1000) };
+      const seconds = Math.round((performance.now() - beginMs) / 1000);
+      return { ...end, raced: [...this.#raced], notes: this.#notes, seconds };
     } finally {
       this.#cluster.client.close();
       await this.#nodes.killAll();
@@ -66,7 +69,7 @@ class Run {
   async #begin(): Promise<void> {
     const { names } = this.#traffic;
     this.#log('all nodes start');
-    this.#cluster.start(nodesOf(this.#history.layout));
+    this.#start(nodesOf(this.#history.layout));
     await this.#cluster.settle();
     const port = this.#cluster.adminPort;
     assert(port !== null, `the new cluster does not start: see ${this.#logFile}`);
@@ -78,7 +81,7 @@ class Run {
   async #end(): Promise<Pick<Outcome, 'topics' | 'takesNewTopic'>> {
     this.#traffic.day = this.#lastDay;
     this.#log('the end: all nodes start');
-    this.#cluster.start(nodesOf(this.#history.layout));
+    this.#start(nodesOf(this.#history.layout));
     await this.#cluster.settle(undefined, REST_TIMEOUT_MS);
     this.#logPartitions();
     let attempt = 0;
@@ -92,16 +95,16 @@ class Run {
     return adminPort !== null && (await client.createTopics(adminPort, [topic])).length === 1;
   }
 
-  async #happen(event: Event): Promise<void> {
+  async #happen({ event, writes }: Step): Promise<void> {
     switch (event.kind) {
       case 'kill':
         return this.#kill(event.nodes, event.withTail);
       case 'stop':
         return this.#cluster.stop(event.nodes);
       case 'start':
-        return this.#cluster.start(event.nodes);
+        return this.#start(event.nodes);
       case 'pause':
-        return this.#pause(event.nodes, event.isLong);
+        return this.#pause(event.nodes, event.isLong, writes);
       case 'signal':
         return this.#signal(event.node, event.signal);
       case 'back-up':
@@ -147,6 +150,15 @@ class Run {
     }
   }
 
+  #start(ids: readonly number[]): void {
+    this.#cluster.start(ids);
+    const { partitions, running, serving } = this.#cluster;
+    for (const { name } of this.#history.topics.filter(({ allowsUnclean }) => allowsUnclean)) {
+      const replicas = (partitions.get(name)?.replicas ?? []).filter((id) => running.includes(id));
+      if (replicas.length > 1 && !replicas.some((id) => serving.includes(id))) this.#raced.add(name);
+    }
+  }
+
   async #kill(ids: readonly number[], withTail: boolean): Promise<void> {
     const { serving } = this.#cluster;
     const hasTail = withTail && serving.some((id) => ids.includes(id));
@@ -156,11 +168,11 @@ class Run {
     });
   }
 
-  #pause(ids: readonly number[], isLong: boolean): Promise<void> {
+  #pause(ids: readonly number[], isLong: boolean, writes: readonly string[]): Promise<void> {
     const cluster = this.#cluster;
     const outlastSessions = async (): Promise<void> => {
       await Promise.all([pause(DURATION_MS.longPause), cluster.settle()]);
-      await this.#traffic.write(this.#traffic.names, 'paused');
+      await this.#traffic.write(writes, 'paused');
     };
     return this.#nodes.whilePaused(ids, () =>
       isLong ? cluster.without(ids, outlastSessions) : pause(DURATION_MS.shortPause),
@@ -175,7 +187,7 @@ class Run {
 
   async #replaceDisk(id: number, disk: Disk): Promise<void> {
     const { layout } = this.#history;
-    this.#cluster.start(nodesForReplacement(layout, id).filter((other) => other !== id));
+    this.#start(nodesForReplacement(layout, id).filter((other) => other !== id));
     await this.#cluster.settle();
     await this.#cluster.kill([id]);
     await this.#cluster.settle();
@@ -184,7 +196,7 @@ class Run {
     else if (disk === 'emptied') this.#nodes.empty(id);
     else if (disk === 'stale') await copyFolder(this.#backupOf(id), this.#nodes.disk(id));
     else await this.#nodes.clone(peers[(peers.indexOf(id) + 1) % peers.length] ?? id, id);
-    this.#cluster.start([id]);
+    this.#start([id]);
   }
 
   /** The metadata changes while the volume is away. The node is started again when it is back. */
@@ -198,7 +210,7 @@ class Run {
       await this.#cluster.kill([id]);
     });
     await this.#cluster.settle();
-    this.#cluster.start([id]);
+    this.#start([id]);
   }
 
   async #visitOfForeignBroker(hasOurId: boolean): Promise<void> {

@@ -8,10 +8,10 @@ import { KAFKA_VERSION } from '../../../src/jvm/kafka-release.ts';
 import type { Engine, History } from './history.ts';
 import { type Prepared, prepare } from './prepare.ts';
 import { runHistory } from './run.ts';
-import { compare, harmOnlyIn, type Outcome, type Verdict } from './verdict.ts';
+import { compare, type Outcome, type Verdict } from './verdict.ts';
 
 /** Raise it when a change to the runs makes the kept outcomes useless. */
-const METHOD = 1;
+const METHOD = 2;
 
 export interface TrialOptions {
   readonly dir: string;
@@ -54,7 +54,7 @@ export class Trials {
     if (!needsKafka(quorate)) return { verdict: null, quorate, kafka: [], dir };
     const onKafka = (run: number): Promise<Outcome> => this.#outcome(history, 'kafka', join(dir, `kafka-${run}`));
     const kafka: [Outcome, ...Outcome[]] = [await onKafka(1)];
-    while (kafka.length < kafkaRuns && harmOnlyIn(quorate, kafka).length > 0)
+    while (kafka.length < kafkaRuns && compare(quorate, kafka).worse.length > 0)
       kafka.push(await onKafka(kafka.length + 1));
     return { verdict: compare(quorate, kafka), quorate, kafka, dir };
   }

@@ -8,7 +8,7 @@ function message(id: string, key = 'key'): Message {
 
 function outcome(topic: Partial<TopicOutcome> = {}, rest: Partial<Outcome> = {}): Outcome {
   const orders = { acknowledged: ['1a', '2a'], missing: [], back: [], takesWrites: true, ...topic };
-  return { topics: { orders }, takesNewTopic: true, notes: [], seconds: 1, ...rest };
+  return { topics: { orders }, takesNewTopic: true, raced: [], notes: [], seconds: 1, ...rest };
 }
 
 describe('the ledger', () => {
@@ -70,6 +70,14 @@ describe('the verdict', () => {
     const quorate = outcome({ missing: ['2a'] });
     expect(compare(quorate, [outcome({ acknowledged: ['1a'] })]).worse).toHaveLength(1);
     expect(compare(quorate, [outcome({ acknowledged: ['1a'], missing: ['1a'] })]).worse).toEqual([]);
+  });
+
+  test('only reports a loss after a race for an unclean election, but fails if that topic takes no write', () => {
+    const quorate = outcome({ missing: ['1a'], takesWrites: false }, { raced: ['orders'] });
+    expect(verdictLines(compare(quorate, [outcome()]))).toEqual([
+      'WORSE on quorate: orders takes no write',
+      'only on quorate: after a race, orders lacks messages with acks=all: 1a',
+    ]);
   });
 
   test('prints the differences that are no harm, in both directions', () => {

@@ -5,6 +5,8 @@ import type { TopicOutcome } from './ledger.ts';
 export interface Outcome {
   readonly topics: Readonly<Record<string, TopicOutcome>>;
   readonly takesNewTopic: boolean;
+  /** Topics with unclean elections whose replicas have returned together. The first one wins, on either engine. */
+  readonly raced: readonly string[];
   /** What an operator would have noticed on the way, such as a node that has ended by itself. */
   readonly notes: readonly string[];
   readonly seconds: number;
@@ -29,11 +31,22 @@ export interface Harm {
 /** Timing can change what a history does. So harm counts against Quorate only if none of Kafka's runs has it. */
 export function compare(quorate: Outcome, kafka: readonly [Outcome, ...Outcome[]]): Verdict {
   const [first] = kafka;
+  const worse = harmOnlyIn(quorate, kafka);
+  const better = harmOnlyIn(first, [quorate]);
   return {
-    worse: harmOnlyIn(quorate, kafka),
-    better: harmOnlyIn(first, [quorate]),
-    remarks: [...remarksOn('quorate', quorate, first), ...remarksOn('kafka', first, quorate)],
+    worse: worse.filter((harm) => !isByChance(harm, quorate)),
+    better: better.filter((harm) => !isByChance(harm, first)),
+    remarks: [...remarksOn('quorate', quorate, first, worse), ...remarksOn('kafka', first, quorate, better)],
   };
+}
+
+/** Whether the run could be worse than another. */
+export function hasHarm(outcome: Outcome): boolean {
+  return harmOnlyIn(outcome, []).some((harm) => !isByChance(harm, outcome));
+}
+
+function isByChance({ kind, topic }: Harm, { raced }: Outcome): boolean {
+  return (kind === 'missing' || kind === 'back') && raced.some((name) => name === topic);
 }
 
 export function harmOnlyIn(outcome: Outcome, others: readonly Outcome[]): readonly Harm[] {
@@ -57,12 +70,13 @@ function losesToo({ acknowledged, missing }: TopicOutcome, id: string): boolean 
   return acknowledged.includes(id) ? missing.includes(id) : missing.length > 0;
 }
 
-function remarksOn(engine: Engine, outcome: Outcome, other: Outcome): readonly string[] {
+function remarksOn(engine: Engine, outcome: Outcome, other: Outcome, harms: readonly Harm[]): readonly string[] {
   const writes = Object.entries(outcome.topics).flatMap(([topic, { acknowledged }]) => {
     const own = acknowledged.filter((id) => !other.topics[topic]?.acknowledged.includes(id));
     return own.length === 0 ? [] : [`${topic} (${own.join(' ')})`];
   });
   return [
+    ...harms.filter((harm) => isByChance(harm, outcome)).map((harm) => `after a race, ${harmText(harm)}`),
     ...outcome.notes.filter((note) => !other.notes.includes(note)),
     ...(writes.length === 0 ? [] : [`acknowledged writes to ${writes.join(', ')}`]),
   ].map((remark) => `only on ${engine}: ${remark}`);
