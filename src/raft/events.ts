@@ -17,6 +17,15 @@ export type ReplyTo = number & { readonly __brand: 'ReplyTo' };
 /** Identifies one of our requests until it is answered. Void after any change of role or epoch. */
 export type CorrelationId = number & { readonly __brand: 'CorrelationId' };
 
+/** A broker or a controller of Kafka is in this epoch. It may be stuck there. */
+export interface EpochSeen {
+  readonly kind: 'epochSeen';
+  readonly id: NodeId;
+  readonly epoch: Epoch;
+  /** It asks for votes, with this cluster's id and with a log from before the migration. */
+  readonly isLeftOver: boolean;
+}
+
 export type RaftEvent =
   /** Time has reached `status().nextDeadlineMs`. Early or late ticks do no harm. */
   | { readonly kind: 'tick' }
@@ -46,8 +55,7 @@ export type RaftEvent =
   | { readonly kind: 'persisted'; readonly generation: number; readonly endOffset: Offset }
   /** The driver's turn ends: answer parked fetches with what was appended during the turn. */
   | { readonly kind: 'turnEnd' }
-  /** A member of the cluster that uses another protocol is in this epoch. It may be stuck there. */
-  | { readonly kind: 'epochSeen'; readonly epoch: Epoch }
+  | EpochSeen
   /** The checksums show that this leader's log has another record at the position of this node's last one. */
   | { readonly kind: 'logsDiffer'; readonly leaderId: NodeId }
   /** The leader must step down for this reason, such as a failed apply, a slow flush or an operator's request. */

@@ -14,6 +14,7 @@ import { advanceClock, noteResponseDelay } from './delays.ts';
 import { handleBeginQuorumEpoch, handleEndQuorumEpoch } from './elections/announcements.ts';
 import { onDiscoveryFailed, onDiscoveryResponse } from './elections/discovery.ts';
 import { onStatePersisted, onVoteFailed, onVoteResponse, onVoteTimeout } from './elections/election.ts';
+import { noteEpochOfKafka } from './elections/isolated-replicas.ts';
 import { handleVote } from './elections/voting.ts';
 import type { BatchDraft, RaftEffect, RaftEvent, ReplyTo } from './events.ts';
 import { beginStop, onEndQuorumEpochFailed, onEndQuorumEpochResponse, resign } from './handover.ts';
@@ -321,8 +322,7 @@ export class Raft {
         if (role.kind === 'leader') respondToParked(core, role, 'all');
         return;
       case 'epochSeen':
-        if (role.kind === 'leader' && event.epoch > core.epoch && isPlausibleEpoch(core.epoch, event.epoch))
-          core.isolated.note(event.epoch, core.nowMs);
+        if (isPlausibleEpoch(core.epoch, event.epoch)) noteEpochOfKafka(core, event);
         return;
       case 'logsDiffer':
         holdBackFrom(core, event.leaderId, core.log.end - 1);

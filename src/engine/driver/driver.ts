@@ -13,7 +13,7 @@
  * 3. After `fatal` nothing is sent any more.
  */
 
-import { type Epoch, type Offset, offset } from '../../base/ids.ts';
+import { type Offset, offset } from '../../base/ids.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import type { Lag } from '../../controller/access/client.ts';
@@ -22,7 +22,7 @@ import { CrashDetector } from '../../controller/brokers/crash-detector.ts';
 import type { StopCheck, StopRequest } from '../../controller/effects.ts';
 import { MetadataState } from '../../metadata/metadata-state.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
-import type { RaftEffect, RaftEvent } from '../../raft/events.ts';
+import type { EpochSeen, RaftEffect, RaftEvent } from '../../raft/events.ts';
 import { Raft } from '../../raft/raft.ts';
 import { because, type RoleChangeReason } from '../../raft/role-change-reason.ts';
 import type { RaftStatus, ReplicaDescription } from '../../raft/status.ts';
@@ -270,9 +270,9 @@ export class Driver implements ControllerService {
     this.#machine.controller.noteBusyTopics(names);
   }
 
-  /** Notes that a Kafka controller or broker is in a higher epoch. If that lasts, the leader goes beyond it. */
-  noteEpoch(epoch: Epoch): void {
-    this.#post({ kind: 'epochSeen', epoch });
+  /** Notes that a Kafka controller or broker is in a higher epoch. `raft/elections/isolated-replicas.ts` decides. */
+  noteEpoch(seen: Omit<EpochSeen, 'kind'>): void {
+    this.#post({ kind: 'epochSeen', ...seen });
   }
 
   status(): NodeStatus {

@@ -13,6 +13,7 @@
 import { sometimes } from '../../base/coverage.ts';
 import { type Epoch, MAX_EPOCH, type NodeId } from '../../base/ids.ts';
 import type { Core } from '../core.ts';
+import { noteNewerEpoch } from '../elections/isolated-replicas.ts';
 import { hasLiveLeader } from '../elections/voting.ts';
 import type { ReplyTo } from '../events.ts';
 import { isVoterIn } from '../membership/voters.ts';
@@ -46,7 +47,7 @@ export function rejectIfImplausible(core: Core, replyTo: ReplyTo, request: RaftR
   if (!raisesEpoch(core, request) || core.voters.length === 0 || isVoterIn(core.voters, replica)) return false;
   if (core.role.kind !== 'leader' && !(core.role.kind === 'follower' && hasLiveLeader(core, core.role))) return false;
   sometimes('raft: epoch of no voter ignored, the leader lives');
-  if (core.role.kind === 'leader') core.isolated.note(epoch, core.nowMs);
+  noteNewerEpoch(core, replica, epoch);
   core.refuse(replyTo, request, 'VOTER_NOT_FOUND');
   report('it starts a newer epoch but is not a known voter, so it is ignored while the leader is alive');
   return true;

@@ -11,6 +11,7 @@
 
 import { sometimes } from '../../base/coverage.ts';
 import type { Core } from '../core.ts';
+import { noteNewerEpoch } from '../elections/isolated-replicas.ts';
 import type { ReplyTo } from '../events.ts';
 import { noteNewProcess } from '../identity/forgetting.ts';
 import { isUnheardOf, refuseAnotherLog } from '../identity/formed-apart.ts';
@@ -48,7 +49,7 @@ export function leads(
     core.refuse(replyTo, request, 'FENCED_LEADER_EPOCH');
   } else if (epoch > core.epoch) {
     sometimes('raft: fetch of a newer epoch refused');
-    if (core.role.kind === 'leader') core.isolated.note(epoch, core.nowMs);
+    noteNewerEpoch(core, request.replica, epoch);
     core.refuse(replyTo, request, 'UNKNOWN_LEADER_EPOCH');
   } else if (core.role.kind !== 'leader') core.refuse(replyTo, request, 'NOT_LEADER_OR_FOLLOWER');
   else return true;

@@ -1,7 +1,7 @@
 /** The context of a request: who sends it, and how it is answered. */
 
 import { ERROR_NUMBERS, type Failure, succeeded } from '../../base/error.ts';
-import type { Epoch, OffsetAndEpoch } from '../../base/ids.ts';
+import type { OffsetAndEpoch } from '../../base/ids.ts';
 import type { Role } from '../../base/roles.ts';
 import type { FetchAdmission } from '../../brokers/core/restore-guard.ts';
 import type { Address } from '../../config/address.ts';
@@ -16,6 +16,7 @@ import {
 import type { ApiName, ResponseFields } from '../../net/kafka/wire/apis.ts';
 import type { EncodedList } from '../../net/kafka/wire/coder.ts';
 import { type Request, type RequestOf, responseList } from '../../net/kafka/wire/frames.ts';
+import type { EpochSeen } from '../../raft/events.ts';
 import type { PositionVerdict } from '../../raft/identity/broker-positions.ts';
 import type { Command, DescribeBrokersCommand, Replies } from '../../schema/commands/commands.ts';
 import type { CommandResult, LeaderAddress, Origin } from '../../schema/descriptions.ts';
@@ -66,8 +67,8 @@ export interface Context {
     | undefined;
   /** Compares the position of a Fetch with the log. If left out, each is admitted. */
   readonly checkPosition?: ((fetch: KafkaFetch) => PositionVerdict) | undefined;
-  /** Reports that a member of the cluster is in an epoch that this controller has not reached. */
-  readonly noteEpoch?: ((epoch: Epoch) => void) | undefined;
+  /** Reports that the client is in an epoch that this controller has not reached. */
+  readonly noteEpoch?: ((seen: Omit<EpochSeen, 'kind'>) => void) | undefined;
   /** Reports a request of the controller of Kafka with this id. */
   readonly noteKafkaController?: (id: number) => void;
   /** Left out: all requests have their usual handlers. */

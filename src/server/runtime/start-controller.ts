@@ -246,7 +246,7 @@ export async function startHoldingController(
     listenerName: config.kafkaListenerName,
     maxRequestBytes: config.limits.maxRequestBytes,
     log: observer.log,
-    noteEpoch: (epoch) => driver.noteEpoch(epoch),
+    noteEpoch: (seen) => driver.noteEpoch(seen),
     noteFailedLogin: (host) => driver.noteFailedLogin(host),
     checkPosition: (fetch) => driver.losses.checkKafkaFetch({ ...fetch, sentBy: lastLeaderOf?.(fetch) }),
     admitFetch: brokers.restore?.admit.bind(brokers.restore),

@@ -2,19 +2,49 @@
 import { expect, test } from 'vitest';
 import { epoch, MAX_EPOCH } from '../../../src/base/ids.ts';
 import { IsolatedReplicas, maybeResignForIsolated } from '../../../src/raft/elections/isolated-replicas.ts';
-import { fetchOf, voteOf } from '../peer-messages.ts';
+import { fetchOf, keyFor, voteOf } from '../peer-messages.ts';
 import { campaigning, coreOf, leading, type Replica } from '../replica.ts';
 
-const seen = (claimed: number) => (node: Replica) => node.step({ kind: 'epochSeen', epoch: epoch(claimed) });
+/** Node 1 is the only voter. */
+function seen(claimed: number, id = 1, isLeftOver = true): (node: Replica) => Replica {
+  return (node) => node.step({ kind: 'epochSeen', id, epoch: epoch(claimed), isLeftOver });
+}
+
+function afterTenSeconds(disturb: (node: Replica) => Replica): Replica {
+  const node = leading({ voters: [1], removed: [keyFor(5)] });
+  for (const nowMs of [0, 5000, 10_000]) expect(disturb(node.runTo(nowMs)).status.epoch).toBe(4);
+  return node.runTo(10_001);
+}
+
+test('after 10 s of requests, a leader goes beyond the epoch of a voter that is left over from a migration', () => {
+  expect(afterTenSeconds(seen(9)).status.epoch).toBe(9);
+});
 
 test.each([
-  ['goes beyond the epoch of an unknown candidate', (node: Replica) => node.receive(voteOf(4, 9)), 9],
-  ['goes beyond an epoch of another protocol', seen(9), 9],
-  ['ignores an impossible epoch', seen(MAX_EPOCH), 4],
-])('after 10 s of requests, a leader %s', (_name, disturb, expected) => {
-  const node = leading({ voters: [1] });
-  for (const nowMs of [0, 5000, 10_000]) expect(disturb(node.runTo(nowMs)).status.epoch).toBe(4);
-  expect(node.runTo(10_001).status.epoch).toBe(expected);
+  ['asks for votes', (node: Replica) => node.receive(voteOf(5, 9))],
+  ['fetches', (node: Replica) => node.receive(fetchOf(5, 5, { epoch: epoch(9) }))],
+])('after 10 s of requests, a leader goes beyond the epoch of a removed voter that %s', (_name, disturb) => {
+  expect(afterTenSeconds(disturb).status.epoch).toBe(9);
+});
+
+test('a leader ignores an impossible epoch', () => {
+  expect(afterTenSeconds(seen(MAX_EPOCH)).status.epoch).toBe(4);
+});
+
+test.each([
+  ['an unknown candidate', (node: Replica) => node.receive(voteOf(4, 9))],
+  ['an unknown observer', (node: Replica) => node.receive(fetchOf(4, 5, { epoch: epoch(9) }))],
+  ["a client of Kafka's protocol with a voter's id", seen(9, 1, false)],
+  ['a controller of Kafka that is no voter', seen(9, 4)],
+])('a leader only reports %s that stays in a newer epoch', (_name, disturb) => {
+  const node = afterTenSeconds(disturb);
+  expect(node.status).toMatchObject({ role: 'leader', epoch: 4 });
+  expect(
+    node
+      .emitted('refusedReplica')
+      .map(({ why }) => why)
+      .join(),
+  ).toContain('in a newer epoch than the quorum');
 });
 
 test('requests of its own epoch do not count towards the 10 s', () => {

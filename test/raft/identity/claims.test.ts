@@ -100,18 +100,6 @@ describe('messages from non-voters', () => {
     expect(errorsOf(raft)).toEqual(['NONE']);
   });
 
-  test('the leader moves past the epoch of a non-voter that has been ahead of it for 10 s', () => {
-    const raft = soleLeader();
-    for (let ms = 0; ms <= 10_000; ms += 500) {
-      ask(raft, fetchRequest(4, { epoch: 9 as Epoch, lastFetchedEpoch: 1 as Epoch }), ms);
-      expect(raft.status()).toMatchObject({ role: 'leader', epoch: 1 });
-    }
-    raft.step({ kind: 'tick' }, 10_001);
-    expect(raft.status().epoch).toBeGreaterThanOrEqual(9);
-    for (let version = 3; version < 6; version++) raft.step({ kind: 'statePersisted', version }, 10_400 * version);
-    expect(raft.status()).toMatchObject({ role: 'leader', epoch: 10 });
-  });
-
   test("adopts a voter's newer epoch even while the leader is alive", () => {
     const raft = wellLed();
     ask(raft, voteRequest(3, 9), 2);

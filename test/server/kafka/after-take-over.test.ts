@@ -1,7 +1,8 @@
 /** What Quorate's controllers say to the controllers and brokers of the quorum that they have taken over. */
 import { beforeEach, describe, expect, test } from 'vitest';
 import { ERROR_NUMBERS } from '../../../src/base/error.ts';
-import { MAX_EPOCH } from '../../../src/base/ids.ts';
+import { epoch as asEpoch, MAX_EPOCH } from '../../../src/base/ids.ts';
+import { EPOCH_MARGIN } from '../../../src/engine/storage/base-snapshot.ts';
 import { programOf } from '../../../src/net/kafka/peer-program.ts';
 import type { ApiName, RequestFields, ResponseBody } from '../../../src/net/kafka/wire/apis.ts';
 import { decodeResponse, encodeRequest } from '../../../src/net/kafka/wire/frames.ts';
@@ -34,7 +35,7 @@ function connect(node: number, caller: Caller | null = null): ServedConnection {
   const driver = cluster.driver(node);
   return new ServedConnection(driver, cluster.turns, '4.4.0', ownNode(), 1_000, {
     caller,
-    noteEpoch: (epoch) => driver.noteEpoch(epoch),
+    noteEpoch: (seen) => driver.noteEpoch(seen),
     noteKafkaController: (id) => reported.push(id),
   });
 }
@@ -67,6 +68,12 @@ function reader(): Caller {
 /** Repeats a request for 15 seconds, which is longer than a leader ignores a higher epoch. */
 function repeat(send: () => void): void {
   for (const endMs = cluster.nowMs + 15_000; cluster.nowMs < endMs; cluster.advance(300)) send();
+}
+
+function skipEpochsOfMigration(): void {
+  const [driver, id] = [cluster.driver(leader()), follower()];
+  repeat(() => driver.noteEpoch({ id, epoch: asEpoch(EPOCH_MARGIN), isLeftOver: true }));
+  cluster.until('a leader', () => cluster.leader !== null);
 }
 
 /** Leaves one node that has not had a leader since its start. */
@@ -120,13 +127,26 @@ describe('a controller of Kafka that is left over', () => {
   });
 
   test('is overtaken when it keeps asking for votes in a higher epoch', () => {
+    skipEpochsOfMigration();
     const sender = { id: follower(), epoch: epochNow() + 50 };
     const to = connect(leader());
-    ask(to, 'Vote', 1, voteOf(sender));
+    ask(to, 'Vote', 1, voteOf(sender, 1));
     expect(epochNow()).toBeLessThan(sender.epoch);
-    repeat(() => ask(to, 'Vote', 1, voteOf(sender)));
+    repeat(() => ask(to, 'Vote', 1, voteOf(sender, 1)));
     cluster.until('a leader', () => cluster.leader !== null);
-    expect(ask(to, 'Vote', 1, voteOf(sender))?.topics[0]?.partitions[0]?.leaderEpoch).toBeGreaterThan(sender.epoch);
+    expect(ask(to, 'Vote', 1, voteOf(sender, 1))?.topics[0]?.partitions[0]?.leaderEpoch).toBeGreaterThan(sender.epoch);
+  });
+
+  test('changes nothing if it was started on an export, or does not know the cluster id', () => {
+    skipEpochsOfMigration();
+    const [before, to] = [epochNow(), connect(leader())];
+    const sender = { id: follower(), epoch: before + EPOCH_MARGIN };
+    repeat(() => {
+      ask(to, 'Vote', 1, voteOf(sender, before));
+      ask(to, 'BeginQuorumEpoch', 1, epochOf(sender));
+      ask(to, 'Vote', 1, { ...voteOf(sender, 1), clusterId: null });
+    });
+    expect(epochNow()).toBe(before);
   });
 
   test('changes nothing with another cluster id, without the right, or with an impossible epoch', () => {
@@ -146,21 +166,27 @@ describe('a controller of Kafka that is left over', () => {
   });
 });
 
-describe('a broker in a higher epoch', () => {
-  test('is overtaken if its log has nothing newer than the quorum', () => {
-    const [before, to] = [epochNow(), connect(leader())];
-    repeat(() => fetched(to, { id: BROKER, epoch: before + 50 }, 1, before));
-    expect(epochNow()).toBeGreaterThan(before + 50);
-  });
+test('a broker that stays in a higher epoch is reported with the cure, and changes no role', () => {
+  const [node, before] = [leader(), epochNow()];
+  const to = connect(node);
+  repeat(() => fetched(to, { id: BROKER, epoch: before + 50 }, 1, before));
+  expect(epochNow()).toBe(before);
+  expect(cluster.nodes.get(node)?.events.filter(({ event }) => event === 'stranger-refused')).toMatchObject([
+    { detail: { id: BROKER, why: expect.stringContaining('delete the file quorum-state') } },
+  ]);
+});
 
-  test('is not overtaken if it has records of that epoch, or may only read', () => {
-    const [before, to, ofReader] = [epochNow(), connect(leader()), connect(leader(), reader())];
-    repeat(() => {
-      fetched(to, { id: BROKER, epoch: before + 50 }, 1, before + 50);
-      fetched(ofReader, { id: BROKER, epoch: before + 50 }, 1, before);
-    });
-    expect(epochNow()).toBe(before);
+test('a broker with another history gets an error that leaves its copy of the metadata alone', () => {
+  const driver = cluster.driver(leader());
+  const to = new ServedConnection(driver, cluster.turns, '4.4.0', ownNode(), 1_000, {
+    checkPosition: (fetch) => driver.losses.checkKafkaFetch(fetch),
   });
+  expect(fetched(to, { id: BROKER, epoch: epochNow() }, 900, epochNow())).toMatchObject({
+    errorCode: 1,
+    highWatermark: -1,
+    currentLeader: { leaderId: -1, leaderEpoch: epochNow() },
+  });
+  expect(driver.status().active).toBe(true);
 });
 
 describe('a controller that has not had a leader', () => {

@@ -35,9 +35,9 @@ export function fetchSnapshotOf(
   return { clusterId, replicaId: id, maxBytes: 100, topics: [{ name: LOG, partitions }] };
 }
 
-export function voteOf({ id, epoch, clusterId = CLUSTER_ID }: Sender): RequestFields<'Vote'> {
+export function voteOf({ id, epoch, clusterId = CLUSTER_ID }: Sender, lastOffsetEpoch = epoch): RequestFields<'Vote'> {
   const directories = { replicaDirectoryId: DIRECTORY, voterDirectoryId: ZERO_UUID };
-  const log = { lastOffsetEpoch: epoch, lastOffset: 1_000_000 };
+  const log = { lastOffsetEpoch, lastOffset: 1_000_000 };
   const partitions = [{ partitionIndex: 0, replicaEpoch: epoch, replicaId: id, ...directories, ...log }];
   return { clusterId, topics: [{ topicName: LOG, partitions }] };
 }

@@ -266,7 +266,7 @@ export class QuorateServer {
     [this.#follower, this.#standIn] = [null, null];
     world.peers.listen(process, driver.inbox);
     this.#listen('quorate', driver, () => ({
-      noteEpoch: (epoch) => driver.noteEpoch(epoch),
+      noteEpoch: (seen) => driver.noteEpoch(seen),
       checkPosition: (fetch) => driver.losses.checkKafkaFetch(fetch),
     }));
   }

@@ -424,6 +424,6 @@ export function kafkaConnection(timeline: Timeline, { process, service }: Served
   if (!(service instanceof Driver)) return new ServedConnection(service, turns, release, undefined, CACHE_BYTES);
   return new ServedConnection(service, turns, release, undefined, CACHE_BYTES, {
     checkPosition: (fetch) => service.losses.checkKafkaFetch(fetch),
-    noteEpoch: (epoch) => service.noteEpoch(epoch),
+    noteEpoch: (seen) => service.noteEpoch(seen),
   });
 }

@@ -2,10 +2,13 @@
  * Responds to a controller of Kafka that is left over from a migration, because it had crashed or was cut off.
  *
  * 1. It gets no vote, and is never counted. It learns the leader, and then fetches like a broker.
- * 2. Without a leader it gets no response. Kafka's quorum may still work, and would be disturbed by this node's epoch.
+ * 2. The quorum goes beyond its epoch only if it asks for votes with this cluster's id, and with a log from before the
+ *    migration. A controller that was started on an export, or that belongs to another cluster, changes nothing.
+ * 3. Without a leader it gets no response. Kafka's quorum may still work, and would be disturbed by this node's epoch.
  */
 import { ERROR_NUMBERS } from '../../../base/error.ts';
 import { epoch } from '../../../base/ids.ts';
+import { EPOCH_MARGIN } from '../../../engine/storage/base-snapshot.ts';
 import { LOG_TOPIC } from '../../../net/kafka/log/metadata-partition.ts';
 import type { RequestBody, ResponseFields } from '../../../net/kafka/wire/apis.ts';
 import type { Context, Handler, Respond } from '../serving.ts';
@@ -18,11 +21,18 @@ const IGNORED_DELAY_MS = 200;
 interface Claim {
   readonly id: number;
   readonly epoch: number;
+  /** The epoch of its last record. Only a request for votes has it. */
+  readonly lastEpoch?: number;
 }
 
 export const vote: Handler<'Vote'> = ({ body }, context, respond) => {
   const partition = body.topics[0]?.partitions[0];
-  nameLeader(context, body.clusterId, partition && { id: partition.replicaId, epoch: partition.replicaEpoch }, respond);
+  const claim = partition && {
+    id: partition.replicaId,
+    epoch: partition.replicaEpoch,
+    lastEpoch: partition.lastOffsetEpoch,
+  };
+  nameLeader(context, body.clusterId, claim, respond);
 };
 
 export function beginOrEndEpoch(
@@ -66,6 +76,8 @@ function nameLeader(
     send();
     return;
   }
-  context.noteEpoch?.(epoch(claim.epoch));
+  // A migration skips a margin of epochs. The sender may have led a few that the migrated nodes have not seen.
+  const isOfOldLog = claim.lastEpoch !== undefined && status.epoch - claim.lastEpoch >= EPOCH_MARGIN / 2;
+  context.noteEpoch?.({ id: claim.id, epoch: epoch(claim.epoch), isLeftOver: clusterId !== null && isOfOldLog });
   context.turns.after(IGNORED_DELAY_MS, send);
 }

@@ -74,12 +74,8 @@ export const fetch: Handler<'Fetch'> = ({ body, apiVersion }, context, sendRespo
     return;
   }
   const replicaId = apiVersion < 15 ? body.replicaId : body.replicaState.replicaId;
-  context.broker.identify(replicaId);
-  // A client that may only read is not a broker, whatever id it names.
-  if (context.caller?.canReadSecrets !== false) {
-    context.service.noteEvidence({ kind: 'fetched', brokerId: replicaId });
-    if (isMisled(partition, status)) context.noteEpoch?.(epoch(partition.currentLeaderEpoch));
-  }
+  if (isBroker(context, replicaId) && isMisled(partition, status))
+    context.noteEpoch?.({ id: replicaId, epoch: epoch(partition.currentLeaderEpoch), isLeftOver: false });
   const respond: PendingFetch['respond'] = (errorCode, content = {}) => {
     const { currentLeader, nodeEndpoints } = leaderFor(context, replicaId, partition.currentLeaderEpoch);
     const empty = { highWatermark: -1, logStartOffset: 0, abortedTransactions: [], records: NOTHING };
@@ -98,7 +94,7 @@ export function responseBytesFor(maxBytes: number): number {
 
 /**
  * Whether a broker has taken a higher epoch from a controller of Kafka that is left over. One with records of a higher
- * epoch has followed another log, and must not be brought into this one.
+ * epoch has followed another log instead.
  */
 function isMisled({ currentLeaderEpoch, lastFetchedEpoch }: PendingFetch['partition'], status: NodeStatus): boolean {
   return currentLeaderEpoch > status.epoch && lastFetchedEpoch <= status.epoch;
@@ -126,6 +122,9 @@ function serve(context: Context, fetch: PendingFetch): void {
       fetch.respond(OFFSET_OUT_OF_RANGE, { currentLeader: noLeader(fetch.partition.currentLeaderEpoch).currentLeader });
     return;
   }
+  // A broker with another history may have the id of one of this cluster, so only this is a sign of life.
+  context.broker.identify(fetch.replicaId);
+  if (isBroker(context, fetch.replicaId)) context.service.noteEvidence({ kind: 'fetched', brokerId: fetch.replicaId });
   const status = context.service.status();
   if (!leadsFor(fetch, status)) {
     sendToLeader(context, fetch, status);
@@ -168,8 +167,12 @@ function serve(context: Context, fetch: PendingFetch): void {
 }
 
 /** A client that may only read is not a broker, whatever id it names. */
+function isBroker({ caller }: Context, replicaId: number): boolean {
+  return replicaId >= 0 && caller?.canReadSecrets !== false;
+}
+
 function checkPosition(context: Context, { replicaId, partition }: PendingFetch): PositionVerdict {
-  const brokerId = replicaId >= 0 && context.caller?.canReadSecrets !== false ? replicaId : null;
+  const brokerId = isBroker(context, replicaId) ? replicaId : null;
   const position = { offset: offset(partition.fetchOffset), epoch: epoch(partition.lastFetchedEpoch) };
   return context.checkPosition?.({ brokerId, position, knownEpoch: partition.currentLeaderEpoch }) ?? 'admitted';
 }
