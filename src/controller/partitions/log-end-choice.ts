@@ -3,7 +3,7 @@
  *
  * Invariants:
  * 1. Without an operator, a restored partition gets a leader only when every broker that may have its newest messages
- *    has reported, and that leader's log is the most complete one. If the brokers cannot be asked, the old leader
+ *    has reported, and their logs decide (invariant 3 of `log-end.ts`). If the brokers cannot be asked, the old leader
  *    returns only when no member of the old ISR has seen newer metadata.
  */
 import { bestLeader, bestRestoredLeader, type ReplicaLog } from '../../metadata/partitions/log-end.ts';
