@@ -5,11 +5,13 @@ import type { BrokerLogin } from '../../src/brokers/broker-login.ts';
 import type { ConfigQuery, ConfigReport } from '../../src/brokers/config-reader.ts';
 import type { CliIo } from '../../src/cli/cli-io.ts';
 import { FileMinimums } from '../../src/controller/configs/file-minimums.ts';
+import type { LogEndResult } from '../../src/controller/partitions/log-end-reports.ts';
 import type { DiskReport } from '../../src/planner/broker-space.ts';
 import type { ConfigDescription, ConfigSource, RegisterBrokerCommand } from '../../src/schema/commands/commands.ts';
 import { named, newIsr, startBroker } from '../controller/requests.ts';
 import { activeWorld, type World } from '../controller/world.ts';
 import { diskReport } from '../fixtures/disks.ts';
+import { logTo } from '../fixtures/reported-logs.ts';
 import { type Outcome, run } from './run-in-process.ts';
 import { WorldAdmin } from './world-admin.ts';
 
@@ -17,6 +19,8 @@ export class KafkaWorld {
   readonly world: World;
   /** The settings that a broker reports for any resource. By default they are from its file. */
   settingsOf: (brokerId: number) => Readonly<Record<string, string | readonly [string, ConfigSource]>> = () => ({});
+  /** What a broker reports if it is asked for one log. */
+  logOf: (brokerId: number) => LogEndResult = () => logTo(0);
   /** If set, requests to the brokers fail with it. */
   failure: QuorateError | null = null;
   /** If set, it replaces the fixed description of the quorum. */
@@ -58,9 +62,10 @@ export class KafkaWorld {
       login: BrokerLogin,
       kind: string,
       query: ConfigQuery,
-    ): Promise<readonly (ConfigReport | DiskReport)[]> => {
+    ): Promise<readonly (ConfigReport | DiskReport | LogEndResult)[]> => {
       this.logins.push(login);
       if (this.failure !== null) throw this.failure;
+      if (kind === 'logEnds') return login.brokers.map(({ id }) => this.logOf(id));
       if (kind === 'replicaSizes') return [];
       if (kind === 'diskReports') return login.brokers.map(({ id }) => diskReport(id, 100));
       return login.brokers.map(({ id }) => ({ brokerId: id, resources: query.resources.map(() => this.#configs(id)) }));

@@ -7,6 +7,8 @@ import type { ComparedLogEnd } from '../../../../src/schema/commands/commands.ts
 import { comparisonAt, LEADERSHIP, logEnd, report, TAIL } from './evidence.ts';
 
 const ENDS = { logEnds: { orderId: 7, ends: [logEnd(10)] } };
+/** Retention has removed all its batches. */
+const EMPTIED: ComparedLogEnd = { ...logEnd(10), endEpoch: 0, plainEndOffset: 0, plainEpoch: 0 };
 
 test('has each node that can read logs read those that it could lead', () => {
   const leaderships: Leadership[] = [LEADERSHIP, { ...LEADERSHIP, partition: 1, successors: [2, 4] }];
@@ -69,6 +71,16 @@ test('an order covers only tails that begin no earlier than its own', () => {
 test.each<[string, Record<number, ComparedLogEnd>, Move]>([
   ['the best follower leads if no end is known', {}, { kind: 'risky', leader: 2, tail: null }],
   ['a follower that lacks nothing leads', { 1: logEnd(10), 2: logEnd(9), 3: logEnd(10) }, { kind: 'safe', leader: 3 }],
+  [
+    'the best follower leads if its log is as empty as that of the leader',
+    { 1: EMPTIED, 2: EMPTIED, 3: logEnd(10, 5) },
+    { kind: 'safe', leader: 2 },
+  ],
+  [
+    'an emptied log does not beat one with later messages',
+    { 2: EMPTIED, 3: logEnd(11, 5) },
+    { kind: 'risky', leader: 3, tail: null },
+  ],
   [
     'the longest log leads',
     { 1: logEnd(10), 2: logEnd(8), 3: logEnd(9) },
