@@ -21,6 +21,9 @@ export interface Entry {
   readonly message: number;
 }
 
+/** The logs of a broker, by partition. */
+export type Disk = ReadonlyMap<number, { readonly entries: readonly Entry[]; readonly start: number }>;
+
 export class Broker {
   readonly id: number;
   /** Of its process; −1: it is stopped. */
@@ -38,7 +41,7 @@ export class Broker {
   readonly deletedReplicas: HostedReplica[] = [];
   #partitions: readonly Partition[] = [];
   /** By partition and offset. The entries before the start of a log stay, but the broker does not show them. */
-  readonly #logs = new Map<number, Entry[]>();
+  readonly #logs = new Map<number, readonly Entry[]>();
   readonly #starts = new Map<number, number>();
   /** By partition: an epoch that it has begun as the leader, and that has no messages. */
   readonly #emptyEpochs = new Map<number, number>();
@@ -65,10 +68,24 @@ export class Broker {
   applyMetadata(partitions: readonly Partition[]): void {
     this.#partitions = partitions;
     for (const partition of this.#logs.keys())
-      if (partitions[partition]?.replicas.includes(this.id) !== true) this.dropLog(partition);
+      if (partitions[partition]?.replicas.includes(this.id) !== true) this.#dropLog(partition);
   }
 
-  dropLog(partition: number): void {
+  copyDisk(): Disk {
+    return new Map(
+      [...this.#logs].map(([partition, entries]) => [partition, { entries, start: this.startOf(partition) }]),
+    );
+  }
+
+  replaceDisk(disk: Disk): void {
+    for (const partition of this.hostedPartitions()) this.#dropLog(partition);
+    for (const [partition, { entries, start }] of disk) {
+      this.#logs.set(partition, entries);
+      this.#starts.set(partition, start);
+    }
+  }
+
+  #dropLog(partition: number): void {
     this.#logs.delete(partition);
     this.#starts.delete(partition);
   }
@@ -108,13 +125,6 @@ export class Broker {
   /** Forward by retention or DeleteRecords, or back if a crash has lost the checkpoint. */
   moveStart(partition: number, startOffset: number): void {
     this.#starts.set(partition, startOffset);
-  }
-
-  /** The messages that are not deleted. */
-  messages(partition: number): readonly number[] {
-    return this.log(partition)
-      .slice(this.startOf(partition))
-      .map(({ message }) => message);
   }
 
   logEnd(partition: number): ReportedLog {

@@ -2,7 +2,7 @@
  * Controllers, model brokers and a producer.
  *
  * Invariants:
- * 1. The log of a partition's leader has every acknowledged message.
+ * 1. The log of a partition's leader has every acknowledged message that is not deleted.
  * 2. No broker deletes a log of a topic that was created after the saved metadata.
  */
 import { heartbeat, named, newIsr, registration } from '../../controller/requests.ts';
@@ -18,6 +18,8 @@ const FEATURES = [
 export class Cluster {
   readonly brokers: readonly Broker[] = [1, 2, 3, 4].map((id) => new Broker(id));
   readonly acknowledged: readonly Set<number>[] = PARTITIONS.map(() => new Set());
+  /** The messages that any replica has deleted. */
+  readonly deleted = new Set<number>();
   /** Replace them to move the cluster to other controllers. */
   controllers: Controllers;
   /** With a smaller ISR, nothing is acknowledged. */
@@ -76,6 +78,16 @@ export class Cluster {
     }
   }
 
+  /** Deletes this share of the broker's committed messages. Its followers learn the new start at once. */
+  deleteMessages(broker: Broker, partition: number, share: number): void {
+    const log = broker.log(partition);
+    const highWatermark = log.findLastIndex(({ message }) => this.acknowledged[partition]?.has(message)) + 1;
+    const start = Math.max(broker.startOf(partition), Math.ceil(share * highWatermark));
+    broker.moveStart(partition, start);
+    for (const { message } of log.slice(0, start)) this.deleted.add(message);
+    for (const follower of this.brokers) if (follower.follows(broker, partition)) follower.fetch(broker, partition, 0);
+  }
+
   /** The leader asks for an ISR of the replicas that have caught up. */
   alterIsr(partition: number): void {
     for (const leader of this.brokers) {
@@ -103,7 +115,8 @@ export class Cluster {
       if (log === undefined) continue;
       const held = new Set(log.map(({ message }) => message));
       for (const message of this.acknowledged[partition] ?? [])
-        if (!held.has(message)) return `broker ${leader} leads partition ${partition} without message ${message}`;
+        if (!held.has(message) && !this.deleted.has(message))
+          return `broker ${leader} leads partition ${partition} without message ${message}`;
     }
     return null;
   }

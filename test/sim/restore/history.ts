@@ -1,11 +1,16 @@
 /** A random history of a cluster: messages, ISR changes, reassignments, restarts of brokers and fail-overs. */
+
+import { ok } from 'node:assert';
 import { SeededRandom } from '../../../src/base/random.ts';
+import { ELR_FEATURE, METADATA_VERSION } from '../../../src/metadata/features.ts';
 import { topic } from '../../controller/requests.ts';
+import { between, chance, pick } from '../world/random-streams.ts';
 import type { Broker } from './broker.ts';
 import { Cluster } from './cluster.ts';
 import { type Controllers, PARTITIONS, partitionsOf, TOPIC } from './controllers.ts';
+import { SESSION_MS } from './single-controller.ts';
 
-const STEP_MS = 500;
+export const STEP_MS = 500;
 const MAX_HEALING_STEPS = 60;
 /** It is not among the first brokers, so older metadata may not know it. */
 export const LATE_BROKER = 4;
@@ -21,6 +26,8 @@ export class History {
   readonly cluster: Cluster;
   readonly random: SeededRandom;
   isRestored = false;
+  /** What deletes messages: DeleteRecords at the leader, or retention at any one replica. */
+  deletions: readonly ('records' | 'retention')[] = [];
   /** This broker does not report before the late broker has registered. */
   lastToReport: number | null = null;
   /** The first one. */
@@ -41,6 +48,7 @@ export class History {
   steps(count: number): void {
     for (let done = 0; done < count && this.violation === null; done++) {
       this.#act();
+      if (this.deletions.length > 0 && chance(this.random, 0.15)) this.#delete();
       this.#finishStep();
     }
   }
@@ -72,6 +80,31 @@ export class History {
     this.cluster.controllers.run({ kind: 'AlterPartitionReassignments', topics, allowReplicationFactorChange: true });
   }
 
+  enableElr(): void {
+    const { cluster, random } = this;
+    const { controllers } = cluster;
+    const updates = [
+      { feature: METADATA_VERSION, maxVersionLevel: 27, upgradeType: 'UPGRADE' },
+      { feature: ELR_FEATURE, maxVersionLevel: 1, upgradeType: 'UPGRADE' },
+    ] as const;
+    controllers.run({ kind: 'UpdateFeatures', updates, validateOnly: false });
+    ok(controllers.state.features.levelOf(ELR_FEATURE) === 1, 'the controller has rejected the feature');
+    cluster.minIsr = between(random, 1, 2);
+    const configs = [{ name: 'min.insync.replicas', operation: 'SET', value: `${cluster.minIsr}` }] as const;
+    const resources = [{ resourceType: 'TOPIC', resourceName: TOPIC, configs }] as const;
+    controllers.run({ kind: 'IncrementalAlterConfigs', resources, validateOnly: false });
+  }
+
+  /** A leader takes messages that not all followers copy, and stops. Its log may stay the longest. */
+  leaveTail(): void {
+    const { cluster, random } = this;
+    const partition = pick(random, PARTITIONS);
+    for (let left = between(random, 1, 10); left > 0; left--) cluster.produce(partition, () => pick(random, [0, 0, 1]));
+    cluster.brokers.find((broker) => broker.leading(partition) !== null)?.stop();
+    this.wait(SESSION_MS / STEP_MS + 1);
+    for (let left = random.nextInt(4); left > 0; left--) cluster.produce(partition, () => Number.POSITIVE_INFINITY);
+  }
+
   #act(): void {
     const { cluster, random } = this;
     const { controllers } = cluster;
@@ -88,6 +121,14 @@ export class History {
     else if (roll < 94) controllers.run({ kind: 'ElectLeaders', electionType: 'PREFERRED', partitions: null });
     else if (roll < 97) broker.failsToReport = this.isRestored && !broker.failsToReport;
     else controllers.failOver();
+  }
+
+  #delete(): void {
+    const { cluster, random } = this;
+    const partition = pick(random, PARTITIONS);
+    const isRetention = pick(random, this.deletions) === 'retention';
+    const broker = isRetention ? pick(random, cluster.brokers) : cluster.brokers.find((one) => one.leading(partition));
+    if (broker?.isConnected) cluster.deleteMessages(broker, partition, pick(random, [0.5, 1]));
   }
 
   #finishStep(): void {

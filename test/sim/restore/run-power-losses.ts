@@ -3,14 +3,12 @@
  * They register again in any order, while the old registrations may still look alive, and recover for different times.
  * Before each loss, leaders change, followers lag and replicas move. Even seeds have eligible leader replicas.
  */
-import { ok } from 'node:assert';
-import { ELR_FEATURE, METADATA_VERSION } from '../../../src/metadata/features.ts';
 import type { PartitionRecord } from '../../../src/metadata/records.ts';
 import { Violation } from '../oracles/oracle.ts';
 import { between, chance, pick } from '../world/random-streams.ts';
 import type { Broker } from './broker.ts';
-import { PARTITIONS, partitionsOf, TOPIC } from './controllers.ts';
-import { History } from './history.ts';
+import { PARTITIONS, partitionsOf } from './controllers.ts';
+import { History, STEP_MS } from './history.ts';
 import { SESSION_MS, SingleController } from './single-controller.ts';
 
 const INVARIANTS = {
@@ -21,7 +19,6 @@ const INVARIANTS = {
 } as const;
 
 const LOSSES = 3;
-const STEP_MS = 500;
 /** The times that the manual promises. The constants of the product play no part. */
 const START_WITHIN_MS = 15_000;
 const MAX_WAIT_MS = 60_000;
@@ -47,11 +44,11 @@ interface Start {
 export function runPowerLosses(seed: number): PowerLossResult {
   const history = new History(seed, new SingleController());
   const result: PowerLossResult = { violation: null, rescues: 0, timeouts: 0, failOversInWait: 0 };
-  if (seed % 2 === 0) enableElr(history);
+  if (seed % 2 === 0) history.enableElr();
   try {
     for (let loss = 0; loss < LOSSES; loss++) {
       history.steps(between(history.random, 0, 80));
-      for (let left = history.random.nextInt(3); left > 0; left--) leaveTail(history);
+      for (let left = history.random.nextInt(3); left > 0; left--) history.leaveTail();
       check('P3', history.violation === null, `before loss ${loss + 1}: ${history.violation?.details}`);
       new Outage(history, result).run();
     }
@@ -60,30 +57,6 @@ export function runPowerLosses(seed: number): PowerLossResult {
     if (!(thrown instanceof Violation)) throw thrown;
     return { ...result, violation: thrown };
   }
-}
-
-function enableElr({ cluster, random }: History): void {
-  const { controllers } = cluster;
-  const updates = [
-    { feature: METADATA_VERSION, maxVersionLevel: 27, upgradeType: 'UPGRADE' },
-    { feature: ELR_FEATURE, maxVersionLevel: 1, upgradeType: 'UPGRADE' },
-  ] as const;
-  controllers.run({ kind: 'UpdateFeatures', updates, validateOnly: false });
-  ok(controllers.state.features.levelOf(ELR_FEATURE) === 1, 'the controller has rejected the feature');
-  cluster.minIsr = between(random, 1, 2);
-  const configs = [{ name: 'min.insync.replicas', operation: 'SET', value: `${cluster.minIsr}` }] as const;
-  const resources = [{ resourceType: 'TOPIC', resourceName: TOPIC, configs }] as const;
-  controllers.run({ kind: 'IncrementalAlterConfigs', resources, validateOnly: false });
-}
-
-/** A leader takes messages that not all followers copy, and stops. Its log may stay the longest. */
-function leaveTail(history: History): void {
-  const { cluster, random } = history;
-  const partition = pick(random, PARTITIONS);
-  for (let left = between(random, 1, 10); left > 0; left--) cluster.produce(partition, () => pick(random, [0, 0, 1]));
-  cluster.brokers.find((broker) => broker.leading(partition) !== null)?.stop();
-  history.wait(SESSION_MS / STEP_MS + 1);
-  for (let left = random.nextInt(4); left > 0; left--) cluster.produce(partition, () => Number.POSITIVE_INFINITY);
 }
 
 /** One loss of power, until every partition has a leader that runs. */

@@ -14,6 +14,8 @@ const STEPS_AFTER = 60;
 const CRASH_ONE_IN = 3;
 /** In one of so many seeds, a topic is newer than the saved metadata. */
 const LATER_TOPIC_ONE_IN = 4;
+/** In one of so many seeds, records are deleted. */
+const DELETIONS_ONE_IN = 5;
 
 export interface RunResult {
   readonly seed: number;
@@ -35,6 +37,7 @@ export interface RunResult {
 export function runRestore(seed: number, trustIsr: boolean): RunResult {
   const run = new History(seed, new SingleController());
   const { cluster, random } = run;
+  if (seed % DELETIONS_ONE_IN === 0) run.deletions = ['records'];
 
   // A backup is from any moment. A surviving voter lags by little, and may have voted in later elections.
   const isRecovery = random.nextInt(2) === 0;
