@@ -196,6 +196,7 @@ export const LOG_EVENTS = {
     'Records could not be applied or encoded because of a bug. They were discarded, and this controller gave up leadership.',
   'records-lost':
     'A leader lacks records that this controller has committed. This controller is held back until an operator acts.',
+  'directory-is-back': "The controller's directory has its meta.properties again.",
   'hold-ended':
     'Release 0.7.0 had held this controller back for the position of a broker. It takes part in the quorum again.',
   'broker-history-differs':

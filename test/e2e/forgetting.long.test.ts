@@ -1,10 +1,10 @@
 /** Disks of real controllers forget. Each case ends in a healthy cluster, by the commands that health prints. */
-import { cpSync, readdirSync, readFileSync, renameSync, rmSync, truncateSync } from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { BrokerClient } from '../../src/client/broker-client.ts';
 import { readCommittedMark } from '../../src/engine/storage/committed-mark.ts';
-import { LOG_DIRECTORY } from '../../src/engine/storage/layout.ts';
+import { LOG_DIRECTORY, META_PROPERTIES } from '../../src/engine/storage/layout.ts';
 import { NodeDisk } from '../../src/engine/storage/node-disk.ts';
 import { loadQuorumState } from '../../src/engine/storage/quorum-state-file.ts';
 import { type Cluster, quorate } from './cluster.ts';
@@ -64,6 +64,41 @@ test.for([1, 3])('%i running controllers write their removed files again, and su
   running.startAll();
   await awaitHealthy(running.config);
   expect((await quorate('quotas', 'describe', '-c', running.config)).match(/before|after/g)).toHaveLength(2);
+});
+
+test('a controller writes no log into the mount point of a volume that is away, and loses no change', async () => {
+  const { running } = await startCluster({ controllers: 1 });
+  const dir = running.controllerDir(1);
+  await awaitMark(running, 1);
+  renameSync(dir, `${dir}-volume`);
+  mkdirSync(dir);
+  await awaitProblem(running.config, 'files-missing', 'mount it again');
+  await setQuota(running, 'meanwhile');
+  expect(readdirSync(dir)).not.toContain(LOG_DIRECTORY);
+  expect(readdirSync(dir)).not.toContain(META_PROPERTIES);
+  rmSync(dir, { recursive: true });
+  renameSync(`${dir}-volume`, dir);
+  await awaitHealthy(running.config);
+  await running.kill(1);
+  running.start(1);
+  expect(await quorate('quotas', 'describe', '-c', running.config)).toContain('meanwhile');
+});
+
+test('a controller whose directory was emptied writes its files again after the steps of the manual', async () => {
+  const { running } = await startCluster({ controllers: 1 });
+  const dir = running.controllerDir(1);
+  await setQuota(running, 'before');
+  await awaitMark(running, 1);
+  const { clusterId, voters } = await running.admin().describeQuorum();
+  for (const name of readdirSync(dir)) rmSync(join(dir, name), { recursive: true });
+  await awaitProblem(running.config, 'files-missing', META_PROPERTIES);
+  mkdirSync(join(dir, LOG_DIRECTORY));
+  const lines = ['version=1', `cluster.id=${clusterId}`, 'node.id=1', `directory.id=${voters[0]?.directoryId}`];
+  writeFileSync(join(dir, META_PROPERTIES), lines.join('\n'));
+  await awaitEvent(running, 1, 'files-written-again');
+  await running.kill(1);
+  running.start(1);
+  expect(await quorate('quotas', 'describe', '-c', running.config)).toContain('before');
 });
 
 test('a controller whose log was removed after a crash does not start as an empty cluster', async () => {

@@ -51,7 +51,7 @@ export const HEALTH_PROBLEMS = {
   },
   // The next failure does harm.
   'files-missing': {
-    what: 'Files of a running controller were removed, and it has not written them again yet.',
+    what: 'Files of a running controller were removed, or its volume is away.',
     see: 'lost-records.md#files-were-removed',
   },
   'configs-differ': {

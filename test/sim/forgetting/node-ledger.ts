@@ -1,5 +1,6 @@
 /** What has happened to the disk of one controller, and what the controller must therefore still know. */
 import type { DiskOp } from '../../../src/engine/storage/disk.ts';
+import { META_PROPERTIES } from '../../../src/engine/storage/layout.ts';
 import type { SimNode } from '../world/node.ts';
 import { violation } from './invariants.ts';
 
@@ -21,6 +22,10 @@ export class NodeLedger {
 
   constructor(node: SimNode) {
     this.#node = node;
+  }
+
+  get hasLostDirectory(): boolean {
+    return this.#node.disk.names.file(META_PROPERTIES) === undefined;
   }
 
   sample(): void {
@@ -70,6 +75,8 @@ export class NodeLedger {
   }
 
   beforeOp(op: DiskOp): void {
+    if (op.kind === 'makeDirectory' || (op.kind === 'rename' && op.to === META_PROPERTIES))
+      throw violation('G4', `controller ${this.#node.id} creates its directory again`);
     if (this.#awaitedCopy === null || op.kind !== 'truncate') return;
     const size = this.#node.disk.names.durableFile(this.#awaitedCopy)?.copyOfDurable().volatile.size ?? 0;
     if (size === 0 && !this.hasLostFiles) throw violation('G6', `${this.#awaitedCopy} is not on the disk`);

@@ -8,7 +8,8 @@ export const FAULTS_END_MS = 9_000;
 export const VANISHING = {
   segments: /\.log$/,
   snapshots: /\.checkpoint$/,
-  small: /quorum-state$|\.properties$/,
+  small: /quorum-state$|committed-offset$/,
+  log: /^(?!meta\.properties$)/,
   all: /./,
 } as const;
 
@@ -66,7 +67,7 @@ function drawFault(random: Random, kind: Fault['kind'], voters: number): Fault {
   const common = { atMs, forMs, nodes };
   if (kind === 'setBack') return { ...common, kind, toMs: uniform(random, 1_000, atMs) };
   if (kind !== 'vanish') return { ...common, kind };
-  return { ...common, kind, files: pick(random, ['segments', 'segments', 'snapshots', 'small', 'all'] as const) };
+  return { ...common, kind, files: pick(random, ['segments', 'all', 'snapshots', 'small', 'log'] as const) };
 }
 
 /**

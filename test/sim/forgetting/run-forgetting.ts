@@ -1,5 +1,6 @@
 /** Plays the faults of a plan, lets the cluster settle, cuts the power of all nodes once more, and checks the end. */
 import { FILE_CHECK_INTERVAL_MS } from '../../../src/engine/driver/forgetting/file-watch.ts';
+import { META_PROPERTIES } from '../../../src/engine/storage/layout.ts';
 import type { SimNode } from '../world/node.ts';
 import { pick, uniform } from '../world/random-streams.ts';
 import { ForgettingWorld } from './forgetting-world.ts';
@@ -94,7 +95,9 @@ function checkFiles(world: ForgettingWorld): void {
   for (const { id, driver } of world.nodes) {
     if (driver === null) continue;
     const { missingFiles, lostRecords } = driver.status();
-    if (missingFiles === undefined) world.ledger(id).hasLostFiles = false;
+    if (world.ledger(id).hasLostDirectory) {
+      if (!missingFiles?.includes(META_PROPERTIES)) throw violation('G4', `controller ${id} reports ${missingFiles}`);
+    } else if (missingFiles === undefined) world.ledger(id).hasLostFiles = false;
     else if (lostRecords === undefined && activeIn(world) !== undefined)
       throw violation('G4', `controller ${id} still lacks ${missingFiles}`);
   }

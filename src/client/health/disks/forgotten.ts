@@ -6,6 +6,8 @@ import type { ControllerDescription } from '../../../schema/descriptions.ts';
 type Status = Pick<ControllerDescription, 'nodeId' | 'lostRecords' | 'missingFiles' | 'otherHistories'>;
 
 const MAX_NAMED_BROKERS = 5;
+/** A controller names this file when its whole directory is gone. */
+const META_PROPERTIES = 'meta.properties';
 
 const RESTORE =
   'stop all controllers and brokers. On each controller, move its directory away (on a combined node only __cluster_metadata-1), ' +
@@ -47,6 +49,10 @@ export function lostRecordsMessages(statuses: readonly Status[], canCommit: bool
 export function missingFilesMessages(statuses: readonly Status[]): string[] {
   return statuses.flatMap(({ nodeId, missingFiles }) => {
     if (missingFiles === undefined) return [];
+    if (missingFiles.includes(META_PROPERTIES)) {
+      const what = `the directory of controller ${nodeId} no longer has its ${META_PROPERTIES}: do not stop the controller`;
+      return `${what}. If its volume is away, mount it again. If files were deleted, see ${LOST_RECORDS_PAGE}`;
+    }
     const what = `files of controller ${nodeId} were removed or emptied while it ran (${missingFiles.join(', ')})`;
     return `${what}: do not stop it. It writes them again, for which it needs a leader and free space. Stop the program that removes them`;
   });

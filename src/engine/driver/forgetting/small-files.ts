@@ -1,6 +1,6 @@
 /**
  * Keeps the small files of a directory current: the mark of what is committed, the note of lost records, and the files
- * that format has written. All of them are in memory, so they can be written again when they are gone.
+ * that format has written, apart from meta.properties. All of them are in memory, so they can be written again.
  *
  * Invariants:
  * 1. Files that are gone come back in an order in which no crash leaves a directory that looks like a new one: the mark
@@ -12,13 +12,7 @@ import { replaceFileOps } from '../../storage/atomic-file.ts';
 import { createMarkOps, raiseMarkOps } from '../../storage/committed-mark.ts';
 import type { DiskOp } from '../../storage/disk.ts';
 import { BOOTSTRAP_SNAPSHOT } from '../../storage/format.ts';
-import {
-  BOOTSTRAP_CHECKPOINT,
-  COMMITTED_MARK,
-  LOG_DIRECTORY,
-  META_PROPERTIES,
-  QUORUM_STATE,
-} from '../../storage/layout.ts';
+import { BOOTSTRAP_CHECKPOINT, COMMITTED_MARK, LOG_DIRECTORY, QUORUM_STATE } from '../../storage/layout.ts';
 import { lostRecordsOps } from '../../storage/lost-records-file.ts';
 import { RESTORE_POINT_FILE } from '../../storage/restore-point.ts';
 import type { DriverContext } from '../context.ts';
@@ -30,7 +24,7 @@ export interface SmallFilesDependencies
 
 /** The mark is raised at most this often. */
 const MARK_INTERVAL_MS = 1_000;
-const FORMATTED_FILES = [BOOTSTRAP_CHECKPOINT, BOOTSTRAP_SNAPSHOT, RESTORE_POINT_FILE, META_PROPERTIES];
+const FORMATTED_FILES = [BOOTSTRAP_CHECKPOINT, BOOTSTRAP_SNAPSHOT, RESTORE_POINT_FILE];
 
 export class SmallFiles {
   readonly #context: SmallFilesDependencies;
@@ -104,7 +98,6 @@ export class SmallFiles {
     const [mark, gone, { lostRecords }] = [this.#currentMark(), this.#gone, raft];
     const isNoteDue = lostRecords !== null && (!this.#hasNotedLoss || gone.length > 0);
     const ops = [
-      ...(gone.length > 0 ? MAKE_DIRECTORIES : []),
       ...this.#markOps(mark),
       ...(isNoteDue ? lostRecordsOps(lostRecords) : []),
       ...[...this.#formatted].flatMap(([path, bytes]) => (gone.includes(path) ? replaceFileOps(path, bytes) : [])),
@@ -134,8 +127,3 @@ export class SmallFiles {
     return this.#mark === 0 || this.#gone.length > 0 ? createMarkOps(mark) : raiseMarkOps(mark);
   }
 }
-
-const MAKE_DIRECTORIES: readonly DiskOp[] = [
-  { kind: 'makeDirectory', path: LOG_DIRECTORY },
-  { kind: 'flushDirectory', path: '' },
-];
