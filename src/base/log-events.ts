@@ -166,7 +166,7 @@ export const LOG_EVENTS = {
   'no-space':
     'The disk is full. The controller rejects writes and hands over leadership until there is space. At the start, it waits for space.',
   'node-report-failed':
-    'This node cannot report what its probes show, because its login or its rights are wrong. The controllers then notice fewer failures of its broker.',
+    'This node cannot report what its probes show, because its login, its rights or its cluster id are wrong. The controllers then notice fewer failures of its broker.',
   'node-restarting': 'The node stops for a rolling restart, and then starts again: what has changed on its machine.',
   'notify-failed': 'systemd could not be told that the controller is ready or alive.',
   'partitions-created': 'Partitions were added to topics.',

@@ -75,6 +75,11 @@ export function brokerDirectoryIds({ dirs }: KafkaBroker): readonly Uuid[] {
   });
 }
 
+/** The cluster of the broker's first formatted directory; undefined: all are empty. Throws like `formattedDirs`. */
+export function brokerClusterId(broker: KafkaBroker): string | undefined {
+  return readBrokerDirectories(broker, null).find((each) => each.kind === 'formatted')?.identity.clusterId;
+}
+
 /** Writes meta.properties, the only file that a broker needs before its first start. */
 export function formatForBroker(dir: string, owner: Omit<MetaProperties, 'directoryId'>, random: Random): void {
   checkWritable(dir);

@@ -58,6 +58,8 @@ export interface OwnBroker extends BrokerConnections {
 
 export interface NodeWatchOptions {
   readonly nodeId: number;
+  /** undefined: it is not known. */
+  clusterId(): string | undefined;
   /** null: the node has only a controller. */
   readonly broker: OwnBroker | null;
   /** The name of the listener that replicas use; null: it is not known. */
@@ -220,6 +222,7 @@ export class NodeWatch {
     return {
       kind: 'ReportNode',
       nodeId: this.#options.nodeId,
+      clusterId: this.#options.clusterId(),
       hasBroker: this.#options.broker !== null,
       isOverloaded: this.#isEnabled && this.#overload.isOverloaded,
       ...(this.#busyDisk?.isBusy && this.#options.broker?.runningEpoch() !== null && { hasBusyDisk: true }),

@@ -184,7 +184,8 @@ export class Reporter {
       controller.backoffMs = Math.min(2 * controller.backoffMs || BACKOFF_MS.first, BACKOFF_MS.max);
       controller.notBeforeMs = this.#options.nowMs() + controller.backoffMs;
     }
-    if (why.code === 'CLUSTER_AUTHORIZATION_FAILED' && !this.#hasLoggedRejection) {
+    const isMistake = why.code === 'CLUSTER_AUTHORIZATION_FAILED' || why.code === 'INCONSISTENT_CLUSTER_ID';
+    if (isMistake && !this.#hasLoggedRejection) {
       this.#hasLoggedRejection = true;
       this.#options.log('warn', 'node-report-failed', { address, error: why.message });
     }

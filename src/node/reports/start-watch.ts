@@ -46,16 +46,18 @@ export function watchBesideController(
   const listener = named instanceof QuorateError ? null : named;
   const onBusyTopics = (names: readonly string[]): void => own()?.noteBusyTopics(names);
   const options = { nodeId: config.nodeId, broker, controllers, mayReport: () => own() !== null, limits, log };
-  return start({ ...options, isWithKafka: () => own() === null, onBusyTopics, run }, listener, {
+  const clusterId = (): string | undefined => own()?.clusterId;
+  return start({ ...options, clusterId, isWithKafka: () => own() === null, onBusyTopics, run }, listener, {
     dir: broker?.dirs[0] ?? config.dir,
     controllerListeners: advertisedBy(config),
     controllerCertificate: () => own()?.tls.context ?? null,
   });
 }
 
-/** What a node without a controller knows of those of its cluster. Neither is true until they have responded. */
+/** What a node without a controller knows of those of its cluster. */
 export interface ClusterControllers {
-  /** Kafka's would log each report as an invalid request. */
+  readonly clusterId: string | undefined;
+  /** Kafka's would log each report as an invalid request. Neither of these is true until they have responded. */
   areQuorate(): boolean;
   areKafka(): boolean;
 }
@@ -63,7 +65,7 @@ export interface ClusterControllers {
 export function watchBroker(
   node: NodeBroker,
   broker: OwnBroker,
-  { areQuorate, areKafka }: ClusterControllers,
+  { clusterId, areQuorate, areKafka }: ClusterControllers,
   log: Log,
   run?: ReportedRun,
 ): StopWatch {
@@ -83,7 +85,7 @@ export function watchBroker(
   };
   const limits = LimitWatch.withoutController();
   const options = { nodeId: node.nodeId, broker, controllers, mayReport: areQuorate, limits, log, run };
-  const stop = start({ ...options, isWithKafka: areKafka }, node.replicaListener, {
+  const stop = start({ ...options, clusterId: () => clusterId, isWithKafka: areKafka }, node.replicaListener, {
     dir: must(broker.dirs[0], 'a broker has a directory'),
     controllerListeners: [],
     controllerCertificate: () => null,

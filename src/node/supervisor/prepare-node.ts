@@ -4,7 +4,7 @@ import { stateError, usageError } from '../../base/common-errors.ts';
 import type { CredentialOptions } from '../../client/credentials.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { DEFAULT_CLUSTER_ID, isImageConfiguration } from '../../config/kafka/image-variables.ts';
-import { formatBroker, readBrokerDirectories } from '../../directories/broker-directories.ts';
+import { brokerClusterId, formatBroker, readBrokerDirectories } from '../../directories/broker-directories.ts';
 import { refuseEmptyCluster } from '../../directories/empty-cluster.ts';
 import { formatNode, isFormatted } from '../../directories/format-node.ts';
 import { type FormatOptions, warnOfClusterId } from '../../directories/format-plan.ts';
@@ -28,9 +28,7 @@ export async function prepareNode(io: NodeHost, options: FirstStartOptions, conf
   if (controller !== null && !isFormatted(controller.dir) && !isStandIn(layoutOf(node, controller)))
     await formatController(io, options, node, controller);
   if (broker === null) return;
-  const directories = readBrokerDirectories(broker, null);
-  const [own] = directories.flatMap((each) => (each.kind === 'formatted' ? [each.identity.clusterId] : []));
-  const clusterId = clusterIdIn(controller) ?? own ?? chooseClusterId(io, node, broker.dirs[0]);
+  const clusterId = clusterIdIn(controller) ?? brokerClusterId(broker) ?? chooseClusterId(io, node, broker.dirs[0]);
   for (const dir of formatBroker(broker, clusterId, io.random))
     io.err(`Formatted ${dir} for broker ${node.nodeId} of cluster ${clusterId}.\n`);
 }

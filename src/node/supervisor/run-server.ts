@@ -9,7 +9,7 @@ import type { Admin } from '../../client/admin.ts';
 import { hostedReplicas } from '../../client/partitions/hosted-replicas.ts';
 import { addressText } from '../../config/address.ts';
 import type { NodeConfig } from '../../config/config.ts';
-import { brokerHolder } from '../../directories/broker-directories.ts';
+import { brokerClusterId, brokerHolder } from '../../directories/broker-directories.ts';
 import { LocalFiles, remove } from '../../directories/file-tree.ts';
 import { readIdentity } from '../../directories/format-node.ts';
 import { QUORUM_STATE } from '../../engine/storage/layout.ts';
@@ -218,6 +218,7 @@ async function runBroker(
 ): Promise<number> {
   const { interrupted } = io;
   const { nodeId, http, registrationTimeoutMs } = broker;
+  const clusterId = brokerClusterId(broker);
   const logger = await io.openLogger({ nodeId, log: { level: 'info' } });
   const log: typeof logger.log = (level, event, detail) => logger.log(level, event, detail);
   let supervisor: BrokerSupervisor | null = null;
@@ -255,7 +256,11 @@ async function runBroker(
     stopForRestart: () => restart.abort(),
     log,
   });
-  const controllers = { areQuorate: () => watch.registration.kind !== 'unknown', areKafka: () => watch.areKafkas };
+  const controllers = {
+    clusterId,
+    areQuorate: () => watch.registration.kind !== 'unknown',
+    areKafka: () => watch.areKafkas,
+  };
   const stopWatch = watchBroker(broker, supervisor, controllers, log, run);
   const stopRequested = interrupted.aborted
     ? Promise.resolve()

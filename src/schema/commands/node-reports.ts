@@ -86,6 +86,8 @@ export interface BrokerSighting extends Delay {
 export interface ReportNodeCommand {
   readonly kind: 'ReportNode';
   readonly nodeId: number;
+  /** The cluster of the node's directories. Left out: the node runs release 0.7 or older. */
+  readonly clusterId?: string | undefined;
   /** Whether the node runs the broker with its id. */
   readonly hasBroker: boolean;
   /** Whether far more work waits for the node's processors than they can do. */
@@ -238,6 +240,7 @@ export const reportNode = change<ReportNodeCommand, ReportNodeReply>('ReportNode
   field: 40,
   request: {
     nodeId: [1, nodeId],
+    clusterId: [53, absentAs(undefined, string)],
     hasBroker: [2, bool],
     isOverloaded: [3, bool],
     hasBusyDisk: [52, absentAs(undefined, bool)],

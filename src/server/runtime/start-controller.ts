@@ -97,6 +97,7 @@ export interface RunningController {
 
 /** What a node needs of its own controller to get its reports to the active one. */
 export interface ReportAccess {
+  readonly clusterId: string;
   /** The certificate and the user with which it connects to other controllers. */
   readonly tls: ChannelTls;
   /** host:port of the controllers that it knows. */
@@ -350,6 +351,7 @@ export async function startHoldingController(
     metrics,
   });
   const reportAccess: ReportAccess = {
+    clusterId: driver.status().clusterId,
     tls,
     addresses: () => client.addresses(),
     leader: () => driver.status().leader,

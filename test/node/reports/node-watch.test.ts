@@ -35,6 +35,7 @@ async function watching() {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
   const watch = new NodeWatch({
     ...{ nodeId: 1, listenerName: 'A', controllers, secureContext: () => null, mayReport: () => node.mayReport },
+    clusterId: () => 'the-cluster',
     log: (_level, event) => events.push(event),
     limits: new LimitWatch(async (pid) => [{ name: 'broker-files', used: pid ?? 0, limit: 100 }]),
     broker: {
@@ -86,6 +87,11 @@ async function watching() {
   await untilPrompt();
   return { broker, controllers, node, events, reply, tick, untilPrompt };
 }
+
+test('names its cluster in each report', async () => {
+  const { controllers } = await watching();
+  expect(new Set(controllers.reports.map(({ clusterId }) => clusterId))).toEqual(new Set(['the-cluster']));
+});
 
 test('ends its broker when it is ordered to, and still sees the stall', async () => {
   const { broker, node, reply, tick } = await watching();

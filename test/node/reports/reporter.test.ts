@@ -81,6 +81,7 @@ test('closes its connections to the other controllers after a while', () => {
 test.each([
   ['INVALID_REQUEST', []],
   ['CLUSTER_AUTHORIZATION_FAILED', ['node-report-failed']],
+  ['INCONSISTENT_CLUSTER_ID', ['node-report-failed']],
 ] as const)('backs off from controllers that respond %s, until one is elected', (code, logged) => {
   const { controllers, events, step } = reporting();
   let count = 0;

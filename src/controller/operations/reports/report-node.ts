@@ -1,8 +1,9 @@
 /** ReportNode: passes each part of a node's report to its subject, and joins their orders. It writes nothing. */
 
+import { failure } from '../../../base/error.ts';
 import { runningRestart } from '../../../metadata/restart-job.ts';
 import type { ReportNodeCommand } from '../../../schema/commands/commands.ts';
-import { type Outcome, replyOnly } from '../../outcome.ts';
+import { failed, type Outcome, replyOnly } from '../../outcome.ts';
 import type { Decision } from '../context.ts';
 import { keptOrders } from '../kept/kept-commands.ts';
 import { ListenerPlan } from '../listeners/listener-plan.ts';
@@ -10,8 +11,13 @@ import { watchOrders } from '../sickness/watch-orders.ts';
 import { hurriedIntervalMs, reportIntervalMs } from '../sickness/watch-plan.ts';
 
 export function reportNode(decision: Decision, report: ReportNodeCommand): Outcome {
-  const { state, now } = decision;
-  const { nodeId, hasBroker, run, kept } = report;
+  const { state, options, now } = decision;
+  const { nodeId, clusterId = options.clusterId, hasBroker, run, kept } = report;
+  // A node that looks for its leader reports to any controller at a known address, and obeys the one that replies.
+  if (clusterId !== options.clusterId) {
+    const what = `node ${nodeId} belongs to another cluster than this controller, which is in ${options.clusterId}`;
+    return failed(failure('INCONSISTENT_CLUSTER_ID', `${what}; check the addresses of the node's controllers`));
+  }
   const own = hasBroker ? state.brokers.get(nodeId) : undefined;
   const isMember = own !== undefined || decision.isController(nodeId);
   // A controller cannot restart a broker that only shares its id.

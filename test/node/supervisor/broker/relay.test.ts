@@ -83,6 +83,7 @@ test("shows the node's certificate only for a client that has it", { timeout: KE
 test('names the other voters only while no controller of Kafka can be among them', () => {
   const voters = [1, 2].map((id) => ({ id, endpoints: [{ name: 'CONTROLLER', host: HOST, port: id }] }));
   const running = {
+    clusterId: 'the-cluster',
     tls: new ChannelTls(null),
     voters: () => voters,
     addresses: () => [],
