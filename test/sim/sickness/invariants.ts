@@ -35,6 +35,7 @@ const INVARIANTS = {
   W15: 'a fenced broker leads only until its session ends',
   W16: 'a single fault tears no transaction, unless it takes the only replica away for a session',
   W17: "no broker loses its session because the controllers' disks or their leader's link are slow, or that leader changes",
+  W18: 'what the controllers and nodes have done to a broker ends by itself when the cause is gone',
 } as const;
 
 /** What the controllers know of the truth may be this old. */
@@ -48,6 +49,8 @@ const CURE_MS = 6_000;
 /** If a hung device lets some writes through, its hang counts only after two slow probes, of up to a second each. */
 const THROTTLED_MS = 2_000;
 const LET_IN_MS = 3_000;
+/** The 30 s for which a broker must stay well, and the time in which the nodes notice that it is. */
+const RELEASE_MS = 35_000;
 /** For this long after its fault, a broker may still count as sick. */
 const AFTERMATH_MS = 10_000;
 
@@ -71,6 +74,8 @@ export class Invariants {
   #fewSidelinedMs = 0;
   /** By node: the last reply to it, or the last moment at which its broker did not work. */
   readonly #mayLockOutMs = new Map<number, number>();
+  /** By broker: the last moment with a fault anywhere, or at which its process did not serve. */
+  readonly #causeMs = new Map<number, number>();
 
   constructor(world: SicknessWorld) {
     this.#world = world;
@@ -99,7 +104,10 @@ export class Invariants {
   checkService(): void {
     const { committed, plan } = this.#world;
     const nowMs = this.#nowMs;
-    for (const broker of this.#world.brokers.values()) this.#checkLockOut(broker);
+    for (const broker of this.#world.brokers.values()) {
+      this.#checkLockOut(broker);
+      this.#checkRelease(broker);
+    }
     for (const partition of committed.view.partitions.values()) {
       const service = serviceOf(this.#world, partition);
       if (service === 'none') this.#downMs.set(partition.name, nowMs);
@@ -185,6 +193,17 @@ export class Invariants {
     const isSlow = plan.nodes.some((other) => truth.isLinkSlow(id, other));
     if (!isLockedOut || !canAppend || isSlow) this.#mayLockOutMs.set(id, this.#nowMs);
     else if (this.#nowMs - (this.#mayLockOutMs.get(id) ?? 0) > LET_IN_MS) this.fail('W14', `broker ${id}`);
+  }
+
+  /** The leaderships may return later, which W8 checks. */
+  #checkRelease({ id, responds, isStopping, isLockedOut }: KafkaBroker): void {
+    const { truth, committed, counters } = this.#world;
+    if (!responds || isStopping || truth.recent(0).length > 0) this.#causeMs.set(id, this.#nowMs);
+    const wellMs = this.#nowMs - (this.#causeMs.get(id) ?? 0);
+    if (wellMs <= RELEASE_MS) return;
+    if (this.sidelinedIds.includes(id)) counters.add('check.W18');
+    if (isLockedOut || committed.view.brokers.get(id)?.fenced === true)
+      this.fail('W18', `broker ${id} is ${isLockedOut ? 'locked out' : 'fenced'} after ${Math.round(wellMs)} ms`);
   }
 
   /** A fail-over begins the session again. */

@@ -174,6 +174,7 @@ export function drawPlan(seed: number): Plan {
     busyTopics: [],
   };
   if (story === 'slowControllers') return { ...plan, mode: pick(random, ['on', 'off'] as const), silentNodes: [] };
+  if (story === 'chaos' && seed % 10 === 3) return { ...plan, faults: drawRelapses(nodes, random) };
   // The other stories have time limits that leave no room for a head start.
   if (story !== 'chaos' || !chance(random, 0.3)) return plan;
   const more = [1, 2, 3].map((number) => ({ ...topicOf('idempotent', SHAPES[0]), name: `more-${number}` }));
@@ -202,6 +203,15 @@ export function throttlesWrites({ seed }: Plan): boolean {
 /** The index of the node's zone. */
 export function zoneOf({ zones }: Site, node: number): number {
   return zones.findIndex((zone) => zone.includes(node));
+}
+
+/** The same fault hits one broker three times, each time soon after its return. */
+function drawRelapses(nodes: readonly number[], random: Random): readonly Fault[] {
+  const kind = pick(random, ['blockedPort', 'cutLink', 'frozenBroker', 'hungDisk'] as const);
+  const [node = 0, peer = 0] = shuffled(random, nodes);
+  return [0, 25_000, 75_000].map((afterMs) => {
+    return { kind, node, peer, atMs: FIRST_FAULT_MS + afterMs, durationMs: between(random, 5_000, 8_000) };
+  });
 }
 
 function drawFaults(story: Story, nodes: readonly number[], random: Random): readonly Fault[] {

@@ -7,6 +7,7 @@
  *    or the controller has given up on that symptom (`step-back.ts`).
  * 3. A node is told to end its broker only if that has hung for long, is fenced, and is in no ISR or ELR. The count
  *    that shows this began after the fencing.
+ * 4. A broker that has been well for 30 s is not kept fenced, however long it must still wait for its leaderships.
  */
 import type { EndOrder, SicknessStage } from '../../../schema/commands/commands.ts';
 import { LASTING_MS } from '../../../schema/stalls.ts';
@@ -26,6 +27,9 @@ import {
   rankOf,
   secondsText,
 } from './symptoms.ts';
+
+/** Invariant 4. While it is fenced, each of its partitions has a replica less in sync. */
+const MAX_FENCED_WHILE_WELL_MS = 30_000;
 
 /** Why the controller does not act. */
 export type Restraint = 'REPORT_ONLY' | 'NO_FAST_FENCING' | 'SHOWS_LIFE' | 'ONLY_SLOW' | 'TOO_MANY' | 'ONLY_BROKER';
@@ -66,6 +70,7 @@ export class SickCase {
   /** Whether the last examination has found any sign that the broker stands still. */
   #isPaused: boolean;
   #isAtRest = false;
+  #hasLongBeenWell = false;
   #end: 'notOrdered' | 'due' | 'ordered' = 'notOrdered';
 
   constructor(context: Context, brokerEpoch: number, finding: Finding, treatment: Treatment, now: Now) {
@@ -133,7 +138,7 @@ export class SickCase {
 
   /** Invariant 2. Unless it has only paused, it must stay well first. Leaders wait for it once it is unfenced. */
   get mustStayFenced(): boolean {
-    if (!this.isSidelined || this.stepBackReason !== null) return false;
+    if (!this.isSidelined || this.stepBackReason !== null || this.#hasLongBeenWell) return false;
     if (isSlow(this.#finding) || (isPause(this.#finding) && !this.#isPaused)) return false;
     const found = this.#dependents;
     return this.#finding.isDown || found === null || found.needing.count + found.lossless.count === 0;
@@ -193,6 +198,9 @@ export class SickCase {
     if (treatment.stage === 'RECOVERING' && isConfirmed) this.#treatment = { ...treatment, stage: 'SIDELINED' };
     if (treatment.stage === 'SIDELINED' && nowMs - this.#latest.seenMs >= QUIET_MS)
       this.#treatment = { ...treatment, stage: 'RECOVERING' };
+    this.#hasLongBeenWell =
+      this.stage === 'RECOVERING' && (this.#hasLongBeenWell || nowMs - this.#latest.seenMs >= MAX_FENCED_WHILE_WELL_MS);
+    if (this.#hasLongBeenWell) this.stepBack.reset();
     const isFenced = this.#context.state.brokers.get(this.brokerId)?.fenced === true;
     this.stepBack.giveUpWithoutRelief(this.#finding, isFenced && this.mustStayFenced && this.hasSymptom, nowMs);
     const isSame = before.symptom === this.#finding.symptom && before.isDown === this.#finding.isDown;

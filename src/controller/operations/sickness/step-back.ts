@@ -4,7 +4,7 @@
  * sidelined, so it gets no leaderships back until the symptom is gone.
  *
  * Invariants:
- * 1. While a case lasts, each measure is taken at most three times for the same symptom.
+ * 1. Until the broker has been well again, each measure is taken at most three times for the same symptom.
  * 2. A fencing lasts only for a limited time if it may itself cause the symptom. So no state keeps itself alive.
  * 3. A promotion ends the fencing of a broker that runs. For one that stands still, the measures may be tried again.
  * 4. Giving up on one symptom does not keep the controller from acting on another.
@@ -47,10 +47,14 @@ export class StepBack {
     if (nowMs - (this.#trialSinceMs ?? nowMs) >= FENCING_TRIAL_MS) this.#reasons.set(finding.symptom, 'NO_RELIEF');
   }
 
-  /** Invariant 3. */
-  notePromotion(finding: Finding): void {
+  reset(): void {
     this.#tries.clear();
     this.#reasons.clear();
+  }
+
+  /** Invariant 3. */
+  notePromotion(finding: Finding): void {
+    this.reset();
     if (!isPause(finding)) this.#reasons.set(finding.symptom, 'PROMOTED');
   }
 }

@@ -17,3 +17,35 @@ test('neither believes nor instructs a node of another cluster that has the id o
   expect(nodes.sick).toEqual([]);
   expect(nodes.world.run(foreignReport).reply).toMatchObject({ code: 'INCONSISTENT_CLUSTER_ID' });
 });
+
+/** The port of broker 1 has been blocked so often that it must stay well for four minutes. It has just been mended. */
+function afterRelapses(): ReportingNodes {
+  const nodes = new ReportingNodes(SPREAD);
+  for (let count = 0; count < 5; count++) {
+    while (nodes.sick.length > 0) nodes.pass(1_000, () => nodes.catchUp());
+    nodes.inject({ kind: 'port', node: 1 });
+    nodes.pass(4_000);
+    nodes.mend();
+  }
+  return nodes;
+}
+
+test('lets a broker with many relapses follow again after 30 s, although it must wait longer to lead', () => {
+  const nodes = afterRelapses();
+  nodes.pass(28_000, () => nodes.catchUp());
+  expect(nodes.fenced).toEqual([1]);
+  nodes.pass(4_000, () => nodes.catchUp());
+  expect(nodes.layout).toEqual(['2: 1,2,3', '2: 1,2,3', '3: 1,2,3']);
+  expect(nodes.sick).toEqual(['1 UNREACHABLE RECOVERING']);
+});
+
+test('fences such a broker at each further relapse, because it has been well in between', () => {
+  const nodes = afterRelapses();
+  for (let count = 0; count < 5; count++) {
+    nodes.pass(35_000, () => nodes.catchUp());
+    nodes.inject({ kind: 'port', node: 1 });
+    nodes.pass(4_000);
+    expect(nodes.fenced).toEqual([1]);
+    nodes.mend();
+  }
+});
