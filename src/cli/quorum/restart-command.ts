@@ -205,7 +205,7 @@ function nextSteps(status: Status, options: Options): readonly string[] {
   if (new Set(left.map(({ group }) => group)).size < left.length) flags.push('--by-rack');
   return [
     ...status.unprovenIds.map(
-      (id) => `Broker ${id} stays demoted until it passes a restart, or you run: quorate brokers promote ${id}`,
+      (id) => `Broker ${id} stays demoted until it passes the checks, or you run: quorate brokers promote ${id}`,
     ),
     `${status.state === 'FAILED' ? 'Correct the cause. ' : ''}For the rest, run: quorate cluster restart ${flags.join(' ')}`,
   ];

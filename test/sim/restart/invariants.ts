@@ -16,7 +16,7 @@ const INVARIANTS = {
   U4: 'a node with a broken file is not stopped',
   U5: 'a turn is done only when its nodes have started again, and are in sync',
   U6: "the job's demotions end with their turns unless a proof is missing, and an operator's stay",
-  U7: 'after the mend, the job ends, and fails only for its obstacle',
+  U7: 'after the mend, the job and its demotions end, and it fails only for its obstacle',
   U8: 'a node that has restarted with a mistake is never done',
   U9: 'a broker at whose mistake the job has failed stays demoted while it runs with that mistake',
   U10: 'a later job includes an unproven broker, and begins with it',

@@ -28,8 +28,8 @@ export async function runRestart(plan: RestartPlan, print: (line: string) => voi
       world.isCorrected = true;
       mendedMs = Math.max(mendedMs, nowMs);
     }
-    const problem =
-      isJobWanted(world) || job?.state === 'RUNNING' ? `the job is ${JSON.stringify(job)}` : whyNotWhole(cluster);
+    const isOver = !isJobWanted(world) && job?.state !== 'RUNNING';
+    const problem = isOver ? (whyStillDemoted(world) ?? whyNotWhole(cluster)) : `the job is ${JSON.stringify(job)}`;
     if (problem !== null && nowMs > mendedMs + RETURN_MS.otherwise) invariants.fail('U7', problem);
     if (job === null || problem !== null || nowMs < mendedMs) continue;
     cluster.counters.add(`restart.${job.state}`);
@@ -37,6 +37,11 @@ export async function runRestart(plan: RestartPlan, print: (line: string) => voi
     break;
   }
   return world;
+}
+
+function whyStillDemoted({ plan, cluster }: RestartWorld): string | null {
+  const id = plan.nodes.find((each) => isUnproven(demotionOf(cluster.committed.state, each)));
+  return id === undefined ? null : `broker ${id} is still demoted`;
 }
 
 function isJobWanted({ job, isCorrected }: RestartWorld): boolean {

@@ -4,11 +4,14 @@
  * Invariants:
  * 1. One group has its turn at a time, and the log says which one before any of its nodes is touched.
  * 2. After a turn that failed, there is no other.
+ * 3. Between jobs, a broker that has stayed demoted is promoted when it passes the checks of a turn. No node stops.
  */
 import { assertNever } from '../../../base/assert.ts';
+import { demotionsInOrder, isUnproven } from '../../../metadata/demotions.ts';
 import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
 import type { MetadataRecord } from '../../../metadata/records.ts';
 import {
+  newestRestart,
   nodesAt,
   type RestartedNode,
   type RestartJob,
@@ -17,11 +20,11 @@ import {
 } from '../../../metadata/restart-job.ts';
 import { inBatches, type TickOutcome, unit } from '../../outcome.ts';
 import type { Decision } from '../context.ts';
-import { endTurn } from './restart-marks.ts';
+import { endTurn, promotion } from './restart-marks.ts';
 import { inRestartOrder } from './restart-order.ts';
 import { RestartTurn } from './restart-turn.ts';
 
-const STEP_MS = 100;
+const STEP_MS = { inJob: 100, betweenJobs: 1_000 };
 
 interface Current {
   readonly job: RestartJob;
@@ -32,14 +35,17 @@ interface Current {
 export class RestartExecutor {
   readonly #state: ReadonlyState;
   #current: Current | null = null;
-  #dueMs = 0;
+  /** The checks of the brokers that have stayed demoted, by id. */
+  readonly #lateChecks = new Map<number, RestartTurn>();
+  #steppedMs = 0;
 
   constructor(state: ReadonlyState) {
     this.#state = state;
   }
 
   get dueMs(): number {
-    return runningRestart(this.#state) === null ? Number.POSITIVE_INFINITY : this.#dueMs;
+    if (runningRestart(this.#state) !== null) return this.#steppedMs + STEP_MS.inJob;
+    return this.#unprovenIds().length > 0 ? this.#steppedMs + STEP_MS.betweenJobs : Number.POSITIVE_INFINITY;
   }
 
   /** The job's record changes only between turns. null: no turn has begun since then. */
@@ -48,13 +54,31 @@ export class RestartExecutor {
   }
 
   tick(decision: Decision): TickOutcome | null {
-    this.#dueMs = decision.now.monotonicMs + STEP_MS;
+    this.#steppedMs = decision.now.monotonicMs;
     const job = runningRestart(this.#state);
-    const records = job === null ? [] : this.#advance(decision, job);
+    const records = job === null ? this.#promoteProven(decision) : this.#advance(decision, job);
     return records.length === 0 ? null : unit('rolling restart', inBatches(decision.options, records), () => null);
   }
 
+  #unprovenIds(): readonly number[] {
+    if (this.#state.demotedBrokers.size === 0) return [];
+    return demotionsInOrder(this.#state).flatMap(({ brokerId, demotion }) => (isUnproven(demotion) ? brokerId : []));
+  }
+
+  /** Invariant 3. No node has an empty run id, so the turn takes each for restarted. */
+  #promoteProven(decision: Decision): readonly MetadataRecord[] {
+    const job = newestRestart(this.#state);
+    if (job === null) return [];
+    return this.#unprovenIds().flatMap((nodeId) => {
+      const turn = this.#lateChecks.get(nodeId) ?? new RestartTurn(job.terms);
+      this.#lateChecks.set(nodeId, turn);
+      const step = turn.step(decision, [{ nodeId, runId: '', group: 0, stage: 'CURRENT' }]);
+      return step.kind === 'done' ? promotion(decision, nodeId) : [];
+    });
+  }
+
   #advance(decision: Decision, job: RestartJob): readonly MetadataRecord[] {
+    this.#lateChecks.clear();
     const nodes = nodesAt(job, 'CURRENT');
     if (nodes.length === 0) return [{ kind: 'RestartJob', job: withNextTurn(decision, job) }];
     if (this.current === null) for (const { nodeId } of nodes) decision.runs.forgetCheck(nodeId);

@@ -4,8 +4,7 @@
  * Invariants:
  * 1. The job neither replaces nor removes an operator's demotion.
  * 2. Its own demotions end in the same unit as the turn of their nodes, if that is done or has not touched them.
- * 3. A broker that may have restarted without a proof stays demoted, until a later turn is done or an operator
- *    promotes it.
+ * 3. A broker that may have restarted without a proof stays demoted, until it has one or an operator promotes it.
  */
 import { demotionOf, isDemoted, isUnproven, UNPROVEN } from '../../../metadata/demotions.ts';
 import type { MetadataRecord } from '../../../metadata/records.ts';
@@ -31,7 +30,7 @@ function settleMark(
   { nodeId, runId }: RestartedNode,
   end: RestartJob['state'],
 ): readonly MetadataRecord[] {
-  const { state, returns, runs, now } = decision;
+  const { state, runs, now } = decision;
   const demotion = demotionOf(state, nodeId);
   if (demotion?.by === 'OPERATOR' || state.brokers.get(nodeId) === undefined) return [];
   if (demotion === null) {
@@ -40,8 +39,12 @@ function settleMark(
   }
   const mayLead = end === 'RUNNING' || (!isUnproven(demotion) && runs.isUntouched(nodeId, runId, now.monotonicMs));
   if (!mayLead) return [mark(nodeId, UNPROVEN, demotion.sinceTimestampMs)];
-  returns.notePromotion(nodeId, now.monotonicMs);
-  return [{ kind: 'BrokerDemotion', brokerId: nodeId, demotion: null }];
+  return [promotion(decision, nodeId)];
+}
+
+export function promotion({ returns, now }: Decision, brokerId: number): MetadataRecord {
+  returns.notePromotion(brokerId, now.monotonicMs);
+  return { kind: 'BrokerDemotion', brokerId, demotion: null };
 }
 
 function mark(brokerId: number, reason: string, sinceMs: number): MetadataRecord {

@@ -126,12 +126,21 @@ test('keeps a broker demoted if the cancellation comes after its stop, and refus
   const nodes = started();
   nodes.pass(60, () => nodes.stopped.includes(3));
   nodes.world.run({ kind: 'CancelRestart', validateOnly: false });
-  nodes.pass(10);
+  nodes.pass(5);
   expect(demoted(nodes)).toEqual([3]);
   expect(nodes.start({ nodeIds: [4, 2] })).toMatchObject(saying('quorate brokers promote 3'));
   nodes.start();
   nodes.pass(100);
   expect([nodes.job?.state, nodes.stopped, demoted(nodes)]).toEqual(['COMPLETED', [1, 3, 3, 1, 4, 2], []]);
+});
+
+test('promotes such a broker when it has passed the checks, also after a fail-over', () => {
+  const nodes = started();
+  nodes.pass(60, () => nodes.stopped.includes(3));
+  nodes.world.run({ kind: 'CancelRestart', validateOnly: false });
+  nodes.failOver();
+  nodes.pass(30);
+  expect([nodes.stopped, demoted(nodes)]).toEqual([[1, 3], []]);
 });
 
 test("quotes the broker's error while it does not catch up, and then ends the job", () => {
@@ -141,7 +150,7 @@ test("quotes the broker's error while it does not catch up, and then ends the jo
   nodes.pass(MAX_ERROR_MS / 1_000);
   const cause = 'its broker keeps logging "Authentication failed"';
   expect(nodes.world.run({ kind: 'DescribeRestart' }).reply).toMatchObject({ activity: `catching up; ${cause}` });
-  nodes.pass(30);
+  nodes.pass(120);
   expect([nodes.job?.problem, demoted(nodes)]).toEqual([`node 1 does not catch up: ${cause}`, [1]]);
 });
 

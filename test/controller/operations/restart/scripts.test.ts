@@ -6,6 +6,7 @@
  *   time <seconds>
  *   unsafe | safe                 the result of "may these nodes stop?" from now on
  *   break <id>                    this node would not start again
+ *   open <id>                     the address that this node advertises works from now on, without a restart
  *   typo | correct                all files advertise a wrong address, or the right one
  */
 import { demotedBrokerIds } from '../../../../src/metadata/demotions.ts';
@@ -45,6 +46,7 @@ goldenScripts(new URL('scripts/', import.meta.url), () => {
     else if (name === 'unsafe') nodes.refusal = { kind: 'no', why: 'a replica lags', isLasting: false };
     else if (name === 'safe') nodes.refusal = null;
     else if (name === 'break') nodes.node(Number(argument)).check.problem = 'line 7 is wrong';
+    else if (name === 'open') nodes.node(Number(argument)).address.inRun = true;
     else if (name === 'typo' || name === 'correct')
       for (const id of IDS) nodes.node(id).address.inFile = name === 'correct';
     else throw new TypeError(`unknown command: ${line}`);
