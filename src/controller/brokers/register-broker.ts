@@ -112,7 +112,8 @@ function registrationProblem(
 
 /**
  * Another process with this id may be running, unless the metadata, the new process or other evidence shows that it is
- * not.
+ * not. That counts only for a process with one of its disks. Any other may be a second broker with a mistyped id, which
+ * would take the place of one that is only restarting or cut off.
  */
 function duplicateProblem(
   decision: Decision,
@@ -122,9 +123,10 @@ function duplicateProblem(
   if (existing === undefined || existing.incarnationId === command.incarnationId) return null;
   const isOver =
     existing.inControlledShutdown || (existing.fenced && command.previousBrokerEpoch === existing.brokerEpoch);
+  const isSuccessor = existing.logDirs.length === 0 || existing.logDirs.some((id) => command.logDirs.includes(id));
   const nowMs = decision.now.monotonicMs;
-  if (isOver || !decision.sessions.isLive(command.brokerId, nowMs)) return null;
-  if (decision.crashes.crashOf(existing) !== null) {
+  if ((isOver && isSuccessor) || !decision.sessions.isLive(command.brokerId, nowMs)) return null;
+  if (isSuccessor && decision.crashes.crashOf(existing) !== null) {
     sometimes('controller: successor of a crashed broker registers at once');
     return null;
   }

@@ -76,7 +76,8 @@ class Cluster {
 
   /** Registers another process of broker 1. */
   register(): unknown {
-    return this.world.run(registration(1, { incarnationId: named(`start ${++this.#starts}`) })).reply;
+    const incarnationId = named(`start ${++this.#starts}`);
+    return this.world.run(registration(1, { incarnationId, logDirs: [named('directory 1')] })).reply;
   }
 
   restart(): void {

@@ -29,6 +29,16 @@ test('rejects a second process while the first may still reconnect', () => {
   expect(brokers.registerAnother()).toBe('registered');
 });
 
+test('lets a process with other disks wait for the session, although the first looks crashed', () => {
+  const brokers = new WatchedBrokers([]);
+  const mistyped = registration(1, { incarnationId: named('another machine'), logDirs: [named('another disk')] });
+  brokers.disconnect(1);
+  brokers.pass(3_500);
+  expect(brokers.world.run(mistyped).reply).toMatchObject({ code: REJECTED });
+  brokers.pass(brokers.world.options.brokerSessionTimeoutMs);
+  expect(brokers.world.run(mistyped).reply).toMatchObject({ kind: 'RegisterBroker' });
+});
+
 test('rejects a second process once the first has come back from an outage', () => {
   const brokers = new WatchedBrokers();
   brokers.disconnect(...BROKER_IDS);
