@@ -39,7 +39,7 @@ export const LOG_EVENTS = {
   'broker-recovering': 'The symptom of a sick broker is gone. It returns if it stays well.',
   'broker-registered': 'A broker has registered after a start, with a new incarnation id.',
   'broker-registration-rejected':
-    'A broker could not register: its id, the error code and the reason. At most ten lines a second; `untold` counts the others.',
+    'A broker could not register: its id, the error code and the reason. At most three lines an hour for each host and error code; `untold` counts the others.',
   'broker-sick':
     'A broker runs, but does not work: its symptom, who saw what, what the controller did, and what to fix.',
   'broker-stopping': 'A broker is shutting down. Its partitions get other leaders first.',

@@ -4,6 +4,7 @@
  * line.
  */
 
+import { BoundedMap } from '../../base/collections/bounded-map.ts';
 import { type Failure, isFailure } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
 import type { LogEventName } from '../../base/log-events.ts';
@@ -17,6 +18,8 @@ import type { CommandResult, Origin } from '../../schema/descriptions.ts';
 const MAX_NAMES = 20;
 /** Changes of one kind within this time share a line. */
 const SHARED_MS = 1000;
+/** A broker that is rejected tries again many times a second, and may use any id. So the limit is for its host. */
+const REJECTIONS = { maxLines: 3, periodMs: 3_600_000, maxHosts: 1_000 };
 const NO_CLIENT: Origin = { principal: null, address: null };
 
 /**
@@ -45,7 +48,7 @@ export function withCommandLog(service: ControllerService, log: Log): LoggedServ
   const lines = new ChangeLines(log, logAfterReply);
   const refusals = new Refusals(logAfterReply);
   const heldBack = new HeldBack(logAfterReply);
-  const registrationRate = new LogRate();
+  const registrationRates = new BoundedMap<string, LogRate>(REJECTIONS.maxHosts);
   return {
     submit(command, done, sender, parts) {
       const logAndFinish = (result: CommandResult): void => {
@@ -97,7 +100,11 @@ export function withCommandLog(service: ControllerService, log: Log): LoggedServ
 
   /** A Kafka broker gets only the error code, so the reason is found nowhere else. */
   function logRejectedRegistration(brokerId: number, { code, message }: Failure, origin: Origin): void {
-    const dropped = PASSING.has(code) ? null : registrationRate.admit(performance.now());
+    if (PASSING.has(code)) return;
+    const key = `${origin.address?.replace(/:\d+$/, '')} ${code}`;
+    const rate = registrationRates.get(key) ?? new LogRate(REJECTIONS.maxLines, REJECTIONS.periodMs);
+    registrationRates.set(key, rate);
+    const dropped = rate.admit(performance.now());
     if (dropped === null) return;
     const detail = { brokerId, code, reason: message, ...origin, ...(dropped === 0 ? {} : { untold: dropped }) };
     log('warn', 'broker-registration-rejected', detail);

@@ -181,3 +181,17 @@ test('logs a rejected registration with its reason, but not one that was sent to
     ['warn', 'broker-registration-rejected', { brokerId: 7, code: 'UNSUPPORTED_VERSION', reason, ...ORIGIN }],
   ]);
 });
+
+test('logs three rejected registrations of a host, however many ids and ports it uses, and still those of others', async () => {
+  const loggedIds: unknown[] = [];
+  const service = new FakeService();
+  const logged = withCommandLog(service, (_level, _event, detail) => void loggedIds.push(detail?.brokerId));
+  service.respond = () => ({ kind: 'failed', failure: failure('INCONSISTENT_CLUSTER_ID', 'a test'), leader: null });
+  const register = (brokerId: number, address: string): Promise<unknown> =>
+    new Promise((resolve) =>
+      logged.submit({ kind: 'RegisterBroker', brokerId } as Command, resolve, { ...SENDER, address }),
+    );
+  for (let id = 100; id < 1_100; id++) await register(id, `10.0.0.9:${id}`);
+  await register(7, '10.0.0.7:100');
+  expect(loggedIds).toEqual([100, 101, 102, 7]);
+});
