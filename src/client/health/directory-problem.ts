@@ -54,7 +54,7 @@ export function directoryProblem(voter: ReplicaDescription, status: ControllerDe
   }
   if (directoryId === null || directoryId === status.directoryId) return null;
   const what = `it runs on directory ${status.directoryId}, but the voter's directory is ${directoryId}`;
-  return `${what}: if that one is lost, quorum replace-controller --controller-id ${id} gives its vote to the new one`;
+  return `${what}: check that its disk is mounted; if that one is lost, quorum replace-controller --controller-id ${id} gives its vote to the new one`;
 }
 
 /** Reports two quorums with one cluster id; null: there is at most one leader. */

@@ -18,7 +18,7 @@ export function repairRemarks(
   const others = brokers.filter(({ brokerId }) => !counts.failedStarts?.some(({ nodeId }) => nodeId === brokerId));
   const advice = others.filter(isAway).map(({ brokerId, fencedReason }) => {
     if (fencedReason?.includes(LOGIN_MAY_FAIL))
-      return `broker ${brokerId} may run with a wrong password: see authentication-failed in the log of the leader, correct the broker's file, and restart it`;
+      return `broker ${brokerId} may run with a wrong password, or be down: start it if it is down; otherwise see authentication-failed in the log of the leader, correct the broker's file, and restart it`;
     // Until a JVM that starts has contacted the leader, only its node knows of it.
     const node = controllers.find(({ id }) => id === brokerId)?.status;
     if (typeof node === 'object' && node.brokerProblem !== undefined)

@@ -2,6 +2,7 @@
 import { basename, dirname, join, resolve } from 'node:path';
 import type { KafkaBroker } from '../../../config/kafka/kafka-broker.ts';
 import { FOLDER_BESIDE_BROKER } from '../../../config/kafka/kafka-directories.ts';
+import { loadKafkaIdentity } from '../../../directories/kafka-identity.ts';
 import { LOG_DIRECTORY } from '../../../engine/storage/layout.ts';
 import { NodeDisk } from '../../../engine/storage/node-disk.ts';
 import { BROKER_COPY_FOLDER } from '../../../migration/follower/kafka-log.ts';
@@ -29,7 +30,7 @@ export async function verifyCopyBeside(controllerDir: string, askLeader?: AskLea
   return basename(dir) === FOLDER_BESIDE_BROKER ? verifyCopy(join(dirname(dir), BROKER_COPY_FOLDER), askLeader) : null;
 }
 
-/** null: the copy is sound, or there is none. Only a leader can show a lost history. Throws if it cannot be read. */
+/** null: the copy is sound, or there is none. Only a leader can show another history. Throws if it cannot be read. */
 export async function verifyCopy(dir: string, askLeader?: AskLeader): Promise<CopyProblem | null> {
   // A running broker can delete a file between two reads, so a problem or an error counts only if it stays.
   const [first] = await Promise.allSettled([findProblem(dir, askLeader)]);
@@ -44,11 +45,13 @@ async function findProblem(dir: string, askLeader?: AskLeader): Promise<CopyProb
   };
   const end = await copyEnd(disk);
   const leader = end.offset === 0 ? null : await askLeader?.();
+  const isOwnCluster = leader?.clusterId === loadKafkaIdentity(disk)?.clusterId;
   // Kafka's controllers also send records that are not committed yet.
-  const ahead = leader && !leader.ledByKafka ? describeAhead(end, leader) : null;
+  const ahead = leader && isOwnCluster && !leader.ledByKafka ? describeAhead(end, leader) : null;
   if (ahead !== null) {
-    const todo = 'Keep it, and restore the controllers with quorate snapshot restore --from-brokers';
-    return problem(end.path, `has records that the controllers have lost: ${ahead}`, todo);
+    const causes = 'Either this disk comes from another cluster, or the controllers have lost records';
+    const todo = `${causes}. Keep the files, and stop this node until you know which`;
+    return problem(end.path, `has records that the controllers lack: ${ahead}`, todo);
   }
   const atStart = await startDamage(disk);
   if (atStart !== null) {

@@ -138,11 +138,17 @@ test('names a segment with a bad batch, or with records that do not fit together
 
 test('names a sound copy that is ahead of the controllers, and leaves it in place', async () => {
   const behind = { ...LEADER, highWatermark: offset(3) };
-  const message = expect.stringMatching(/controllers have lost.*snapshot restore --from-brokers/);
+  const message = expect.stringMatching(
+    /controllers lack.*another cluster, or the controllers have lost.*Keep the files/,
+  );
   expect(await verifyCopy(dir, async () => behind)).toEqual({ file: join(copy, SEGMENT), message });
   expect(await verifyCopy(dir, async () => ({ ...behind, ledByKafka: true }))).toBeNull();
   expect(await replace(behind)).toBeNull();
   expect(readdirSync(copy)).toContain(SEGMENT);
+});
+
+test('does not compare a copy with the log of another cluster', async () => {
+  expect(await verifyCopy(dir, async () => ({ ...LEADER, clusterId: 'another', highWatermark: offset(3) }))).toBeNull();
 });
 
 test.each([
