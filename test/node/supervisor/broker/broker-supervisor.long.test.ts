@@ -1,7 +1,17 @@
 /** Tests `quorate server` with a fake broker: a shell script whose listener the test opens. */
 
 import { once } from 'node:events';
-import { appendFileSync, existsSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  statSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
@@ -204,6 +214,20 @@ test('does not start a broker that is held back, and starts it when the obstacle
   obstacle = null;
   await until(() => supervisor.pid !== null, 'the process');
   expect([supervisor.hasFailedStart, supervisor.problem]).toEqual([false, 'the broker is starting']);
+});
+
+test('formats no mount point whose volume has gone, and starts the broker when the volume is back', async () => {
+  const [volume, mountPoint] = [join(dir, 'volume'), join(dir, 'mount-point')];
+  renameSync(data, volume);
+  mkdirSync(data);
+  // Kafka does not start on a directory that is not formatted.
+  const script = `[ -e ${data}/meta.properties ] || exit 1; echo serving; exec sleep 600`;
+  const { supervisor, events } = supervise(script, () => ({ kind: 'unregistered' }), { isRestarted: true });
+  await until(() => supervisor.hasFailedStart, 'a failed start');
+  renameSync(data, mountPoint);
+  renameSync(volume, data);
+  await until(() => events.some(({ line }) => line === 'serving'), 'the broker');
+  expect(readdirSync(mountPoint).filter((name) => !name.startsWith('broker.'))).toEqual([]);
 });
 
 test("keeps the controller of a node whose broker never starts, and health has the broker's error", async () => {
