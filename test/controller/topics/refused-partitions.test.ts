@@ -107,6 +107,14 @@ test('counts them also beside many other open files, until the next measurement'
   expect(create(world, [everywhere('b', 100)])).toEqual([expect.stringContaining('for only 71:')]);
 });
 
+test('refuses only until the next measurement if a burst of connections has used the open files', () => {
+  const world = threeBrokers();
+  reportFiles(world, 2, 1000);
+  expect(create(world, [everywhere('a', 10)])).toEqual([expect.stringContaining('for only 0:')]);
+  reportFiles(world, 2, 300);
+  expect(create(world, [everywhere('a', 10)])).toEqual(['done']);
+});
+
 test('counts only the replicas that a broker gets', () => {
   const world = threeBrokers();
   reportFiles(world, 2, 300);

@@ -174,7 +174,7 @@ export function drawPlan(seed: number): Plan {
     busyTopics: [],
   };
   if (story === 'slowControllers') return { ...plan, mode: pick(random, ['on', 'off'] as const), silentNodes: [] };
-  if (story === 'chaos' && seed % 10 === 3) return { ...plan, faults: drawRelapses(nodes, random) };
+  if (story === 'chaos' && seed % 20 === 13) return { ...plan, faults: drawRelapses(nodes, random) };
   // The other stories have time limits that leave no room for a head start.
   if (story !== 'chaos' || !chance(random, 0.3)) return plan;
   const more = [1, 2, 3].map((number) => ({ ...topicOf('idempotent', SHAPES[0]), name: `more-${number}` }));

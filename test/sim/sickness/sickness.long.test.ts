@@ -15,6 +15,8 @@ const THROTTLED_SEED = 3053;
 const TRANSACTIONS_SEED = 51;
 /** The port of a leader is blocked, and its node cannot save the tails. */
 const UNSAVED_SEED = 197;
+/** A port is blocked three times, so that its broker must wait for a minute before it leads again. */
+const RELAPSES_SEED = 113;
 /** All seeds together must reach these. Otherwise the runs test less than they seem to. */
 const REACHED = Object.keys(SEPARATE_COVERAGE.sickness.counts);
 
@@ -33,12 +35,13 @@ function seedsOfEachKind(): readonly number[] {
 
 test('the controllers keep all invariants about sick brokers', () => {
   const counters = new Counters();
-  const chosen = [CUT_OFF_SEED, HUNG_DEVICE_SEED, THROTTLED_SEED, TRANSACTIONS_SEED, UNSAVED_SEED];
+  const chosen = [CUT_OFF_SEED, HUNG_DEVICE_SEED, THROTTLED_SEED, TRANSACTIONS_SEED, UNSAVED_SEED, RELAPSES_SEED];
   for (const seed of [...seedsOfEachKind(), ...chosen]) {
     const world = runSickness(drawPlan(seed));
     expect(world.violation, `seed ${seed}`).toBeNull();
     counters.merge(world.counters);
   }
+  expect(counters.get('check.W18')).toBeGreaterThan(0);
   expect(REACHED.filter((name) => counters.get(name) === 0)).toEqual([]);
 });
 

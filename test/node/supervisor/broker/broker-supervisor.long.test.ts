@@ -251,3 +251,20 @@ test("keeps the controller of a node whose broker never starts, and health has t
     ]),
   });
 });
+
+test('a controller refuses the reports of a node whose directory belongs to another cluster', async () => {
+  useFakeRelease(join(dir, 'release'), 'exec sleep 600');
+  const address = /voters=1@(\S+)/.exec(readFileSync(file, 'utf8'))?.[1];
+  const controllerFile = join(dir, 'controller.properties');
+  const lines = [
+    ...['process.roles=controller', 'node.id=1', `log.dirs=${join(dir, 'controller')}`],
+    ...['controller.listener.names=CONTROLLER', `controller.quorum.voters=1@${address}`],
+    `listeners=CONTROLLER://${address}`,
+  ];
+  writeFileSync(controllerFile, lines.join('\n'));
+  const controller = Program.quorate(['server', controllerFile, '--format-if-empty', '-t=MV5spPMPRHaNLhuLlj3FrA']);
+  onTestFinished(async () => void (await controller.stop()));
+  const node = Program.quorate(['server', file]);
+  onTestFinished(async () => void (await node.stop()));
+  await node.prints(/node-report-failed.*node 7 belongs to another cluster/);
+});
