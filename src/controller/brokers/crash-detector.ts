@@ -13,6 +13,8 @@
  *  6. One listener that closes and refuses is enough. A proxy in front of another may never notice the crash.
  *  7. A broker that sends unary heartbeats needs no connection between them. So the lack of one counts only together
  *     with a listener that has closed and refuses.
+ *  8. Any client can name a broker's id in a fetch. So a closed connection by itself counts only if this active
+ *     controller has accepted a heartbeat or the registration of that broker.
  */
 import { assertNever } from '../../base/assert.ts';
 import type { Uuid } from '../../base/uuid.ts';
@@ -64,6 +66,8 @@ interface Observed {
   connections: number;
   /** When it lost its connection to the active controller; null: it has one, or works without one. */
   missingSinceMs: number | null;
+  /** This controller, as the active one, has accepted a heartbeat or its registration. */
+  isHeard: boolean;
   /** Its last connection was to this controller, as the active one. Otherwise it may still be looking for it. */
   wasServed: boolean;
   /** Its last connection carried unary calls. */
@@ -126,6 +130,7 @@ export class CrashDetector {
     this.#dueMs = NEVER;
     for (const observed of this.#observed.values()) {
       observed.crash = null;
+      observed.isHeard = false;
       observed.wasServed = false;
     }
   }
@@ -146,7 +151,7 @@ export class CrashDetector {
         if (--observed.connections > 0) return;
         observed.isBetweenCalls = evidence.kind === 'callsEnded';
         observed.missingSinceMs = nowMs;
-        observed.wasServed = this.#brokers !== null;
+        observed.wasServed = this.#brokers !== null && observed.isHeard; // invariant 8
         // Any client can name an id, so only those of brokers are kept.
         if (brokers.get(brokerId) === undefined && observed.ended === null) this.#observed.delete(brokerId);
         break;
@@ -168,6 +173,7 @@ export class CrashDetector {
   noteHeartbeat(brokerId: number, nowMs: number): void {
     const observed = this.#observed.get(brokerId);
     if (observed === undefined) return;
+    observed.isHeard = true;
     // Between calls, the lack of a connection is always recent.
     if (observed.isBetweenCalls && nowMs - (observed.crash?.sinceMs ?? nowMs) > TOGETHER_MS) observed.crash = null;
     // The last heartbeat of a process may wait in a queue while its connection closes.
@@ -179,8 +185,9 @@ export class CrashDetector {
 
   /** Notes a new registration, to which the evidence about earlier ones does not apply. */
   noteRegistration(brokerId: number): void {
-    const observed = this.#observed.get(brokerId);
-    if (observed !== undefined) observed.missingSinceMs = null;
+    const observed = this.#observe(brokerId);
+    observed.isHeard = true;
+    observed.missingSinceMs = null;
     this.#suspects.delete(brokerId);
   }
 
@@ -277,6 +284,7 @@ export class CrashDetector {
       observed = {
         connections: 0,
         missingSinceMs: null,
+        isHeard: false,
         wasServed: false,
         isBetweenCalls: false,
         watched: null,

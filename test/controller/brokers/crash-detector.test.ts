@@ -29,6 +29,16 @@ test('fences no broker that is connected when this controller becomes active', (
   expectNoFencing(brokers, LONG_MS);
 });
 
+test('fences no broker that is looking for a new active controller because another client has used its id', () => {
+  const brokers = new WatchedBrokers([]);
+  brokers.world.controller.deactivate();
+  brokers.disconnect(1);
+  brokers.world.activate();
+  brokers.note({ kind: 'connected', brokerId: 1 });
+  brokers.note({ kind: 'disconnected', brokerId: 1 });
+  expectNoFencing(brokers, LONG_MS);
+});
+
 test('gives a broker a moment longer than the others to find a new active controller', () => {
   const brokers = new WatchedBrokers();
   brokers.world.controller.deactivate();

@@ -50,7 +50,10 @@ class Watch extends BareTerm {
 /** Five brokers that have been connected for a second. `watched`: those whose listeners hold a connection. */
 function watching(watched: readonly number[] = [1, 2, 3]): Watch {
   const watch = new Watch([1, 2, 3, 4, 5]);
-  for (const { brokerId } of watch.state.brokers.all()) watch.connection('connected', brokerId);
+  for (const { brokerId } of watch.state.brokers.all()) {
+    watch.connection('connected', brokerId);
+    watch.crashes.noteHeartbeat(brokerId, watch.nowMs);
+  }
   for (const brokerId of watched) watch.listener('listenerAccepted', brokerId);
   watch.nowMs += 1_000;
   return watch;
