@@ -57,6 +57,8 @@ const configSchema = z.strictObject({
   secondDirectories: z.boolean().default(false),
   /** Brokers request producer ids, and report the directories of their replicas. */
   errands: z.boolean().default(false),
+  /** Outsiders send any position to the controllers at any time. */
+  outsiders: z.boolean().default(false),
   /** A Kafka broker follows the log. */
   kafkaObserver: z.boolean().default(false),
   /** That broker often restarts with a log that ends at a boundary of the leader's log. */

@@ -11,6 +11,7 @@ const CASES = {
   'R29: the vote file is replaced': 10_000,
   'R30: a node hears of a newer epoch': 10_000,
   'R31: voters are compared with a replay': 10_000,
+  'R32: an outsider has sent a request': 100_000,
   'M3: a replica is eligible outside the ISR': 1_000,
   'M4: a leader epoch begins': 100_000,
   'M5: a partition changes': 100_000,

@@ -3,6 +3,7 @@
  * the faults. Each kind is off in about half of the seeds, because a mix of everything hides what a few faults alone
  * would show.
  */
+
 import { type Random, SeededRandom } from '../../../src/base/random.ts';
 import { DEFAULT_METADATA_VERSION } from '../../../src/config/metadata-versions.ts';
 import {
@@ -13,6 +14,7 @@ import {
   type Scenario,
   type ScenarioConfig,
 } from '../scenario.ts';
+import { hasOutsiders } from '../world/outside-readers.ts';
 import { between, chance, pick, shuffled, uniform } from '../world/random-streams.ts';
 import {
   generateAcls,
@@ -43,6 +45,11 @@ import { generateNarrowScenario } from './narrow-profile.ts';
 import { atRushHours, generateOps, longTransactions } from './ops.ts';
 
 export function generate(profile: Profile, seed: number): Scenario {
+  const scenario = generateProfile(profile, seed);
+  return { ...scenario, config: { ...scenario.config, outsiders: hasOutsiders(seed) } };
+}
+
+function generateProfile(profile: Profile, seed: number): Scenario {
   switch (profile) {
     case 'evidence':
       return generateEvidenceScenario(seed);
@@ -196,6 +203,7 @@ function generateConfig(profile: MixedProfile, random: Random): ScenarioConfig {
     metadataVersion: DEFAULT_METADATA_VERSION,
     throughAdminClient: false,
     errands: false,
+    outsiders: false,
     kafkaObserver: false,
     kafkaAtBoundaries: false,
     formerStarts: [],

@@ -72,6 +72,7 @@ import {
   Violation,
   type Witness,
 } from './oracle.ts';
+import { OutsiderLimit } from './outsider-limit.ts';
 import { QuorumStateFiles } from './quorum-state-files.ts';
 import { FreshReadOffsets, ProvenReads, StrongReads } from './read-invariants.ts';
 import { recordOracles } from './record-oracles.ts';
@@ -236,7 +237,8 @@ export class OracleSet implements Witness, NetworkTap, RpcTap {
     ];
     for (const oracle of oracles) oracle.counters = counters;
     this.#oracles = oracles;
-    for (const id of new Set([...oracles.map((oracle) => oracle.id), LeaderRemovals.ID])) counters.add(`oracle.${id}`);
+    for (const id of new Set([...oracles.map((oracle) => oracle.id), LeaderRemovals.ID, OutsiderLimit.ID]))
+      counters.add(`oracle.${id}`);
   }
 
   /** The first violation. */

@@ -1,4 +1,5 @@
 /** Kafka's quorum and a separate broker on simulated machines, with a client that creates topics all the time. */
+
 import { decodeRequest, decodeResponse } from '../../../src/net/kafka/wire/frames.ts';
 import { topic } from '../../controller/requests.ts';
 import { Counters } from '../counters.ts';
@@ -9,6 +10,7 @@ import { type Scenario, scenarioSchema } from '../scenario.ts';
 import { RAFT_CODEC, UNWATCHED } from '../world/connection.ts';
 import { Links } from '../world/links.ts';
 import { SimNetwork } from '../world/network.ts';
+import { hasOutsiders, OutsideReaders } from '../world/outside-readers.ts';
 import { RandomStreams } from '../world/random-streams.ts';
 import { Timeline } from '../world/timeline.ts';
 import { formatForKafka } from './kafka-process.ts';
@@ -32,6 +34,7 @@ export class MigrationWorld {
   });
   readonly ledger = new Ledger();
   readonly streams: RandomStreams;
+  readonly outsiders: OutsideReaders;
   /** The settings of Quorate's controllers. */
   readonly scenario: Scenario;
   readonly links: Links;
@@ -49,6 +52,9 @@ export class MigrationWorld {
     this.plan = plan;
     this.#tracing = tracing;
     this.streams = new RandomStreams(seed);
+    this.outsiders = new OutsideReaders(this, hasOutsiders(seed), (found) => {
+      this.violation ??= found;
+    });
     const timers = { fetchTimeoutMs: 2_000, electionTimeoutMs: 500, noOpIntervalMs: 0, brokerSessionTimeoutMs: 1e6 };
     const limits = { snapshotRecords: kafka.snapshotChance > 0.1 ? 30 : 1e6, preallocateBytes: 1024 };
     this.scenario = scenarioSchema.parse({ profile: 'lite', seed, config: { voters, timers, limits } });

@@ -7,7 +7,7 @@ import { caught, type Failure, failure, QuorateError } from '../../../src/base/e
 import { ZERO_EPOCH, ZERO_OFFSET } from '../../../src/base/ids.ts';
 import { randomUuid } from '../../../src/base/uuid.ts';
 import { QUORATE } from '../../../src/config/config.ts';
-import { Driver } from '../../../src/engine/driver/driver.ts';
+import type { Driver } from '../../../src/engine/driver/driver.ts';
 import type { ControllerService, Scheduler } from '../../../src/engine/driver/ports.ts';
 import type { Disk } from '../../../src/engine/storage/disk.ts';
 import { PART_SUFFIX } from '../../../src/engine/storage/layout.ts';
@@ -240,8 +240,8 @@ export class QuorateServer {
     const { id, clock, random } = machine;
     const config = configOf(this.#running);
     const options = driverOptions(world.scenario, id);
-    const driver: Driver = Driver.start(
-      {
+    const driver: Driver = world.outsiders.startDriver(process, {
+      ports: {
         ...{ clock, random, disk: subDisk(layout.files, layout.dir), scheduler: this.#scheduler() },
         transport: world.peers.open(process),
         observer: {
@@ -259,8 +259,9 @@ export class QuorateServer {
           shutdownComplete: () => void turnsOf(this.#running).after(1, () => this.#turn()),
         },
       },
-      { ...options, endpoints: config.endpoints, incarnationId: randomUuid(random) },
-    );
+      options: { ...options, endpoints: config.endpoints, incarnationId: randomUuid(random) },
+      hasDiskForgotten: () => false,
+    });
     const beginSessions = world.removals.watch(driver, options.timers.brokerSessionTimeoutMs);
     this.#driver = driver;
     [this.#follower, this.#standIn] = [null, null];

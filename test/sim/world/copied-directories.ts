@@ -45,6 +45,7 @@ export class CopiedDirectories extends Actor implements NodeHost {
       rpc,
       counters,
       removals: this.world.removals,
+      outsiders: this.world.outsiders,
       seed: scenario.seed,
       options: () => driverOptions(scenario, original.id),
       turnMs: scenario.config.turnMs,

@@ -6,7 +6,7 @@
 import { offset } from '../../../src/base/ids.ts';
 import { type Random, SeededRandom } from '../../../src/base/random.ts';
 import { randomUuid, type Uuid } from '../../../src/base/uuid.ts';
-import { Driver } from '../../../src/engine/driver/driver.ts';
+import type { Driver } from '../../../src/engine/driver/driver.ts';
 import type { DriverOptions } from '../../../src/engine/driver/options.ts';
 import type { ReplicaLogs, Transport } from '../../../src/engine/driver/ports.ts';
 import type { DiskOp } from '../../../src/engine/storage/disk.ts';
@@ -21,6 +21,7 @@ import type { CrashTrigger } from '../scenario.ts';
 import type { SimClock } from './clock.ts';
 import { ProcessDied, SimDiskPort } from './disk.ts';
 import type { SimNetwork } from './network.ts';
+import type { OutsideReaders } from './outside-readers.ts';
 import { SimProcess } from './process.ts';
 import { luckyRandom } from './random-streams.ts';
 import type { RpcLinks } from './rpc.ts';
@@ -39,6 +40,7 @@ export interface NodeParts {
   readonly rpc: RpcLinks;
   readonly counters: Counters;
   readonly removals: LeaderRemovals;
+  readonly outsiders: OutsideReaders;
   readonly seed: number;
   /** Options for the next start. */
   readonly options: () => Omit<DriverOptions, 'incarnationId'>;
@@ -160,8 +162,8 @@ export class SimNode {
     const options = this.#parts.options();
     let noteActive = (): void => {};
     try {
-      const driver = Driver.start(
-        {
+      const driver = this.#parts.outsiders.startDriver(process, {
+        ports: {
           disk: new SimDiskPort(timeline, process, disk),
           transport: this.#countSends(network.open(process)),
           scheduler: new SimScheduler(timeline, process, clock, random, () => this.#turnMs),
@@ -180,8 +182,9 @@ export class SimNode {
             shutdownComplete: () => process.alive && host.stopped(this),
           },
         },
-        { ...options, incarnationId: this.#incarnationId() },
-      );
+        options: { ...options, incarnationId: this.#incarnationId() },
+        hasDiskForgotten: () => host.mayForget?.(this, 'records-lost') === true,
+      });
       if (!process.alive) return;
       this.#driver = driver;
       noteActive = this.#parts.removals.watch(driver, options.timers.brokerSessionTimeoutMs);

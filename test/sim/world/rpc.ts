@@ -46,6 +46,12 @@ export interface Served {
   readonly service: ControllerService;
 }
 
+/** What a connection in Kafka's protocol needs of that process. */
+interface KafkaServer {
+  readonly process: Pick<SimProcess, 'nodeId' | 'run'>;
+  readonly service: ControllerService;
+}
+
 /** Watches messages between clients and controllers. */
 export interface RpcTap {
   /**
@@ -410,7 +416,11 @@ const TURN_MS = 0.001;
 /**
  * The controller's end of a connection that uses Kafka's protocol, in simulated time. `release` is that of the broker.
  */
-export function kafkaConnection(timeline: Timeline, { process, service }: Served, release: string): ServedConnection {
+export function kafkaConnection(
+  timeline: Timeline,
+  { process, service }: KafkaServer,
+  release: string,
+): ServedConnection {
   const turns: Turns = {
     nowMs: () => timeline.nowMs,
     defer: (callback) => void timeline.after(TURN_MS, 'kafka.turn', process.nodeId, () => process.run(callback)),

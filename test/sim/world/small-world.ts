@@ -1,4 +1,5 @@
 /** What the worlds for one subject share: production controllers on simulated disks, clocks and network. */
+
 import { randomUuid, type Uuid } from '../../../src/base/uuid.ts';
 import { Counters } from '../counters.ts';
 import { LeaderRemovals } from '../oracles/leader-removals.ts';
@@ -12,6 +13,7 @@ import { formatDisks } from './format-disks.ts';
 import { Links } from './links.ts';
 import { SimNetwork } from './network.ts';
 import { type NodeHost, type NodeParts, SimNode } from './node.ts';
+import { hasOutsiders, OutsideReaders } from './outside-readers.ts';
 import { RandomStreams } from './random-streams.ts';
 import { NO_CLIENTS, RpcLinks } from './rpc.ts';
 import { SimDisk } from './sim-disk.ts';
@@ -24,6 +26,7 @@ export abstract class SmallWorld implements NodeHost {
     this.violation ??= found;
   });
   readonly streams: RandomStreams;
+  readonly outsiders: OutsideReaders;
   readonly clusterId: string;
   readonly links: Links;
   /** The first one ends the run. */
@@ -35,6 +38,9 @@ export abstract class SmallWorld implements NodeHost {
   protected constructor(scenario: Scenario) {
     this.scenario = scenario;
     this.streams = new RandomStreams(scenario.seed);
+    this.outsiders = new OutsideReaders(this, hasOutsiders(scenario.seed), (found) => {
+      this.violation ??= found;
+    });
     this.clusterId = randomUuid(this.streams.stream('cluster'));
     this.links = new Links(scenario.config.network, this.streams, this.counters);
     this.#network = new SimNetwork(this.timeline, this.links, RAFT_CODEC, UNWATCHED);
@@ -43,13 +49,14 @@ export abstract class SmallWorld implements NodeHost {
 
   /** Its disk is empty. `own`: the parts that differ from the usual ones. */
   protected newController(id: number, own: Partial<NodeParts> = {}): SimNode {
-    const { timeline, counters, removals, streams, scenario } = this;
+    const { timeline, counters, removals, outsiders, streams, scenario } = this;
     const [latency, platter] = [streams.stream(`disk ${id}`), streams.stream(`platter ${id}`)];
     return new SimNode({
       id,
       timeline,
       counters,
       removals,
+      outsiders,
       disk: new SimDisk(timeline, scenario.config.disk, latency, platter, counters),
       mirror: new LogMirror(),
       clock: new SimClock(timeline, 1, 1000 * id, 0),

@@ -38,6 +38,7 @@ import { SimNetwork } from './network.ts';
 import { SimNode } from './node.ts';
 import { Observer } from './observer.ts';
 import { type LogLine, Operator } from './operator.ts';
+import { OutsideReaders } from './outside-readers.ts';
 import { Twin, UnknownNode } from './outsiders.ts';
 import { SimProcess } from './process.ts';
 import { RandomStreams } from './random-streams.ts';
@@ -66,6 +67,7 @@ export class World {
   readonly removals: LeaderRemovals = new LeaderRemovals(this.timeline, this.counters, (violation) =>
     this.oracles.report(violation),
   );
+  readonly outsiders: OutsideReaders;
   readonly tolerance: FaultTolerance = new FaultTolerance();
   readonly copies: CopiedDirectories = new CopiedDirectories(this);
   readonly addresses: Addresses;
@@ -93,6 +95,7 @@ export class World {
     this.controllers = ids;
     this.addresses = new Addresses(ids);
     this.streams = new RandomStreams(seed);
+    this.outsiders = new OutsideReaders(this, config.outsiders, (violation) => this.oracles.report(violation));
     this.clusterId = randomUuid(this.streams.stream('cluster'));
     this.links = new Links(config.network, this.streams, this.counters);
     const disks = new Map(ids.map((id) => [id, this.newDisk(id)]));
@@ -293,6 +296,7 @@ export class World {
       rpc: this.rpc,
       counters: this.counters,
       removals: this.removals,
+      outsiders: this.outsiders,
       seed,
       options: () => ({ ...driverOptions(this.scenario, id), ...this.addresses.optionsOf(id) }),
       turnMs: config.turnMs,
