@@ -13,6 +13,7 @@ import { brokerClusterId, brokerHolder } from '../../directories/broker-director
 import { LocalFiles, remove } from '../../directories/file-tree.ts';
 import { readIdentity } from '../../directories/format-node.ts';
 import { QUORUM_STATE } from '../../engine/storage/layout.ts';
+import { subReader } from '../../engine/storage/sub-disk.ts';
 import { sharedJvm } from '../../jvm/plugin-jvm.ts';
 import { targetOf } from '../../migration/adoption/adopted-target.ts';
 import { ControllerPrograms } from '../../migration/adoption/controller-programs.ts';
@@ -32,6 +33,7 @@ import { watchBroker } from '../reports/start-watch.ts';
 import { commandWithAdditions } from './broker/broker-additions.ts';
 import type { Registration } from './broker/broker-process-state.ts';
 import { BrokerSupervisor, type SupervisorOptions } from './broker/broker-supervisor.ts';
+import { isLeaderOfAnotherBroker } from './broker/last-leader.ts';
 import { askingOwnNode, relayHeartbeat, relayOptions, withOwnNodeOnly } from './broker/leader-search.ts';
 import { RegistrationWatch } from './broker/registration-watch.ts';
 import { RelayProcess } from './broker/relay/relay-process.ts';
@@ -113,6 +115,8 @@ async function runBoth(
   // Kafka must be locked out before the controller can commit anything. A stand-in has its guard already.
   const guarded = standIn === null ? prepareGuardedBroker(layout, broker, owner, random) : null;
   const { nodeId: brokerId, registrationTimeoutMs } = broker;
+  const copy = subReader(layout.files, brokerCopyOf(layout));
+  if (standIn === null && isLeaderOfAnotherBroker(copy, brokerId)) forgetLeader(layout);
   const relay = await RelayProcess.start(relayOptions(config));
   // During a migration, the broker reaches the leader only through this process. As an orphan it could not hand over
   // its partitions, and would go on serving them with old metadata.
@@ -195,7 +199,7 @@ function copyRepairs(
   };
 }
 
-/** A broker that has stopped without a leader has stored an epoch that the quorum never had (`leaderless-stop.ts`). */
+/** For a leader that the broker cannot follow: one of another broker, or of the epoch of `leaderless-stop.ts`. */
 function forgetLeader(layout: NodeLayout): void {
   remove(layout.files, join(brokerCopyOf(layout), QUORUM_STATE));
 }

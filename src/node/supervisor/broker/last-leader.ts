@@ -13,9 +13,7 @@ import { idForBroker } from '../../../net/kafka/log/control-records.ts';
 
 /** `copy`: the broker's copy of the metadata. It is read only once, so that a hung disk cannot block a fetch. */
 export function readLastLeader(copy: DiskReader, nodeId: number): (fetch: KafkaFetch) => number | undefined {
-  const found = caught(() => readKafkaQuorumState(copy));
-  // A damaged file proves nothing. The supervisor reports it before it starts the broker.
-  let stored = found instanceof QuorateError ? undefined : found?.state;
+  let stored = storedState(copy);
   return ({ brokerId, position }) => {
     if (brokerId !== nodeId) return undefined;
     // The broker has no record from that leader, has moved on, or has got a new copy.
@@ -23,4 +21,21 @@ export function readLastLeader(copy: DiskReader, nodeId: number): (fetch: KafkaF
     const leaderId = stored?.leaderId ?? undefined;
     return leaderId === idForBroker(nodeId, nodeId) ? nodeId : leaderId;
   };
+}
+
+/**
+ * Whether the broker of another node has stored this leader, as on a cloned disk. Only a node's own broker knows its
+ * controller by an alias, so this broker would have no address for that leader, or would take it for itself.
+ */
+export function isLeaderOfAnotherBroker(copy: DiskReader, nodeId: number): boolean {
+  const leaderId = storedState(copy)?.leaderId ?? null;
+  if (leaderId === null || leaderId === idForBroker(nodeId, nodeId)) return false;
+  const isAlias = idForBroker(leaderId, leaderId) < leaderId;
+  return isAlias || leaderId === nodeId;
+}
+
+/** A damaged file proves nothing. The supervisor reports it before it starts the broker. */
+function storedState(copy: DiskReader): NonNullable<ReturnType<typeof readKafkaQuorumState>>['state'] | undefined {
+  const found = caught(() => readKafkaQuorumState(copy));
+  return found instanceof QuorateError ? undefined : found?.state;
 }

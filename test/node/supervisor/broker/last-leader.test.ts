@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import type { KafkaFetch } from '../../../../src/engine/driver/ports.ts';
 import { QUORUM_STATE } from '../../../../src/engine/storage/layout.ts';
 import { NodeDisk } from '../../../../src/engine/storage/node-disk.ts';
-import { readLastLeader } from '../../../../src/node/supervisor/broker/last-leader.ts';
+import { isLeaderOfAnotherBroker, readLastLeader } from '../../../../src/node/supervisor/broker/last-leader.ts';
 import { scratchForEachTest } from '../../../fixtures/scratch.ts';
 import { position } from '../../../raft/peer-messages.ts';
 
@@ -42,4 +42,15 @@ test('ignores the fetches of other clients', () => {
 
 test('says nothing about records that the broker gets after its start', () => {
   expect([fetchOf(2, 6), fetchOf(2, 7)].map(afterStoring(1))).toEqual([undefined, undefined]);
+});
+
+test.each([
+  ['the alias of another node', 2_147_483_646, true],
+  ['the plain id of this node', 2, true],
+  ['the alias of this node', 2_147_483_645, false],
+  ['the plain id of another node', 1, false],
+  ['no leader', -1, false],
+])('tells whether a file with %s comes from a cloned disk', (_name, stored, isCloned) => {
+  afterStoring(stored);
+  expect(isLeaderOfAnotherBroker(new NodeDisk(dir), 2)).toBe(isCloned);
 });
