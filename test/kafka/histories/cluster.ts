@@ -10,15 +10,15 @@ const POLL_MS = 100;
 export const REST_TIMEOUT_MS = 60_000;
 /** A cluster that has not come to rest once will hardly do so at the next step. */
 const SHORT_TIMEOUT_MS = 10_000;
-/** How often a node that ends by itself is started again before the operator gives up on it. */
-const MAX_RESTARTS = 2;
 
 export class Cluster {
   readonly nodes: Nodes;
   readonly client: Client = new Client();
   readonly #note: (text: string) => void;
-  /** The nodes that should run, each with the number of its restarts. */
-  readonly #wanted = new Map<number, number>();
+  /** The nodes that should run. */
+  readonly #wanted = new Set<number>();
+  /** Those that have ended by themselves since the cluster was last at rest. */
+  readonly #restarted = new Set<number>();
   #absent: readonly number[] = [];
   #view: View = { brokers: [], partitions: new Map() };
   #isAtRest = true;
@@ -29,7 +29,7 @@ export class Cluster {
   }
 
   get running(): readonly number[] {
-    return [...this.#wanted.keys()].filter((id) => !this.#absent.includes(id)).sort((a, b) => a - b);
+    return [...this.#wanted].filter((id) => !this.#absent.includes(id)).sort((a, b) => a - b);
   }
 
   get canServe(): boolean {
@@ -61,7 +61,8 @@ export class Cluster {
   start(ids: readonly number[]): void {
     for (const id of ids) {
       if (!this.nodes.isRunning(id)) this.nodes.start(id);
-      this.#wanted.set(id, 0);
+      this.#wanted.add(id);
+      this.#restarted.delete(id);
     }
   }
 
@@ -96,7 +97,8 @@ export class Cluster {
       return problem === null;
     };
     this.#isAtRest = await eventually(isAtRest, timeoutMs ?? (this.#isAtRest ? REST_TIMEOUT_MS : SHORT_TIMEOUT_MS));
-    if (!this.#isAtRest) this.#note(`the cluster did not come to rest: ${problem}`);
+    if (this.#isAtRest) this.#restarted.clear();
+    else this.#note(`the cluster did not come to rest: ${problem}`);
   }
 
   /** Learns the current leaders, without waiting. */
@@ -139,16 +141,15 @@ export class Cluster {
     return behind.length === 0 ? null : `controllers ${behind} are no voters that have caught up`;
   }
 
-  /** Does what a service manager does. */
+  /** Does what a service manager does, but gives up on a node that ends again. */
   #restartEndedNodes(): void {
     for (const id of this.running.filter((each) => !this.nodes.isRunning(each))) {
-      const restarts = this.#wanted.get(id) ?? 0;
-      if (restarts === 0) this.#note(`node ${id} has ended by itself`);
       this.#forget([id]);
-      if (restarts === MAX_RESTARTS) this.#note(`node ${id} does not start`);
+      if (this.#restarted.has(id)) this.#note(`node ${id} does not start`);
       else {
-        this.nodes.start(id);
-        this.#wanted.set(id, restarts + 1);
+        this.#note(`node ${id} has ended by itself`);
+        this.start([id]);
+        this.#restarted.add(id);
       }
     }
   }

@@ -1,12 +1,12 @@
 /** The processes and disks of a cluster on loopback. Both engines get the same server.properties. */
 import { execFile } from 'node:child_process';
-import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { must } from '../../../src/base/assert.ts';
 import { randomUuid } from '../../../src/base/uuid.ts';
 import { systemRandom } from '../../../src/client/system-random.ts';
-import { javaProgram } from '../../../src/jvm/kafka-release.ts';
+import { javaProgram, KAFKA_VERSION } from '../../../src/jvm/kafka-release.ts';
 import { freePorts } from '../../e2e/cluster.ts';
 import { childrenOf } from '../../e2e/crash.ts';
 import { ProcessTable } from '../real/process-table.ts';
@@ -20,6 +20,8 @@ export const FOREIGN_BROKER = 7;
 export const SESSION_MS = 3_000;
 /** As a service manager does, the run kills a node that takes longer to stop. Without a quorum, that takes minutes. */
 const STOP_TIMEOUT_MS = 12_000;
+/** Kafka's own tool formats for its own release. */
+const KAFKA_RELEASE = KAFKA_VERSION.replace(/\.\d+$/, '');
 const HEAP = ['-Xms96m', '-Xmx256m'];
 const SHOW_TIME = '-Dorg.slf4j.simpleLogger.showDateTime=true';
 /** For a quick start. */
@@ -154,19 +156,27 @@ export class Nodes {
   /** Gives the node a new disk. On Quorate, a controller with a later one begins as an observer, as the manual says. */
   async format(id: number, disk: 'first' | 'later'): Promise<void> {
     rmSync(this.disk(id), { recursive: true, force: true });
-    const args = ['format', '-t', CLUSTER_ID, '-c', this.#file(id)];
-    const own = ['-r', '4.4', ...(disk === 'later' ? ['--no-initial-controllers'] : [])];
     if (!this.layout.controllers.includes(id)) this.label(id, CLUSTER_ID);
-    else if (this.#engine === 'kafka')
-      await run(this.#java, [...this.#javaOptions, 'kafka.tools.StorageTool', ...args]);
-    else await run(this.#programs.quorate, ['storage', ...args, ...own], { env: this.#environment });
+    else if (this.#engine === 'quorate') await this.#formatByQuorate(id, disk);
+    else await run(this.#java, [...this.#javaOptions, 'kafka.tools.StorageTool', ...this.#formatArguments(id)]);
+  }
+
+  /** What the manual says for a lost controller of Quorate: the broker keeps its files. false: the node has none. */
+  async tryFormatController(id: number): Promise<boolean> {
+    if (this.#engine !== 'quorate' || !this.layout.controllers.includes(id)) return false;
+    rmSync(join(this.disk(id), this.layout.brokers.includes(id) ? '__cluster_metadata-1' : ''), {
+      recursive: true,
+      force: true,
+    });
+    await this.#formatByQuorate(id, 'later');
+    return true;
   }
 
   /** Writes the one file that a broker's disk needs. */
-  label(id: number, clusterId: string): void {
+  label(id: number, clusterId: string, dir: string = this.disk(id)): void {
     const lines = ['version=1', `cluster.id=${clusterId}`, `node.id=${id}`, `directory.id=${randomUuid(systemRandom)}`];
-    mkdirSync(this.disk(id), { recursive: true });
-    writeFileSync(join(this.disk(id), 'meta.properties'), `${lines.join('\n')}\n`);
+    mkdirSync(dir, { recursive: true });
+    writeFileSync(join(dir, 'meta.properties'), `${lines.join('\n')}\n`);
   }
 
   /** Deletes all but meta.properties, so that the disk keeps its identity. */
@@ -180,11 +190,11 @@ export class Nodes {
     return this.whilePaused([id], () => copyFolder(this.disk(id), to));
   }
 
-  /** Gives node `to` a copy of another node's disk, in which the operator corrects the node's id. */
+  /** Gives node `to` a copy of another node's disk, in which the operator replaces the ids of node and directories. */
   async clone(from: number, to: number): Promise<void> {
     await this.copyDisk(from, this.disk(to));
-    const file = join(this.disk(to), 'meta.properties');
-    writeFileSync(file, readFileSync(file, 'utf8').replace(/^node\.id=.*$/m, `node.id=${to}`));
+    const dirs = ['', ...readdirSync(this.disk(to))].map((name) => join(this.disk(to), name));
+    for (const dir of dirs) if (existsSync(join(dir, 'meta.properties'))) this.label(to, CLUSTER_ID, dir);
   }
 
   /** Leaves an empty mount point during the action, as `umount -l` does. Open files stay on the volume. */
@@ -200,6 +210,16 @@ export class Nodes {
 
   async killAll(): Promise<void> {
     await Promise.all(this.#processes.nodes.map((id) => this.kill(id)));
+  }
+
+  async #formatByQuorate(id: number, disk: 'first' | 'later'): Promise<void> {
+    const flags = disk === 'later' ? ['--no-initial-controllers', '--ignore-formatted'] : [];
+    const args = ['storage', ...this.#formatArguments(id), '--release-version', KAFKA_RELEASE, ...flags];
+    await run(this.#programs.quorate, args, { env: this.#environment });
+  }
+
+  #formatArguments(id: number): readonly string[] {
+    return ['format', '-t', CLUSTER_ID, '-c', this.#file(id)];
   }
 
   /** Every start of Java goes through this script, also those with which Quorate checks a node's file. */

@@ -197,6 +197,10 @@ class Run {
     else if (disk === 'stale') await copyFolder(this.#backupOf(id), this.#nodes.disk(id));
     else await this.#nodes.clone(peers[(peers.indexOf(id) + 1) % peers.length] ?? id, id);
     this.#start([id]);
+    await this.#cluster.settle();
+    if (this.#cluster.running.includes(id) || !(await this.#nodes.tryFormatController(id))) return;
+    this.#note(`controller ${id} is formatted again`);
+    this.#start([id]);
   }
 
   /** The metadata changes while the volume is away. The node is started again when it is back. */
