@@ -70,7 +70,7 @@ class Drawing {
     this.#apply(event);
     // Some topics are busy, and others hardly ever get a message.
     const written = this.topics.filter((_, index) => this.#random.nextInt(2 + (index % 4) ** 2) === 0);
-    const purges = this.#oneOf([this.#someTopics(3, false), []]);
+    const purges = this.#oneOf([this.#someTopics(2, false), []]);
     return { day, event, writes: written.map(({ name }) => name), purges };
   }
 
@@ -86,7 +86,11 @@ class Drawing {
     if (running.length === 0 && kind !== 'start') return null;
     switch (kind) {
       case 'kill':
-        return { kind, nodes: this.#someNodes(running), withTail: this.#oneOf([true, true, false]) };
+        return {
+          kind,
+          nodes: this.#someNodes(running),
+          tails: this.#oneOf([this.#someTopics(2), this.#someTopics(2), []]),
+        };
       case 'stop':
         return { kind, nodes: this.#someNodes(running) };
       case 'start':

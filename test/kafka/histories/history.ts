@@ -24,8 +24,8 @@ export const DISKS = ['new', 'emptied', 'stale', 'cloned'] as const;
 export type Disk = (typeof DISKS)[number];
 
 export type Event =
-  /** `withTail`: the brokers among the nodes first take messages with acks=1 that no other broker copies. */
-  | { readonly kind: 'kill'; readonly nodes: readonly number[]; readonly withTail: boolean }
+  /** `tails`: topics in which the brokers among the nodes first take messages with acks=1 that nobody copies. */
+  | { readonly kind: 'kill'; readonly nodes: readonly number[]; readonly tails: readonly string[] }
   | { readonly kind: 'stop' | 'start'; readonly nodes: readonly number[] }
   /** A long pause outlasts the brokers' sessions. */
   | { readonly kind: 'pause'; readonly nodes: readonly number[]; readonly isLong: boolean }

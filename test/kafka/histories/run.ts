@@ -98,7 +98,7 @@ class Run {
   async #happen({ event, writes }: Step): Promise<void> {
     switch (event.kind) {
       case 'kill':
-        return this.#kill(event.nodes, event.withTail);
+        return this.#kill(event.nodes, event.tails);
       case 'stop':
         return this.#cluster.stop(event.nodes);
       case 'start':
@@ -159,11 +159,12 @@ class Run {
     }
   }
 
-  async #kill(ids: readonly number[], withTail: boolean): Promise<void> {
-    const { serving } = this.#cluster;
-    const hasTail = withTail && serving.some((id) => ids.includes(id));
+  async #kill(ids: readonly number[], tails: readonly string[]): Promise<void> {
+    const { partitions, serving } = this.#cluster;
+    const led = tails.filter((topic) => ids.some((id) => id === partitions.get(topic)?.leader));
+    const hasTail = led.length > 0;
     await this.#nodes.whilePaused(hasTail ? serving.filter((id) => !ids.includes(id)) : [], async () => {
-      if (hasTail) await this.#traffic.writeTails(ids);
+      if (hasTail) await this.#traffic.writeTails(led);
       await this.#cluster.kill(ids);
     });
   }

@@ -48,11 +48,10 @@ export class Traffic {
   }
 
   /**
-   * Gives these brokers messages with acks=1, while all others are paused. A fetch that was already waiting still gets
+   * Writes messages with acks=1, while the followers are paused. A fetch that was already waiting still gets
    * the first batch, but none gets the second.
    */
-  async writeTails(brokers: readonly number[]): Promise<void> {
-    const topics = this.names.filter((name) => brokers.includes(this.#cluster.partitions.get(name)?.leader ?? -1));
+  async writeTails(topics: readonly string[]): Promise<void> {
     const tail = Array.from({ length: TAIL_MESSAGES }, (_, index) => this.#message(`tail${index}`, KEYS));
     await this.#send(topics, tail.slice(0, 1), 0, 1);
     await this.#send(topics, tail.slice(1), 0, 1);
