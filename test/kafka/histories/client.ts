@@ -29,6 +29,8 @@ import type { Message } from './ledger.ts';
 const TIMEOUT_MS = 6_000;
 const METADATA_TOPIC = '__cluster_metadata';
 const EARLIEST = -2n;
+/** With this replica id, ListOffsets is also served by a follower. */
+const ANY_REPLICA = -2;
 const TOPIC_RESOURCE = 2;
 const HOUR_MS = 3_600_000;
 
@@ -129,18 +131,28 @@ export class Client {
     );
   }
 
+  /** Where a broker's own logs of these topics start, also if it is a follower. */
+  async logStarts(port: number, topics: readonly string[]): Promise<ReadonlyMap<string, bigint>> {
+    const partitions = [{ partitionIndex: 0, currentLeaderEpoch: -1, timestamp: EARLIEST }];
+    const requests = topics.map((name) => ({ name, partitions }));
+    const response = await this.#send(port, (to) => listOffsetsV7.api.async(to, ANY_REPLICA, 0, requests));
+    return new Map(
+      (response?.topics ?? []).flatMap(({ name, partitions: [own] }) =>
+        own?.errorCode === 0 ? [[name, own.offset]] : [],
+      ),
+    );
+  }
+
   /** All committed messages of a topic, from its leader. */
   async read(port: number, topic: string): Promise<readonly StoredMessage[] | null> {
-    const wanted = [{ name: topic, partitions: [{ partitionIndex: 0, currentLeaderEpoch: -1, timestamp: EARLIEST }] }];
-    const start = (await this.#send(port, (to) => listOffsetsV7.api.async(to, -1, 0, wanted)))?.topics[0]
-      ?.partitions[0];
-    if (start?.errorCode !== 0) return null;
+    const start = (await this.logStarts(port, [topic])).get(topic);
+    if (start === undefined) return null;
     const messages: StoredMessage[] = [];
-    for (let next = start.offset; ; ) {
+    for (let next = start; ; ) {
       const fetched = await this.#fetch(port, topic, -1, next, -1);
       if (fetched?.errorCode !== 0) return null;
       const last = fetched.records?.at(-1);
-      if (last === undefined) return messages.filter(({ offset }) => offset >= start.offset);
+      if (last === undefined) return messages.filter(({ offset }) => offset >= start);
       for (const { firstOffset, records } of fetched.records ?? [])
         for (const { key, headers, offsetDelta } of records)
           messages.push({ id: String(headers[0]?.[1]), key: String(key), offset: Number(firstOffset) + offsetDelta });

@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { pause } from '../../e2e/until.ts';
 import { Client, type Partition, type View } from './client.ts';
 import { canServe } from './history.ts';
+import type { Message } from './ledger.ts';
 import type { Nodes } from './nodes.ts';
 
 const POLL_MS = 100;
@@ -11,9 +12,17 @@ export const REST_TIMEOUT_MS = 60_000;
 /** A cluster that has not come to rest once will hardly do so at the next step. */
 const SHORT_TIMEOUT_MS = 10_000;
 
+/** No ledger knows this message. */
+const FILLER: Message = { id: 'filler', key: 'filler', isTombstone: false };
+
 export class Cluster {
   readonly nodes: Nodes;
   readonly client: Client = new Client();
+  /**
+   * Topics in which a follower is in sync, but has missed that the start of the log has moved. That happens to Kafka's
+   * brokers by chance when a follower returns and has nothing to fetch. Deleted messages are back once it leads.
+   */
+  readonly staleStarts = new Set<string>();
   readonly #note: (text: string) => void;
   /** The nodes that should run. */
   readonly #wanted = new Set<number>();
@@ -116,6 +125,8 @@ export class Cluster {
     if (views.includes(null)) return `broker ${brokers[views.indexOf(null)]} does not respond`;
     if (!isDeepStrictEqual(view.brokers, brokers)) return `brokers ${brokers} run, but ${view.brokers} are listed`;
     if (views.some((other) => !isDeepStrictEqual(other, view))) return 'the brokers have different metadata';
+    const logProblem = await this.#logProblem(view);
+    if (logProblem !== null) return logProblem;
     const port = this.nodes.brokerPort(brokers[0] ?? 0);
     const partitions = [...view.partitions];
     const lagging = partitions.filter(([, partition]) => isCatchingUp(partition, brokers));
@@ -130,6 +141,25 @@ export class Cluster {
       return isHandled ? `${names} lack their preferred leaders` : 'no controller is active';
     }
     return isDone(view) ? this.#quorumProblem(port) : 'the brokers do not show the last change';
+  }
+
+  /** Also sends a message to each topic with a stale start, because the follower learns the start with it. */
+  async #logProblem({ brokers, partitions }: View): Promise<string | null> {
+    const names = [...partitions.keys()];
+    const starts = await Promise.all(brokers.map((id) => this.client.logStarts(this.nodes.brokerPort(id), names)));
+    let problem: string | null = null;
+    for (const [topic, { leader, replicas, isr }] of partitions) {
+      if (!brokers.includes(leader)) continue;
+      const startAt = (id: number): bigint | undefined => starts[brokers.indexOf(id)]?.get(topic);
+      const start = startAt(leader) ?? 0n;
+      if (isr.some((id) => startAt(id) === undefined)) problem = `a replica of ${topic} has not opened its log`;
+      else if (isr.some((id) => (startAt(id) ?? start) < start)) {
+        problem = `a follower of ${topic} has missed a deletion`;
+        this.staleStarts.add(topic);
+        await this.client.produce(this.nodes.brokerPort(leader), [{ topic, timestampMs: 1, messages: [FILLER] }], 1);
+      } else if (replicas.every((id) => startAt(id) === start)) this.staleStarts.delete(topic);
+    }
+    return problem;
   }
 
   async #quorumProblem(port: number): Promise<string | null> {

@@ -29,7 +29,7 @@ export class Ledger {
   }
 
   noteSent(messages: readonly Message[], isAcknowledged: boolean): void {
-    this.#sent.push(...messages);
+    this.#sent.push(...messages.filter(({ id }) => !this.#sent.some((earlier) => earlier.id === id)));
     if (isAcknowledged) for (const { id } of messages) this.#acknowledged.add(id);
   }
 

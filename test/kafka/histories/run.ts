@@ -59,7 +59,13 @@ class Run {
       }
       const end = await this.#end();
       const seconds = Math.round((performance.now() - beginMs) / 1000);
-      return { ...end, raced: [...this.#raced], notes: this.#notes, seconds };
+      return {
+        ...end,
+        raced: [...this.#raced],
+        staleStarts: [...this.#cluster.staleStarts],
+        notes: this.#notes,
+        seconds,
+      };
     } finally {
       this.#cluster.client.close();
       await this.#nodes.killAll();
@@ -74,7 +80,8 @@ class Run {
     const port = this.#cluster.adminPort;
     assert(port !== null, `the new cluster does not start: see ${this.#logFile}`);
     assert.equal((await this.#traffic.create(port, names)).length, names.length, 'the new cluster creates all topics');
-    await this.#traffic.write(names);
+    const isWritten = async (): Promise<boolean> => (await this.#traffic.write(names)).length === names.length;
+    assert(await eventually(isWritten, REST_TIMEOUT_MS), 'the new cluster takes writes');
     await this.#backUp();
   }
 

@@ -11,7 +11,7 @@ import { runHistory } from './run.ts';
 import { compare, type Outcome, type Verdict } from './verdict.ts';
 
 /** Raise it when a change to the runs makes the kept outcomes useless. */
-const METHOD = 2;
+const METHOD = 3;
 
 export interface TrialOptions {
   readonly dir: string;

@@ -8,7 +8,7 @@ function message(id: string, key = 'key'): Message {
 
 function outcome(topic: Partial<TopicOutcome> = {}, rest: Partial<Outcome> = {}): Outcome {
   const orders = { acknowledged: ['1a', '2a'], missing: [], back: [], takesWrites: true, ...topic };
-  return { topics: { orders }, takesNewTopic: true, raced: [], notes: [], seconds: 1, ...rest };
+  return { topics: { orders }, takesNewTopic: true, raced: [], staleStarts: [], notes: [], seconds: 1, ...rest };
 }
 
 describe('the ledger', () => {
@@ -76,8 +76,13 @@ describe('the verdict', () => {
     const quorate = outcome({ missing: ['1a'], takesWrites: false }, { raced: ['orders'] });
     expect(verdictLines(compare(quorate, [outcome()]))).toEqual([
       'WORSE on quorate: orders takes no write',
-      'only on quorate: after a race, orders lacks messages with acks=all: 1a',
+      'only on quorate: after a race between brokers, orders lacks messages with acks=all: 1a',
     ]);
+  });
+
+  test('excuses deleted messages after a follower has missed the deletion, but no lost ones', () => {
+    const quorate = outcome({ missing: ['2a'], back: ['1a'] }, { staleStarts: ['orders'] });
+    expect(compare(quorate, [outcome()]).worse).toEqual([{ kind: 'missing', topic: 'orders', ids: ['2a'] }]);
   });
 
   test('prints the differences that are no harm, in both directions', () => {

@@ -7,6 +7,8 @@ export interface Outcome {
   readonly takesNewTopic: boolean;
   /** Topics with unclean elections whose replicas have returned together. The first one wins, on either engine. */
   readonly raced: readonly string[];
+  /** Topics in which a broker has missed a deletion although it was in sync. No controller can know that. */
+  readonly staleStarts: readonly string[];
   /** What an operator would have noticed on the way, such as a node that has ended by itself. */
   readonly notes: readonly string[];
   readonly seconds: number;
@@ -45,8 +47,9 @@ export function hasHarm(outcome: Outcome): boolean {
   return harmOnlyIn(outcome, []).some((harm) => !isByChance(harm, outcome));
 }
 
-function isByChance({ kind, topic }: Harm, { raced }: Outcome): boolean {
-  return (kind === 'missing' || kind === 'back') && raced.some((name) => name === topic);
+function isByChance({ kind, topic }: Harm, { raced, staleStarts }: Outcome): boolean {
+  if (kind === 'back') return [...raced, ...staleStarts].some((name) => name === topic);
+  return kind === 'missing' && raced.some((name) => name === topic);
 }
 
 export function harmOnlyIn(outcome: Outcome, others: readonly Outcome[]): readonly Harm[] {
@@ -76,7 +79,9 @@ function remarksOn(engine: Engine, outcome: Outcome, other: Outcome, harms: read
     return own.length === 0 ? [] : [`${topic} (${own.join(' ')})`];
   });
   return [
-    ...harms.filter((harm) => isByChance(harm, outcome)).map((harm) => `after a race, ${harmText(harm)}`),
+    ...harms
+      .filter((harm) => isByChance(harm, outcome))
+      .map((harm) => `after a race between brokers, ${harmText(harm)}`),
     ...outcome.notes.filter((note) => !other.notes.includes(note)),
     ...(writes.length === 0 ? [] : [`acknowledged writes to ${writes.join(', ')}`]),
   ].map((remark) => `only on ${engine}: ${remark}`);
