@@ -49,6 +49,17 @@ export const TWIN_RUN = [
   ].join(' '),
 ];
 
+/**
+ * In seed 8, a broker of another cluster visits separate controllers. In seed 271, two combined nodes are killed one
+ * after the other, and logs are emptied in between. Neither history destroys a disk or forces an election, so Quorate
+ * must do no harm at all, and Kafka need not run. The step needs the compiled tests.
+ * @type {import('./run-steps.mjs').Step}
+ */
+export const HISTORIES = [
+  'Kafka: histories',
+  `rm -rf dist-test/short-histories && ${program('kafka/histories/main')} --seeds 8,271 --steps 4 --lazy --dir dist-test/short-histories`,
+];
+
 /** @param {string} name @returns {import('./run-steps.mjs').Step} */
 function smokeStep(name, flags = '', variables = '') {
   return [`Kafka: ${name}`, `${variables}vitest run --project kafka test/kafka/real/${name}.test.ts ${flags}`];

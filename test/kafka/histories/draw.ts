@@ -1,4 +1,7 @@
-/** Draws a history from a seed. Odd seeds have combined nodes, and even seeds separate controllers. */
+/**
+ * Draws a history from a seed. Odd seeds have combined nodes, and even seeds separate controllers. A change here gives
+ * every seed another history, so choose those in tools/kafka-steps.mjs again.
+ */
 import { SeededRandom } from '../../../src/base/random.ts';
 import { pick } from '../../../src/schema/fields.ts';
 import {
