@@ -10,7 +10,7 @@ import { type Scenario, scenarioSchema } from '../scenario.ts';
 import { RAFT_CODEC, UNWATCHED } from '../world/connection.ts';
 import { Links } from '../world/links.ts';
 import { SimNetwork } from '../world/network.ts';
-import { hasOutsiders, OutsideReaders } from '../world/outside-readers.ts';
+import { hasOutsidersInSeparateWorld, OutsideReaders } from '../world/outside-readers.ts';
 import { RandomStreams } from '../world/random-streams.ts';
 import { Timeline } from '../world/timeline.ts';
 import { formatForKafka } from './kafka-process.ts';
@@ -52,7 +52,7 @@ export class MigrationWorld {
     this.plan = plan;
     this.#tracing = tracing;
     this.streams = new RandomStreams(seed);
-    this.outsiders = new OutsideReaders(this, hasOutsiders(seed), (found) => {
+    this.outsiders = new OutsideReaders(this, hasOutsidersInSeparateWorld(seed), (found) => {
       this.violation ??= found;
     });
     const timers = { fetchTimeoutMs: 2_000, electionTimeoutMs: 500, noOpIntervalMs: 0, brokerSessionTimeoutMs: 1e6 };

@@ -29,9 +29,20 @@ const IGNORING_SINK: FollowSink = {
   failed: () => {},
 };
 
-/** Outsiders come in every fourth seed. In the others, a run has the same events as without them. */
+/**
+ * In the profiles with scenarios, outsiders come in every fourth seed.
+ * In the others, a run has the same events as without them.
+ */
 export function hasOutsiders(seed: number): boolean {
   return seed % 4 === 0;
+}
+
+/**
+ * In the separate worlds, they come in every twelfth seed. It must not be a multiple of three: in those, the brokers of
+ * `sickness` report no connections at all, so the closed one of an outsider would look like a broker's last.
+ */
+export function hasOutsidersInSeparateWorld(seed: number): boolean {
+  return seed % 12 === 8;
 }
 
 export interface ReadersWorld {

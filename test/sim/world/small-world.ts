@@ -13,7 +13,7 @@ import { formatDisks } from './format-disks.ts';
 import { Links } from './links.ts';
 import { SimNetwork } from './network.ts';
 import { type NodeHost, type NodeParts, SimNode } from './node.ts';
-import { hasOutsiders, OutsideReaders } from './outside-readers.ts';
+import { hasOutsidersInSeparateWorld, OutsideReaders } from './outside-readers.ts';
 import { RandomStreams } from './random-streams.ts';
 import { NO_CLIENTS, RpcLinks } from './rpc.ts';
 import { SimDisk } from './sim-disk.ts';
@@ -38,7 +38,7 @@ export abstract class SmallWorld implements NodeHost {
   protected constructor(scenario: Scenario) {
     this.scenario = scenario;
     this.streams = new RandomStreams(scenario.seed);
-    this.outsiders = new OutsideReaders(this, hasOutsiders(scenario.seed), (found) => {
+    this.outsiders = new OutsideReaders(this, hasOutsidersInSeparateWorld(scenario.seed), (found) => {
       this.violation ??= found;
     });
     this.clusterId = randomUuid(this.streams.stream('cluster'));
