@@ -38,11 +38,12 @@ export function hasOutsiders(seed: number): boolean {
 }
 
 /**
- * In the separate worlds, they come in every twelfth seed. It must not be a multiple of three: in those, the brokers of
- * `sickness` report no connections at all, so the closed one of an outsider would look like a broker's last.
+ * In the separate worlds, they come in every twelfth seed from 20 on, because tests choose among the first seeds by
+ * their events. It must not be a multiple of three: in those, the brokers of `sickness` report no connections at all,
+ * so the closed one of an outsider would look like a broker's last.
  */
 export function hasOutsidersInSeparateWorld(seed: number): boolean {
-  return seed % 12 === 8;
+  return seed >= 20 && seed % 12 === 8;
 }
 
 export interface ReadersWorld {
