@@ -33,7 +33,8 @@ test('the manual runs the load generator of the release that dev fetches', () =>
 test('each decision that differs from Kafka names twin cases and tests that exist', () => {
   const page = readFileSync('src/controller/KAFKA-BROKERS.md', 'utf8');
   const events = (text: string) => text.replaceAll('../../docs/', '').match(/^\| [^|]+/gm);
-  expect(events(page)).toEqual(events(readFileSync('docs/decisions.md', 'utf8')));
+  const [aboutBrokers = ''] = readFileSync('docs/decisions.md', 'utf8').split('## The controllers themselves');
+  expect(events(page)).toEqual(events(aboutBrokers));
   const cases = [...CASES, ...LARGE_CASES, ...RESTART_CASES].map(({ name }) => name);
   expect(page.match(/(?<=twin `)[^`]+/g)?.filter((name) => !cases.includes(name))).toEqual([]);
   expect(page.match(/[\w/.-]+\.(ts|txt)\b/g)?.filter((path) => !existsSync(`test/${path}`))).toEqual([]);
