@@ -19,6 +19,8 @@ export class Reassignments extends RecordOracle<PartitionContents> {
     'a reassignment is over exactly when the added replicas are in sync, or all if the factor falls; success means that it began';
   /** Names of topics by id, including deleted ones. */
   readonly #ids = new Map<string, string[]>();
+  /** The current record fills an empty ISR, but elects no leader. */
+  #namesLastMember = false;
 
   override before({ record }: PlacedRecord, state: MetadataState): void {
     if (record.kind !== 'PartitionChange') return;
@@ -26,6 +28,7 @@ export class Reassignments extends RecordOracle<PartitionContents> {
     if (topic === undefined) return;
     const row = topic.rowOf(record.partition);
     const { partitions } = state;
+    this.#namesLastMember = partitions.isrOf(row).length === 0 && record.isr !== null && record.leader === null;
     const name = `${topic.name}-${record.partition}`;
     const [replicas, adding] = [partitions.replicasOf(row), partitions.addingOf(row)];
     const after = record.replicas ?? replicas;
@@ -52,6 +55,8 @@ export class Reassignments extends RecordOracle<PartitionContents> {
     // An unclean election brings a replica into the ISR. If that completes a reassignment, it ends with the leader's
     // next change, its recovery, as in KRaft.
     if (state.partitions.isRecovering(row)) return;
+    // When the ELR is turned off, an empty ISR gets a replica that is down. The reassignment ends with its election.
+    if (this.#namesLastMember) return;
     const removing = state.partitions.removingOf(row);
     if (removing.length + state.partitions.addingOf(row).length === 0) return;
     this.countCheck('M13: a reassignment is under way');
