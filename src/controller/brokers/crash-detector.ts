@@ -139,7 +139,9 @@ export class CrashDetector {
   note(evidence: BrokerEvidence, brokers: Brokers, logEndOffset: number, nowMs: number): void {
     if (!this.#options.fastFencing) return;
     const { brokerId } = evidence;
-    if (!this.#observed.has(brokerId)) this.#forgetUnregistered(brokers);
+    // A standby may not have applied a registration yet. There, an id that any client can name must erase nothing.
+    const mayForget = this.#brokers !== null || brokers.get(brokerId) !== undefined;
+    if (mayForget && !this.#observed.has(brokerId)) this.#forgetUnregistered(brokers);
     const observed = this.#observe(brokerId);
     switch (evidence.kind) {
       case 'connected':

@@ -1,5 +1,6 @@
 /** What is no evidence of a crash. Each test checks that the log stays empty, so a short fencing is noticed too. */
 import { expect, test } from 'vitest';
+import { must } from '../../../src/base/assert.ts';
 import { heartbeat, named } from '../requests.ts';
 import { BROKER_IDS, WatchedBrokers } from './watched-brokers.ts';
 
@@ -37,6 +38,18 @@ test('fences no broker that is looking for a new active controller because anoth
   brokers.note({ kind: 'connected', brokerId: 1 });
   brokers.note({ kind: 'disconnected', brokerId: 1 });
   expectNoFencing(brokers, LONG_MS);
+});
+
+test('remembers the open listener of a broker whose registration is not applied yet, whoever else connects', () => {
+  const brokers = new WatchedBrokers([]);
+  const { crashes, nowMs, state } = brokers.world;
+  const broker = must(state.brokers.get(1), 'broker 1 is registered');
+  const notApplied = { get: () => undefined, all: () => [], active: () => [] };
+  brokers.world.controller.deactivate();
+  brokers.disconnect(1);
+  crashes.note({ ...broker, kind: 'listenerAccepted', address: 'broker1:9092' }, notApplied, 0, nowMs);
+  crashes.note({ kind: 'connected', brokerId: 4711 }, notApplied, 0, nowMs);
+  expect(crashes.watchesListenerOf(broker)).toBe(true);
 });
 
 test('gives a broker a moment longer than the others to find a new active controller', () => {
