@@ -7,6 +7,7 @@ export type { Epoch, NodeId, Offset, OffsetAndEpoch } from './base/ids.ts';
 export type { BoundUse } from './base/limiter.ts';
 export type { LogDetail, LogLevel } from './base/log.ts';
 export type { ClientLogin, JavaLogin, NamedPassword, SaslMechanism, SaslUser } from './base/sasl.ts';
+export type { JavaTls } from './base/tls/java-tls.ts';
 export type { Uuid } from './base/uuid.ts';
 export type { ChangeOptions, ExecuteOptions, ReadOptions } from './client/call-options.ts';
 export type { ClientTls, SecurityOptions } from './client/client-tls.ts';
@@ -199,6 +200,7 @@ export type {
   EntityQuotas,
   ExpireDelegationTokenCommand,
   ExpireDelegationTokenReply,
+  ExpiringAuthority,
   ExplainCommand,
   ExplainedBrokerState,
   ExplainedPartitionState,

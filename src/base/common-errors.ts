@@ -10,3 +10,6 @@ export function usageError(message: string): QuorateError {
 export function stateError(message: string, options?: ErrorOptions): QuorateError {
   return new QuorateError('STORAGE_STATE', message, options);
 }
+
+/** Begins the refusal of a client that has not authenticated. Nodes of other releases look for these words. */
+export const REJECTED_CLIENT = 'this client is rejected: ';

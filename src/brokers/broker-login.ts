@@ -1,7 +1,7 @@
 /** Which brokers a query goes to, and how it connects to them. Types only. */
-import type { SecureContextOptions } from 'node:tls';
 import type { ClientLogin } from '../base/sasl.ts';
 import type { Address } from '../config/address.ts';
+import type { TlsContext } from '../net/tls/tls-context.ts';
 
 export interface BrokerAddress extends Address {
   readonly id: number;
@@ -13,7 +13,7 @@ export interface BrokerLogin {
   /** The brokers to ask; at least one. */
   readonly brokers: readonly BrokerAddress[];
   /** null: in plain text. */
-  readonly tls: { readonly context: SecureContextOptions; readonly checksHostName: boolean } | null;
+  readonly tls: { readonly context: TlsContext; readonly checksHostName: boolean } | null;
   /** Tried in this order until the brokers accept one; empty: connect without a login. */
   readonly users: readonly ClientLogin[];
   /** Set for a query that goes to every broker that registers (`broker-addresses.ts`). */

@@ -1,6 +1,7 @@
 /** How a client secures its connections and logs in: with certificate files, and with a user and password. */
 import type { QuorateError } from '../base/error.ts';
 import type { ClientLogin } from '../base/sasl.ts';
+import type { JavaTls } from '../base/tls/java-tls.ts';
 import { ChannelTls } from '../net/channel/channel-tls.ts';
 import { TlsSource } from '../net/tls/tls-source.ts';
 
@@ -16,6 +17,8 @@ export interface ClientTls {
   readonly keyPassword?: string | null;
   /** Whether the certificate of a controller must name the host that was connected to. Default: true. */
   readonly checkHostName?: boolean;
+  /** The command line sets this for a Kafka file, whose certificates follow Java's rules. Default: Node's rules. */
+  readonly java?: JavaTls | undefined;
 }
 
 /** What a client needs for a secured cluster. */
@@ -48,6 +51,6 @@ export class ClientSecurity {
 
 function sourceOf(tls: ClientTls, onRefused: (error: QuorateError) => void): TlsSource {
   const { caFile = null, certificateFile = null, keyFile = null, keyPassword = null, checkHostName = true } = tls;
-  const files = { caFile, certificateFile, keyFile, keyPassword, checkHostName };
+  const files = { caFile, certificateFile, keyFile, keyPassword, checkHostName, java: tls.java };
   return new TlsSource(files, { reloaded: () => {}, refused: onRefused });
 }

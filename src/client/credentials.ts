@@ -48,7 +48,8 @@ export function clientTls(options: CredentialOptions, config: Sections | null): 
           keyPassword: configured?.keyPassword ?? null,
         }
       : { certificateFile: tlsCert ?? null, keyFile: tlsKey ?? null };
-  return { caFile: tlsCa ?? configured?.caFile ?? null, ...own, checkHostName: configured?.checkHostName ?? true };
+  const { caFile = null, checkHostName = true, java } = configured ?? {};
+  return { caFile: tlsCa ?? caFile, ...own, checkHostName, ...(java && { java }) };
 }
 
 function configuredTls({ security }: Sections): ClientTls | null {
@@ -59,5 +60,6 @@ function configuredTls({ security }: Sections): ClientTls | null {
     ...files,
     caFile: client.caFile ?? listeners.QUORATE.caFile,
     checkHostName: listeners.QUORATE.checkHostName,
+    ...(listeners.QUORATE.java && { java: listeners.QUORATE.java }),
   };
 }

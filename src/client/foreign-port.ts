@@ -9,6 +9,7 @@ import { type Failure, failure } from '../base/error.ts';
 import { LOGIN_REFUSED } from '../net/channel/channel-tls.ts';
 import { nameLookups } from '../net/channel/name-lookups.ts';
 import { wordsOf } from '../net/channel/status.ts';
+import { UNTRUSTED_SERVER } from '../net/tls/tls-client.ts';
 
 /** Timeout for a port that accepts connections and sends nothing. Milliseconds. */
 const HANDSHAKE_MS = 1_000;
@@ -38,11 +39,11 @@ function foundInstead(hasTls: boolean, error: ServiceError): string | null {
   if (!hasTls) return null;
   if (/wrong version number|packet length too long|http request/.test(details))
     return 'this port has no TLS: leave out --tls-ca (in the library, the option tls)';
-  if (/certificate has expired/.test(details))
-    return 'the certificate of this controller has expired: renew it (docs/security.md, "Renew certificates")';
-  if (/self-signed certificate|unable to (get|verify)/.test(details))
-    return `its certificate is not signed by an authority in --tls-ca or, in the library, tls.caFile (${wordsOf(error)})`;
-  return null;
+  const [, problem] = wordsOf(error).split(UNTRUSTED_SERVER);
+  if (problem === undefined) return null;
+  if (problem.includes('has expired')) return `${problem}: renew it (docs/security.md, "Renew certificates")`;
+  const where = 'the trusted ones are in --tls-ca, in ssl.truststore.location or, in the library, in tls.caFile';
+  return problem.includes('trusted authority') ? `${problem}; ${where}` : problem;
 }
 
 /**

@@ -4,6 +4,7 @@ import type { NodeId } from '../base/ids.ts';
 import type { LogLevel } from '../base/log.ts';
 import type { Role } from '../base/roles.ts';
 import type { NamedPassword, SaslMechanism, SaslUser } from '../base/sasl.ts';
+import type { JavaTls } from '../base/tls/java-tls.ts';
 import type { Endpoint } from '../raft/membership/voters.ts';
 import type { Address } from './address.ts';
 import type { Values } from './settings.ts';
@@ -122,6 +123,8 @@ export interface CertificateFiles {
   /** Secret: never logged or printed. */
   readonly keyPassword: string | null;
   readonly caFile: string | null;
+  /** Only for a Kafka file. */
+  readonly java?: JavaTls | undefined;
 }
 
 /** The protection of a listener, and the certificate that its node presents to other listeners. */

@@ -10,6 +10,7 @@ import type { Role } from '../base/roles.ts';
 import { SASL_MECHANISMS } from '../base/sasl.ts';
 import { namePatternOf } from '../base/settings/name-pattern.ts';
 import { didYouMean } from '../base/text/closest-name.ts';
+import type { JavaTls } from '../base/tls/java-tls.ts';
 import { ADDRESS_ALLOWED, parseAddress } from './address.ts';
 import {
   AUTHORIZERS,
@@ -152,11 +153,15 @@ function kafkaLogins() {
   return section({ ...passwordLogins, mechanisms, needsCertificate, maxReauthMs, java: section(java).optional() });
 }
 
+/** Only the reader of a Kafka file sets it. */
+const javaTls = { java: z.custom<JavaTls>().optional() };
+
 function listenerSection(kind: FileKind) {
   const sasl: z.ZodType<SaslConfig> = kind === 'yaml' ? section(passwordLogins) : kafkaLogins();
   return optionalSection({
     protocol: oneOf(LISTENER_PROTOCOLS).default('plaintext'),
     ...certificateFiles,
+    ...(kind === 'yaml' ? ({} as typeof javaTls) : javaTls),
     checkHostName: trueOrFalse(true),
     sasl: sasl.nullable().default(null),
   });

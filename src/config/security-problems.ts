@@ -80,7 +80,8 @@ function listenerProblems(listener: ListenerSecurity, path: ConfigPath): ConfigP
       problem([...path, key], 'only applies to tls and mtls; allowed: no value, or protocol: mtls'),
     );
   }
-  return PATH_KEYS.filter((key) => listener[key] === null && (key !== 'caFile' || protocol === 'mtls')).map((key) =>
+  const needsAuthorities = protocol === 'mtls' && !listener.java?.defaultTrustStore;
+  return PATH_KEYS.filter((key) => listener[key] === null && (key !== 'caFile' || needsAuthorities)).map((key) =>
     problem([...path, key], `is not given, and ${protocol} needs it; allowed: ${PEM_FILE}`),
   );
 }

@@ -13,6 +13,7 @@ import { OutgoingConnection } from '../net/kafka/outgoing-connection.ts';
 import { BLOCKED_FEATURE, type PeerProgram } from '../net/kafka/peer-program.ts';
 import type { ApiName, KnownApiName, RequestFields, ResponseBody } from '../net/kafka/wire/apis.ts';
 import { prepareLogin } from '../net/sasl/prepare-login.ts';
+import { UntrustedServerError } from '../net/tls/tls-client.ts';
 
 /** Why there is no response. */
 export interface LinkFailure {
@@ -159,15 +160,20 @@ function dropIdle(pool: Pool): void {
   for (const { connection } of pool.idle.splice(0)) connection.close();
 }
 
+/** Follows the address in the message of a failed handshake. */
+export const TLS_FAILED = 'TLS failed: ';
+
 /** Names the cause of what an {@link OutgoingConnection} to `address` has thrown. */
 export function failureOf(address: string, thrown: unknown): LinkFailure {
+  if (thrown instanceof UntrustedServerError)
+    return { failure: 'rejected', message: `${address}: ${TLS_FAILED}${thrown.message}` };
   if (thrown instanceof QuorateError) {
     const why = thrown.code === 'CLUSTER_AUTHORIZATION_FAILED' ? `the login failed: ${thrown.message}` : thrown.message;
     return { failure: thrown.code === 'UNREACHABLE' ? 'silent' : 'rejected', message: `${address}: ${why}` };
   }
   const code = systemCodeOf(thrown) ?? '';
   if (code === 'ECONNREFUSED') return { failure: 'closed', message: `${address}: nothing accepts connections there` };
-  return /^EPROTO$|TLS|SSL|CERT|SIGNATURE/.test(code)
-    ? { failure: 'rejected', message: `${address}: TLS failed: ${messageOf(thrown).trim()}` }
+  return /^EPROTO$|TLS|SSL/.test(code)
+    ? { failure: 'rejected', message: `${address}: ${TLS_FAILED}${messageOf(thrown).trim()}` }
     : { failure: 'silent', message: `${address}: ${messageOf(thrown) || code}` };
 }

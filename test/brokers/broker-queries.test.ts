@@ -248,7 +248,7 @@ describe('a connection', () => {
     const askWith = (ca: string, checksHostName: boolean): Promise<unknown> =>
       queries.ask({ brokers, tls: { context: { ca }, checksHostName }, users: [] }, 'configs', RETENTION);
     expect(await askWith(authority.own.certificate, false)).toHaveLength(1);
-    await expect(askWith(authority.own.certificate, true)).rejects.toThrow(/does not match/);
+    await expect(askWith(authority.own.certificate, true)).rejects.toThrow(/does not name localhost/);
     await expect(askWith(other.own.certificate, false)).rejects.toThrow(/certificate/);
   });
 

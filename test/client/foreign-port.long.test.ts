@@ -118,7 +118,7 @@ describe('a client that connects to the wrong kind of port', () => {
   test('says at once that another CA has signed the certificate, and what to check', async () => {
     const port = await grpcServer(await withTls());
     const caFile = certificates.write('other.crt', (await newAuthority('Another authority')).own.certificate);
-    expect(await whyNot(port, { caFile })).toEqual(reports('not signed by an authority in --tls-ca'));
+    expect(await whyNot(port, { caFile })).toEqual(reports('the trusted ones are in --tls-ca'));
   });
 
   test("says at once that the controller's certificate has expired, and what to do", async () => {
@@ -126,7 +126,7 @@ describe('a client that connects to the wrong kind of port', () => {
     const pair = [{ cert_chain: Buffer.from(certificate), private_key: Buffer.from(key) }];
     const port = await grpcServer(ServerCredentials.createSsl(null, pair));
     const caFile = certificates.path('ca.crt');
-    expect(await whyNot(port, { caFile })).toEqual(reports('the certificate of this controller has expired: renew it'));
+    expect(await whyNot(port, { caFile })).toEqual(reports('its certificate (CN=late) has expired on'));
   });
 
   test('says at once that the port does not use TLS', async () => {

@@ -1,10 +1,9 @@
 /** Runs in the console's thread. Each query has its own connections, with the login of the user who asks. */
 
-import type { ConnectionOptions } from 'node:tls';
 import { MessageChannel, parentPort } from 'node:worker_threads';
 import type { SASLOptions } from '@platformatic/kafka';
 import { QuorateError } from '../../base/error.ts';
-import { checkHost } from '../../net/tls/host-check.ts';
+import { libraryOptions } from '../../net/tls/library-options.ts';
 import { BrokerRejection, loginRejected, notAvailable } from '../broker-errors.ts';
 import { BrokerReader } from './broker-reader.ts';
 import { improveDecompression } from './decompression.ts';
@@ -27,10 +26,6 @@ async function execute({ id, login, query, args }: WorkerRequest): Promise<Worke
   } finally {
     for (const user of login.users) if ('port' in user) user.port.close();
   }
-}
-
-function tlsOptions({ context, checksHostName }: NonNullable<WorkerLogin['tls']>): ConnectionOptions {
-  return { ...context, checkServerIdentity: checksHostName ? checkHost : () => undefined };
 }
 
 function saslOptions(user: WorkerLogin['users'][number]): SASLOptions {
@@ -65,7 +60,9 @@ async function withConnections<T>(
   const attempts = login.users.length === 0 ? [null] : login.users;
   for (const [index, user] of attempts.entries()) {
     const connections = new LibraryConnections(login.brokers, {
-      ...(login.tls !== null && { tls: tlsOptions(login.tls) }),
+      ...(login.tls !== null && {
+        tls: libraryOptions({ context: login.tls.context, checkHostName: login.tls.checksHostName }),
+      }),
       ...(user !== null && { sasl: saslOptions(user) }),
     });
     try {

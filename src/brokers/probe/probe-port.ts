@@ -4,12 +4,13 @@
  */
 
 import { once } from 'node:events';
-import { isIP, type Socket } from 'node:net';
-import { connect as connectTls, type SecureContext, type TLSSocket } from 'node:tls';
+import type { Socket } from 'node:net';
+import type { SecureContext, TLSSocket } from 'node:tls';
 import { messageOf, QuorateError, systemCodeOf } from '../../base/error.ts';
 import type { Address } from '../../config/address.ts';
 import type { BrokerListener } from '../../metadata/records.ts';
 import { OutgoingConnection, type PeerVersions, TlsExpectedError } from '../../net/kafka/outgoing-connection.ts';
+import { connectForCheck } from '../../net/tls/tls-client.ts';
 import { type DialFailure, dial } from './dial.ts';
 
 export const PROBE_CLIENT_ID = 'quorate-probe';
@@ -60,10 +61,7 @@ export function hasTls({ securityProtocol }: Pick<BrokerListener, 'securityProto
 
 /** A probe has no secret, so the other side need not be trusted. `secureContext`: the own certificate; null: none. */
 export function startTls(socket: Socket, host: string, secureContext: SecureContext | null = null): TLSSocket {
-  const names = isIP(host) === 0 && { servername: host };
-  // Without the check of the host, `authorized` says only whether the chain is trusted.
-  const checks = { rejectUnauthorized: false, checkServerIdentity: () => undefined };
-  return connectTls({ socket, ...checks, ...names, ...(secureContext && { secureContext }) });
+  return connectForCheck(socket, host, secureContext);
 }
 
 async function identifyWithTls(socket: Socket): Promise<PortFinding> {

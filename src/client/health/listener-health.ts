@@ -1,12 +1,16 @@
 /** The part of a cluster's health that is about listeners and the certificates that they serve. Pure. */
+
 import { firstNames } from '../../base/text/sentences.ts';
 import { timeText } from '../../base/text/time-text.ts';
+import { AUTHORITY_ADVICE, EXPIRY_NOTICE_MS } from '../../base/tls/certificate-expiry.ts';
 import type { ListenerVerdict } from '../../schema/commands/listener-checks.ts';
 import { listenerText } from '../../schema/listener-text.ts';
 
-/** As in the alert. */
-const EXPIRY_NOTICE_MS = 14 * 86_400_000;
 const MAX_NAMED = 5;
+
+interface Dated {
+  readonly expiryTimestampMs: number;
+}
 
 /** A text: why the leader has not described them. undefined: its release checks none, or it was not asked. */
 export type FoundListeners = readonly ListenerVerdict[] | string | undefined;
@@ -36,11 +40,20 @@ export function uncheckedRemarks(listeners: readonly ListenerVerdict[]): readonl
 }
 
 export function certificateRemarks(listeners: readonly ListenerVerdict[], wallMs: number): readonly string[] {
-  return remarksBy(listeners, ({ state, certificate }) => {
-    if (state === 'FAILING' || certificate === null || certificate.expiryTimestampMs - wallMs >= EXPIRY_NOTICE_MS)
-      return null;
-    return `serves a certificate that expires at ${timeText(certificate.expiryTimestampMs)}; run quorate certs renew`;
-  });
+  const isNear = ({ expiryTimestampMs }: Dated): boolean => expiryTimestampMs - wallMs < EXPIRY_NOTICE_MS;
+  const ends = ({ expiryTimestampMs }: Dated): string =>
+    `${expiryTimestampMs < wallMs ? 'has expired' : 'expires'} at ${timeText(expiryTimestampMs)}`;
+  return [
+    ...remarksBy(listeners, ({ certificate }) => {
+      const authority = certificate?.authority ?? null;
+      if (authority === null || !isNear(authority)) return null;
+      return `serves a certificate whose authority ${authority.subject} ${ends(authority)}; ${AUTHORITY_ADVICE}`;
+    }),
+    ...remarksBy(listeners, ({ state, certificate }) => {
+      if (state === 'FAILING' || certificate === null || !isNear(certificate)) return null;
+      return `serves a certificate that ${ends(certificate)}; run quorate certs renew`;
+    }),
+  ];
 }
 
 /** Flaws that the listeners have always had, so that their clients may be set up for them. */

@@ -159,7 +159,7 @@ function readTransport(
 export function readListenerStores(file: KafkaFile, listener: string, base: string): CertificateFiles | null {
   if (!protocolOf(file, listener).endsWith('SSL')) return null;
   const prefix = prefixOf(listener);
-  const { keys: _, ...stores } = readStores(file, (key) => (file.has(prefix + key) ? prefix + key : key));
+  const stores = readStores(file, (key) => (file.has(prefix + key) ? prefix + key : key));
   return withPaths(stores, base);
 }
 

@@ -19,6 +19,9 @@ import { readHostCheck, readStores } from './kafka-stores.ts';
 import { javaLoginIn, KERBEROS, logsInByJava, missingModuleText } from './login-classes.ts';
 import { readProperties } from './properties-text.ts';
 
+/** A file with one of these keys is not a Java client's. */
+const LIBRDKAFKA_KEYS = ['ssl.ca.location', 'ssl.certificate.location', 'sasl.mechanisms', 'sasl.username'];
+
 export interface KafkaClient {
   /** null: plain text. */
   readonly tls: (CertificateFiles & { readonly checkHostName?: boolean }) | null;
@@ -49,7 +52,7 @@ export function readKafkaClient(path: string, environment: Environment): KafkaCl
 }
 
 function certificates(file: KafkaFile, base: string): KafkaClient['tls'] {
-  const { certificateFile, keyFile, keyPassword, caFile } = readStores(file);
+  const { certificateFile, keyFile, keyPassword, caFile, java } = readStores(file);
   const authorities = file.value('ssl.ca.location');
   const files = {
     certificateFile: certificateFile ?? file.value('ssl.certificate.location'),
@@ -58,7 +61,9 @@ function certificates(file: KafkaFile, base: string): KafkaClient['tls'] {
     // With `probe`, librdkafka trusts the system's authorities, as this client does without a file.
     caFile: caFile ?? (authorities === 'probe' ? null : authorities),
   };
-  return { ...withPaths(files, base), checkHostName: readHostCheck(file).checkHostName };
+  // librdkafka has OpenSSL's rules, and its own names for cipher suites.
+  const isForJava = !LIBRDKAFKA_KEYS.some((key) => file.isSet(key));
+  return { ...withPaths(files, base), checkHostName: readHostCheck(file).checkHostName, ...(isForJava && { java }) };
 }
 
 function login(file: KafkaFile): ClientLogin | null {

@@ -15,9 +15,7 @@ interface Guard {
   /** What to write instead. */
   readonly instead: string;
   /** Values for which Quorate does the same. */
-  readonly known?: readonly string[] | RegExp;
-  /** Why Quorate cannot do it. */
-  readonly why?: string;
+  readonly known: readonly string[];
   /** The key matters only if a listener of the controller has such a protocol. */
   readonly protocol?: RegExp;
 }
@@ -45,18 +43,17 @@ const GUARDS: readonly Guard[] = [
     protocol: /SSL/,
   },
   {
-    key: 'ssl.enabled.protocols',
-    task: 'excludes TLSv1.2',
-    instead: 'TLSv1.2,TLSv1.3',
-    known: /TLSv1\.2/i,
-    why: 'Quorate always accepts both TLSv1.2 and TLSv1.3',
+    key: 'ssl.keymanager.algorithm',
+    task: 'decides which certificate the node presents',
+    instead: 'SunX509',
+    known: ['SunX509', 'PKIX', 'NewSunX509'],
     protocol: /SSL/,
   },
   {
-    key: 'ssl.cipher.suites',
-    task: 'limits how connections are encrypted',
-    instead: 'no such key',
-    why: 'Quorate uses the cipher suites of Node.js',
+    key: 'ssl.provider',
+    task: 'decides which algorithms are allowed',
+    instead: 'ssl.enabled.protocols and ssl.cipher.suites',
+    known: ['SunJSSE'],
     protocol: /SSL/,
   },
 ];
@@ -78,15 +75,11 @@ export function refuseGuards(file: KafkaFile, protocols: ReadonlyMap<string, str
     );
     if (!concerned.some(([, protocol]) => (guard.protocol ?? /^/).test(protocol))) continue;
     const name = file.value(key);
-    if (name === null || isKnown(name, guard)) continue;
+    if (name === null || guard.known.includes(name)) continue;
     const way = `${IGNORED_KEYS_KEY}=${[...file.ignored, key].join(',')} to start without it`;
     file.refuse(
       key,
-      `is ${shown(name)}, which ${guard.task}, but ${guard.why ?? 'the controller does not run that kind of class'}; allowed: ${guard.instead}, or ${way}`,
+      `is ${shown(name)}, which ${guard.task}, but the controller does not run that kind of class; allowed: ${guard.instead}, or ${way}`,
     );
   }
-}
-
-function isKnown(value: string, { known }: Guard): boolean {
-  return known instanceof RegExp ? known.test(value) : known?.includes(value) === true;
 }

@@ -6,23 +6,13 @@ import { readFileSync } from 'node:fs';
 import { messageOf } from '../../base/error.ts';
 import type { NamedPassword } from '../../base/sasl.ts';
 import { shown } from '../config-problem.ts';
-import type { Environment } from '../environment/placeholders.ts';
 import { type LoginModule, readJaas, readJaasSections } from './jaas.ts';
+import { javaProperties } from './jvm/java-properties.ts';
 import type { KafkaFile } from './kafka-file.ts';
 
 const JAAS_PROPERTY = 'java.security.auth.login.config';
 /** Follows the form of a key's value in messages. */
 export const OR_JAAS_FILE = `or a JAAS file, with -D${JAAS_PROPERTY}=FILE in KAFKA_OPTS`;
-
-/** The variables from which a broker's Java gets options. Later ones override earlier ones. */
-const JAVA_OPTIONS = [
-  'JAVA_TOOL_OPTIONS',
-  'JDK_JAVA_OPTIONS',
-  'KAFKA_HEAP_OPTS',
-  'KAFKA_JVM_PERFORMANCE_OPTS',
-  'KAFKA_JMX_OPTS',
-  'KAFKA_OPTS',
-];
 
 /** The options that Quorate reads. Others, such as `keyTab`, may use properties that only Java knows. */
 const USED_OPTION = /^(username|password|tokenauth|user_.+)$/s;
@@ -134,15 +124,4 @@ function expand(value: string, properties: ReadonlyMap<string, string>): string 
     return found ?? '';
   });
   return isComplete ? filled : null;
-}
-
-/** The system properties that `-Dname=value` sets. Like Kafka's scripts, it splits the variables at blanks. */
-function javaProperties(environment: Environment): ReadonlyMap<string, string> {
-  const words = JAVA_OPTIONS.flatMap((variable) => (environment[variable] ?? '').split(/\s+/));
-  return new Map(
-    words.flatMap((word) => {
-      const [, name, value = ''] = /^-D([^=]+)(?:=(.*))?$/.exec(word) ?? [];
-      return name === undefined ? [] : [[name, value] as const];
-    }),
-  );
 }

@@ -125,7 +125,9 @@ function readProtocols(file: KafkaFile, listenerNames: readonly string[]): Reado
 /** The key for this listener if it is set, or else the key for all listeners. */
 function written(file: KafkaFile, name: string, key: SslKey): string {
   const own = `listener.name.${name.toLowerCase()}.${key}`;
-  return file.isSet(own) ? own : key;
+  // An empty list lifts the restriction for this listener.
+  const isList = key === 'ssl.enabled.protocols' || key === 'ssl.cipher.suites';
+  return (isList ? file.has(own) : file.isSet(own)) ? own : key;
 }
 
 /**
@@ -136,7 +138,8 @@ function listenerSecurity(file: KafkaFile, name: string, as: string, hasSasl: bo
   const keyOf = (key: SslKey): string => written(file, name, key);
   const clientAuthKey = keyOf('ssl.client.auth');
   const clientAuth = file.value(clientAuthKey) ?? 'none';
-  const protocol = hasSasl && clientAuthKey === 'ssl.client.auth' ? 'tls' : readProtocol(file, clientAuthKey);
+  const usesClientAuth = !hasSasl || clientAuthKey !== 'ssl.client.auth';
+  const protocol = usesClientAuth ? readProtocol(file, clientAuthKey, hasSasl) : 'tls';
   if (protocol === null) {
     const own = `listener.name.${name.toLowerCase()}.ssl.client.auth`;
     const where = clientAuthKey === own ? '' : `, here or in ${own}`;
@@ -145,23 +148,21 @@ function listenerSecurity(file: KafkaFile, name: string, as: string, hasSasl: bo
   }
   const at = `security.listeners.${as}.`;
   file.setBy(`${at}keyPassword`, keyOf('ssl.key.password'));
-  const { keys, ...files } = readStores(file, keyOf);
-  for (const [name, key] of Object.entries(keys)) file.setBy(`${at}${name}`, key);
+  const { java, ...files } = readStores(file, keyOf);
+  for (const [name, key] of Object.entries(java.keys)) file.setBy(`${at}${name}`, key);
+  const requestsCertificate = usesClientAuth && clientAuth.toLowerCase() === 'requested';
   const { key: hostCheckKey, checkHostName } = readHostCheck(file, `listener.name.${name.toLowerCase()}.`);
   file.setBy(`${at}checkHostName`, hostCheckKey);
-  return { protocol: protocol ?? 'tls', ...files, checkHostName, sasl: null };
+  return { protocol: protocol ?? 'tls', ...files, java: { ...java, requestsCertificate }, checkHostName, sasl: null };
 }
 
-function readProtocol(file: KafkaFile, key: string): 'tls' | 'mtls' | null {
+function readProtocol(file: KafkaFile, key: string, hasSasl: boolean): 'tls' | 'mtls' | null {
   const clientAuth = file.value(key)?.toLowerCase() ?? 'none';
   if (clientAuth === 'required') return 'mtls';
   if (clientAuth === 'none') return 'tls';
-  // An optional certificate only names the client, and without an authorizer the name decides nothing.
-  if (clientAuth !== 'requested' || file.isSet(AUTHORIZER_KEY)) return null;
-  file.warn(
-    key,
-    'is requested, but the controller asks for no certificate; to admit only clients with one, use required',
-  );
+  // An optional certificate only names the client, and with a login or without an authorizer that decides nothing.
+  if (clientAuth !== 'requested' || (file.isSet(AUTHORIZER_KEY) && !hasSasl)) return null;
+  file.warn(key, 'is requested, so clients need no certificate; to admit only clients with one, use required');
   return 'tls';
 }
 

@@ -4,7 +4,7 @@ import { type Address, addressText } from '../../config/address.ts';
 import type { ChannelTls } from '../../net/channel/channel-tls.ts';
 import { OutgoingConnection } from '../../net/kafka/outgoing-connection.ts';
 import { prepareLogin } from '../../net/sasl/prepare-login.ts';
-import { failureOf } from '../kafka-link.ts';
+import { failureOf, TLS_FAILED } from '../kafka-link.ts';
 import { DESCRIBE_QUORUM } from './kafka-leader.ts';
 
 /** Only brokers serve Produce. */
@@ -12,8 +12,8 @@ const PRODUCE = 0;
 const CHECK_SECURITY = 'check the address, and security.protocol and the login in --command-config';
 
 /**
- * Returns why addresses cannot be used. Throws if none can: UNREACHABLE, CLUSTER_AUTHORIZATION_FAILED (the login), or
- * INVALID_ARGUMENT (another program).
+ * Returns why addresses cannot be used. Throws if none can, or if TLS fails at any: UNREACHABLE,
+ * CLUSTER_AUTHORIZATION_FAILED (the login), or INVALID_ARGUMENT (another program).
  */
 export async function checkAddresses(
   tls: ChannelTls,
@@ -24,7 +24,7 @@ export async function checkAddresses(
   const found = await Promise.all(addresses.map((address) => problemAt(tls, addressText(address), timeoutMs)));
   const problems = found.filter((problem) => problem !== null);
   const messages = problems.map(({ message }) => message);
-  if (problems.length < addresses.length) return messages;
+  if (problems.length < addresses.length && !messages.some((message) => message.includes(TLS_FAILED))) return messages;
   const code = problems.find((problem) => problem.code !== 'UNREACHABLE')?.code ?? 'UNREACHABLE';
   throw new QuorateError(code, messages.join('\n'));
 }

@@ -1,24 +1,16 @@
 /**
- * How outgoing connections are secured: with the present certificates of a {@link TlsSource}, or in plain text. Also
+ * How outgoing connections are secured: with the present certificates of a `TlsSource`, or in plain text. Also
  * logs in, if there is a user.
  */
 
 import { once } from 'node:events';
 import { connect as connectPlain, isIP, type LookupFunction, type Socket } from 'node:net';
-import {
-  connect as connectTls,
-  createSecureContext,
-  type PeerCertificate,
-  type SecureContext,
-  type SecureContextOptions,
-} from 'node:tls';
+import type { SecureContext } from 'node:tls';
 import { type Failure, failure, messageOf, QuorateError } from '../../base/error.ts';
 import type { ClientLogin } from '../../base/sasl.ts';
-import { checkHost } from '../tls/host-check.ts';
-import type { TlsSource } from '../tls/tls-source.ts';
+import { type Certificates, secureAsClient } from '../tls/tls-client.ts';
+import { secureContextOf } from '../tls/tls-context.ts';
 import { isLookedUp, type Names, nameLookups } from './name-lookups.ts';
-
-export type Certificates = Pick<TlsSource, 'context' | 'checkHostName'>;
 
 export interface OpenedSocket {
   readonly socket: Socket;
@@ -35,7 +27,6 @@ export class ChannelTls {
   readonly #names: Names;
   /** The user of the login on each connection; null: there is no login. */
   readonly user: ClientLogin | null;
-  #made: { readonly from: SecureContextOptions; readonly context: SecureContext } | null = null;
 
   /** `names`: gives the addresses of a host, at least one. */
   constructor(source: Certificates | null, user: ClientLogin | null = null, names: Names = nameLookups) {
@@ -60,18 +51,7 @@ export class ChannelTls {
 
   /** The present certificates; null: plain text. */
   get context(): SecureContext | null {
-    if (this.#source === null) return null;
-    const options = this.#source.context;
-    if (this.#made?.from !== options) this.#made = { from: options, context: createSecureContext(options) };
-    return this.#made.context;
-  }
-
-  /**
-   * Returns an error if the certificate does not name the host, unless that check is off. The authority is always
-   * checked.
-   */
-  checkHost(host: string, certificate: PeerCertificate): Error | undefined {
-    return this.#source?.checkHostName === false ? undefined : checkHost(host, certificate);
+    return this.#source && secureContextOf(this.#source.context);
   }
 
   /**
@@ -105,14 +85,16 @@ export class ChannelTls {
         addresses.map((one) => ({ address: one, family: isIP(one) })),
       );
     const to = { host, port: Number(address.slice(address.lastIndexOf(':') + 1)), lookup };
-    const secureContext = this.context;
-    const socket =
-      secureContext === null
-        ? connectPlain(to)
-        : connectTls({ ...to, secureContext, checkServerIdentity: (_name, shown) => this.checkHost(host, shown) });
+    const socket = connectPlain(to);
     signal.addEventListener('abort', () => socket.destroy());
-    await once(socket, secureContext === null ? 'connect' : 'secureConnect');
-    return socket;
+    await once(socket, 'connect');
+    return this.secure(socket, host);
+  }
+
+  /** Makes the handshake on an open connection to `host`, if there is TLS. `protocol`: the one to ask for (ALPN). */
+  async secure(socket: Socket, host: string, protocol?: 'h2'): Promise<Socket> {
+    if (this.#source === null) return socket;
+    return secureAsClient(socket, host, this.#source, protocol && { ALPNProtocols: [protocol] });
   }
 }
 

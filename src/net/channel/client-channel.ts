@@ -16,7 +16,7 @@ import {
   connectivityState,
   type ServiceError,
 } from '@grpc/grpc-js';
-import { channelSecurity } from './channel-credentials.ts';
+import { channelCredentials } from './channel-credentials.ts';
 import type { ChannelTls } from './channel-tls.ts';
 import { type NameLookups, nameLookups } from './name-lookups.ts';
 import { SCHEME, WAY, type Way } from './name-resolver.ts';
@@ -45,12 +45,10 @@ export class ClientChannel {
 
   /** Connects to `address` (`host:port`) with the first call, or when {@link state} is asked to connect. */
   constructor(address: string, tls: ChannelTls, options: ChannelOptions, names: NameLookups = nameLookups) {
-    const security = channelSecurity(tls, address);
     this.#way = { names, signal: this.#connecting.signal, lastError: null };
-    this.#client = new Client(`${SCHEME}:${address}`, security.credentials, {
+    this.#client = new Client(`${SCHEME}:${address}`, channelCredentials(tls, address), {
       ...OPTIONS,
       ...options,
-      ...security.options,
       [WAY]: this.#way,
     });
   }

@@ -32,6 +32,11 @@ export class FailedHandshakes {
     this.#end(socket, 'TLS_ON_PLAIN_PORT', 'a client tried TLS, but this listener is plaintext');
   }
 
+  /** `problem`: the end of a sentence that begins with "it". */
+  noteUntrusted(socket: Socket, problem: string): void {
+    this.#end(socket, 'UNTRUSTED_CERTIFICATE', `a client is rejected: ${problem}`);
+  }
+
   #end(socket: Socket, code: string, message: string): void {
     const { remoteAddress = 'unknown' } = socket;
     socket.destroy();

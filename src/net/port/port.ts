@@ -13,14 +13,16 @@
 import { lookup } from 'node:dns/promises';
 import { once } from 'node:events';
 import { createServer as createPlainServer, isIP, type Server, type Socket } from 'node:net';
+import type { TLSSocket } from 'node:tls';
 import { messageOf, QuorateError, systemCodeOf } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
 import type { SaslLogin } from '../../base/sasl-login.ts';
 import { accountOf, type ConnectionBudget } from '../budget/connection-budget.ts';
+import { checkPeer, NO_CERTIFICATE } from '../tls/peer-verdict.ts';
+import { createTlsServer } from '../tls/tls-server.ts';
 import type { TlsSource } from '../tls/tls-source.ts';
 import { detectProtocol } from './detect-protocol.ts';
 import { FailedHandshakes } from './failed-handshakes.ts';
-import { certificateProblemOf, createTlsServer } from './tls-server.ts';
 
 /** A new connection. All bytes that the client has sent are still to be read. */
 export interface Arrival {
@@ -141,11 +143,27 @@ export class Port {
     if (tls === null) return createPlainServer((socket) => this.#begin(socket, null));
     // Browsers use the first of their protocols that the port offers. Kafka's clients do not choose one by TLS.
     const offered = this.#options.handlers.http === undefined ? 'h2' : 'http/1.1';
-    const server = createTlsServer(tls, { mutual, offered, handshakeTimeoutMs: this.#timeoutMs });
+    const server = createTlsServer(tls, {
+      mutual: mutual || tls.requestsCertificate,
+      offered,
+      handshakeTimeoutMs: this.#timeoutMs,
+    });
     server.on('connection', (socket) => this.#wait(socket));
     server.on('tlsClientError', (error, socket) => this.#failures.note(error, socket));
-    server.on('secureConnection', (socket) => this.#begin(socket, mutual ? certificateProblemOf(socket) : null));
+    server.on('secureConnection', (socket) => {
+      if (mutual) this.#begin(socket, checkPeer(socket, tls.context, 'client'));
+      else if (tls.requestsCertificate) this.#beginUnlessUntrusted(socket, tls);
+      else this.#begin(socket, null);
+    });
     return server;
+  }
+
+  /** An optional certificate gives no rights. Kafka still ends the connection if it does not accept it. */
+  #beginUnlessUntrusted(socket: TLSSocket, { context }: TlsSource): void {
+    const problem = checkPeer(socket, context, 'client');
+    socket.authorized = false;
+    if (problem === null || problem === NO_CERTIFICATE) this.#begin(socket, null);
+    else this.#failures.noteUntrusted(socket, problem);
   }
 
   #wait(socket: Socket): void {

@@ -20,14 +20,14 @@ export function readJks(bytes: Buffer, password: string | null): StoreContent | 
   const version = input.int();
   if (version !== 1 && version !== 2) throw new Error(`JKS version ${version} is not known`);
   const readCertificate = (): X509Certificate => {
-    if (version === 2) input.skipText(); // the type, X.509
+    if (version === 2) input.text(); // the type, X.509
     return new X509Certificate(input.take(input.int()));
   };
   const keys: KeyEntry[] = [];
   const trusted: X509Certificate[] = [];
   for (let left = input.int(); left > 0; left--) {
     const kind = input.int();
-    input.skipText(); // the alias
+    const alias = input.text();
     input.skip(8); // the date
     if (kind === TRUSTED_ENTRY) {
       trusted.push(readCertificate());
@@ -38,7 +38,8 @@ export function readJks(bytes: Buffer, password: string | null): StoreContent | 
     const certificates: X509Certificate[] = [];
     for (let count = input.int(); count > 0; count--) certificates.push(readCertificate());
     const [own, ...issuers] = certificates;
-    if (own !== undefined) keys.push({ chain: [own, ...issuers], decrypt: (given) => decryptKey(encrypted, given) });
+    if (own !== undefined)
+      keys.push({ alias, chain: [own, ...issuers], decrypt: (given) => decryptKey(encrypted, given) });
   }
   const content = bytes.subarray(0, input.position);
   const digest = input.take(DIGEST_BYTES);
@@ -92,7 +93,7 @@ class Input {
     this.take(length);
   }
 
-  skipText(): void {
-    this.skip(this.take(2).readUInt16BE());
+  text(): string {
+    return this.take(this.take(2).readUInt16BE()).toString();
   }
 }

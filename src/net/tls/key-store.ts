@@ -3,22 +3,29 @@ import { messageOf, QuorateError } from '../../base/error.ts';
 import { shellWord } from '../../base/text/shell-word.ts';
 import { JKS_MAGIC, readJks } from './jks.ts';
 import { readPkcs12 } from './pkcs12.ts';
-import type { StoreReader } from './store-content.ts';
+import type { KeyEntry, StoreReader } from './store-content.ts';
 
 /** The content in PEM form. */
 export interface KeyStore {
-  /** The certificate of the first private key, followed by those between it and its authority. */
+  /** The certificate of the chosen private key, followed by those between it and its authority. */
   readonly chain: readonly string[];
   /** Trusted certificates, as in Java: separate entries, and the certificate of each key. */
   readonly trusted: readonly string[];
-  /** The first private key. `keyPassword` null: it has the password of the store. Throws INVALID_ARGUMENT. */
+  /** The chosen private key. `keyPassword` null: it has the password of the store. Throws INVALID_ARGUMENT. */
   readKey(keyPassword: string | null): string;
 }
 
 const JCEKS_MAGIC = 0xcececece;
 
+export type KeyChoice = (keys: readonly KeyEntry[]) => KeyEntry | undefined;
+
 /** null: not a key store, but probably a PEM file. Throws INVALID_ARGUMENT with the name of the file. */
-export function readKeyStore(bytes: Buffer, file: string, password: string | null): KeyStore | null {
+export function readKeyStore(
+  bytes: Buffer,
+  file: string,
+  password: string | null,
+  choose: KeyChoice = ([first]) => first,
+): KeyStore | null {
   const read = readerFor(bytes, file);
   if (read === null) return null;
   const content = parse(file, () => read(bytes, password));
@@ -26,13 +33,13 @@ export function readKeyStore(bytes: Buffer, file: string, password: string | nul
     const why = password === null ? 'it needs a password, but none is given' : 'the password is wrong';
     throw refused(`the key store ${file} cannot be read: ${why}, or the file is damaged`);
   }
-  const [first] = content.keys;
+  const chosen = choose(content.keys);
   return {
-    chain: first?.chain.map(String) ?? [],
+    chain: chosen?.chain.map(String) ?? [],
     trusted: [...content.trusted, ...content.keys.map(({ chain }) => chain[0])].map(String),
     readKey: (keyPassword) => {
-      if (first === undefined) throw refused(`the key store ${file} has no private key: is it a trust store?`);
-      const key = parse(file, () => first.decrypt(keyPassword ?? password ?? ''));
+      if (chosen === undefined) throw refused(`the key store ${file} has no private key: is it a trust store?`);
+      const key = parse(file, () => chosen.decrypt(keyPassword ?? password ?? ''));
       if (key !== null) return key.export({ type: 'pkcs8', format: 'pem' }).toString();
       const why = keyPassword === null ? 'it needs its own password, but none is given' : 'its password is wrong';
       throw refused(`the key in ${file} cannot be read: ${why} (ssl.key.password, or keyPassword in cluster.yaml)`);

@@ -5,6 +5,7 @@
 import { createHmac, createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
 import type * as Forge from 'node-forge';
 import { type Asn1, fromDer, loadForge, octetsOf, oidOf, part, partsOf, toDer } from './asn1.ts';
+import { membersOf } from './der.ts';
 import type { KeyEntry, StoreContent } from './store-content.ts';
 
 const ENCRYPTED_DATA = '1.2.840.113549.1.7.6';
@@ -12,8 +13,9 @@ const PBES2 = '1.2.840.113549.1.5.13';
 const KEY_BAG = '1.2.840.113549.1.12.10.1.1';
 const ENCRYPTED_KEY_BAG = '1.2.840.113549.1.12.10.1.2';
 const CERTIFICATE_BAG = '1.2.840.113549.1.12.10.1.3';
+const FRIENDLY_NAME = '1.2.840.113549.1.9.20';
 /** The attributes that tie a key to its certificate: localKeyId and friendlyName. */
-const ENTRY_IDS = ['1.2.840.113549.1.9.21', '1.2.840.113549.1.9.20'];
+const ENTRY_IDS = ['1.2.840.113549.1.9.21', FRIENDLY_NAME];
 /** The attribute with which Java marks a trusted entry. */
 const TRUSTED = '2.16.840.1.113894.746875.1.1';
 const MAC_HASHES = ['sha1', 'sha256', 'sha384', 'sha512', 'md5'] as const;
@@ -96,7 +98,10 @@ function keyEntry(key: Bag, certificates: readonly CertificateBag[]): KeyEntry |
   const [own] = [...ENTRY_IDS.flatMap(withSame), ...certificates];
   if (own === undefined) return null;
   const all = certificates.map(({ certificate }) => certificate);
-  return { chain: chainOf(own.certificate, all), decrypt: (password) => decryptKey(key, password) };
+  const alias = Buffer.from(membersOf(key.attributes.get(FRIENDLY_NAME))[0]?.content ?? [])
+    .swap16()
+    .toString('utf16le');
+  return { alias, chain: chainOf(own.certificate, all), decrypt: (password) => decryptKey(key, password) };
 }
 
 /** Each certificate is followed by that of its issuer, as TLS requires. */

@@ -2,6 +2,7 @@
 import type { KeyObject, X509Certificate } from 'node:crypto';
 
 export interface KeyEntry {
+  readonly alias: string;
   /** The certificate of the key, followed by those between it and its authority. */
   readonly chain: readonly [X509Certificate, ...X509Certificate[]];
   /** Returns null if the password is wrong. It may differ from that of the store. */

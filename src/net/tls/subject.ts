@@ -2,18 +2,13 @@
  * The subject of a certificate in Java's format (`X500Principal.getName()`, RFC 2253), in which it appears in rules and
  * lists from Kafka's configuration.
  */
+import { fieldsOf } from './certificate-fields.ts';
+import { type Element, elements, hex, membersOf } from './der.ts';
 
-/** One element of DER. */
-interface Element {
-  readonly tag: number;
-  /** Includes tag and length. */
-  readonly whole: Uint8Array;
-  readonly content: Uint8Array;
-}
-
+const COMMON_NAME = '550403';
 /** Attributes with a name in RFC 2253, by the bytes of their object identifiers. */
 const KEYWORDS: ReadonlyMap<string, string> = new Map([
-  ['550403', 'CN'],
+  [COMMON_NAME, 'CN'],
   ['550406', 'C'],
   ['550407', 'L'],
   ['550408', 'ST'],
@@ -23,18 +18,27 @@ const KEYWORDS: ReadonlyMap<string, string> = new Map([
   ['0992268993f22c640101', 'UID'],
   ['0992268993f22c640119', 'DC'],
 ]);
+const BMP_STRING = 0x1e;
 /** Tags of UTF-8, printable, teletex, IA5, general and BMP strings. */
-const TEXTS: ReadonlySet<number> = new Set([0x0c, 0x13, 0x14, 0x16, 0x1b, 0x1e]);
-const VERSION = 0xa0;
-/** Position after serial number, algorithm, issuer and validity. */
-const SUBJECT = 4;
+const TEXTS: ReadonlySet<number> = new Set([0x0c, 0x13, 0x14, 0x16, 0x1b, BMP_STRING]);
 
 /** The subject, most specific part first, such as `CN=x,OU=y`. The certificate is in DER form, and must be valid. */
 export function subjectOf(certificate: Uint8Array): string {
-  const [signed] = elements(elements(certificate)[0]?.content);
-  const fields = elements(signed?.content);
-  // Certificates of the first version have no version field.
-  return nameText(fields[fields[0]?.tag === VERSION ? SUBJECT + 1 : SUBJECT]?.whole);
+  return nameText(fieldsOf(certificate).subject);
+}
+
+/** The common names of the subject. The most specific one is last. */
+export function commonNamesIn(certificate: Uint8Array): readonly string[] {
+  return membersOf(fieldsOf(certificate).subject)
+    .flatMap(({ content }) => elements(content))
+    .map(({ content }) => elements(content))
+    .filter(([type]) => hex(type?.content) === COMMON_NAME)
+    .map(([, value]) => textOf(value));
+}
+
+function textOf(value: Element | undefined): string {
+  const bytes = Buffer.from(value?.content ?? []);
+  return value?.tag === BMP_STRING && bytes.length % 2 === 0 ? bytes.swap16().toString('utf16le') : bytes.toString();
 }
 
 /**
@@ -47,9 +51,7 @@ export function nameLine(name: string | undefined): string {
 
 /** The text of a name in DER form. */
 export function nameText(name: Uint8Array | undefined): string {
-  const parts = elements(elements(name)[0]?.content).map(({ content }) =>
-    elements(content).map(attributeText).join('+'),
-  );
+  const parts = membersOf(name).map(({ content }) => elements(content).map(attributeText).join('+'));
   return parts.reverse().join(',');
 }
 
@@ -83,22 +85,4 @@ function dotted(bytes: Uint8Array): string {
   const [both = 0n, ...others] = numbers;
   const first = both < 80n ? both / 40n : 2n;
   return [first, both - first * 40n, ...others].join('.');
-}
-
-function hex(bytes: Uint8Array): string {
-  return Buffer.from(bytes).toString('hex');
-}
-
-/** Splits bytes into consecutive elements. */
-function elements(bytes: Uint8Array = new Uint8Array()): readonly Element[] {
-  const found: Element[] = [];
-  for (let start = 0; start + 1 < bytes.length; ) {
-    const [tag = 0, short = 0] = bytes.subarray(start);
-    const sizeBytes = short < 0x80 ? 0 : short & 0x7f;
-    const begin = start + 2 + sizeBytes;
-    const size = short < 0x80 ? short : bytes.subarray(start + 2, begin).reduce((sum, byte) => sum * 256 + byte, 0);
-    found.push({ tag, whole: bytes.subarray(start, begin + size), content: bytes.subarray(begin, begin + size) });
-    start = begin + size;
-  }
-  return found;
 }

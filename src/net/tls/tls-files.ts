@@ -2,13 +2,18 @@
  * Reads the files (PEM, JKS or PKCS12) of one listener or client, and checks them against each other before use, so
  * that errors are reported at once and not in a later handshake.
  */
-import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
+import { createPrivateKey, type KeyObject, type X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { createSecureContext, type SecureContextOptions } from 'node:tls';
 import { messageOf, QuorateError, systemCodeOf } from '../../base/error.ts';
 import { fileName, readReference } from '../../base/file-reference.ts';
-import { readKeyStore } from './key-store.ts';
+import type { JavaTls } from '../../base/tls/java-tls.ts';
+import { authoritiesAbove, certificatesOf, type Expiry, earlierAuthority, expiryOf } from './chains.ts';
+import { keyProblem, signatureProblem } from './java/algorithms.ts';
+import { cipherOptions } from './java/cipher-suites.ts';
+import { javaChoice } from './java/key-choice.ts';
+import { type KeyChoice, readKeyStore } from './key-store.ts';
 import { nameLine } from './subject.ts';
+import { authoritiesIn, isTrustedItself, javaTrustIn, secureContextOf, type TlsContext } from './tls-context.ts';
 
 /** The certificate files of a listener or client. */
 export interface TlsFiles {
@@ -18,76 +23,100 @@ export interface TlsFiles {
   readonly keyFile: string | null;
   /** Secret: the password of an encrypted key, or of its key store. */
   readonly keyPassword: string | null;
-  /** The trusted authorities; null: those that come with Node. */
+  /** The trusted authorities; null: those that come with Node, or with Java for a Kafka file. */
   readonly caFile: string | null;
   /** What the certificate must be valid for, if it is restricted to certain purposes. Default: anything. */
   readonly purposes?: readonly ('server' | 'client')[];
   /** Whether the certificate of a server must name the host that was connected to. Default: true. */
   readonly checkHostName?: boolean;
+  /** Only for a Kafka file. */
+  readonly java?: JavaTls | undefined;
 }
 
 /** The content of the files. */
 export interface TlsMaterial {
   /** For node:tls, as a server and as a client. */
-  readonly context: SecureContextOptions;
+  readonly context: TlsContext;
   /** The own certificate, for logs; null: there is none. */
   readonly certificate: CertificateSummary | null;
 }
 
-export interface CertificateSummary {
-  /** Empty: there is none. */
-  readonly subject: string;
+export interface CertificateSummary extends Expiry {
   readonly issuer: string;
-  /** As ISO 8601. */
-  readonly validTo: string;
+  /** The authority in its chain that expires first, if that is before the certificate itself. */
+  readonly authority?: Expiry;
 }
 
 /**
  * Trusts an authority in `caFile` even if its own issuer is missing: companies often provide only the issuing
  * authority.
  */
-const TRUST: SecureContextOptions = { minVersion: 'TLSv1.2', allowPartialTrustChain: true };
-
-export const PEM_CERTIFICATE = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
+const TRUST: TlsContext = { minVersion: 'TLSv1.2', allowPartialTrustChain: true };
 
 /**
  * Reads and checks the files at a time (milliseconds since 1970). Throws INVALID_ARGUMENT with the name of the file.
  */
 export function readTlsFiles(files: TlsFiles, nowMs: number): TlsMaterial {
-  const { certificateFile, keyFile, keyPassword, caFile, purposes = [] } = files;
+  const { certificateFile, keyFile, keyPassword, purposes = [], java } = files;
   if ((certificateFile === null) !== (keyFile === null)) {
     const [given, missing] = certificateFile === null ? ['key', 'certificate'] : ['certificate', 'key'];
     throw refused(`a ${given} needs its ${missing}: give both files, or none`);
   }
-  const ca = caFile === null ? null : readHeld(caFile, null, 'authorities').trusted;
-  if (caFile !== null && ca !== null) certificatesIn(ca, caFile);
-  const trust = ca === null ? TRUST : { ...TRUST, ca };
+  const trust = { ...about(java?.keys.caFile, () => readTrust(files)), ...(java && cipherOptions(java)) };
   if (certificateFile === null || keyFile === null) {
-    checkUsable(trust, `the authorities in ${nameOf(caFile)}`);
+    about(java?.keys.caFile, () => checkUsable(trust, `the authorities in ${nameOf(files.caFile)}`));
     return { context: trust, certificate: null };
   }
-  const held = readHeld(certificateFile, keyPassword, 'certificate');
-  const { chain } = held;
-  const keyText = (keyFile === certificateFile ? held : readHeld(keyFile, keyPassword, 'key')).readKey(keyPassword);
-  const [own] = certificatesIn(chain, certificateFile);
-  const key = readKey(keyText, keyFile, keyPassword);
-  if (!own.checkPrivateKey(key)) {
-    throw refused(`the key in ${nameOf(keyFile)} does not belong to the certificate in ${nameOf(certificateFile)}`);
+  const javaTrust = trust.javaTrust === undefined ? null : javaTrustIn(trust.javaTrust);
+  const choose: KeyChoice | undefined = javaTrust === null ? undefined : (keys) => javaChoice(keys, javaTrust);
+  return about(java?.keys.certificateFile, () => {
+    const held = readHeld(certificateFile, keyPassword, 'certificate', choose);
+    const keyText = about(java?.keys.keyFile, () =>
+      (keyFile === certificateFile ? held : readHeld(keyFile, keyPassword, 'key')).readKey(keyPassword),
+    );
+    const [own, ...issuers] = certificatesIn(held.chain, certificateFile);
+    const key = about(java?.keys.keyFile, () => readKey(keyText, keyFile, keyPassword));
+    if (!own.checkPrivateKey(key)) {
+      throw refused(`the key in ${nameOf(keyFile)} does not belong to the certificate in ${nameOf(certificateFile)}`);
+    }
+    if (javaTrust !== null) checkAlgorithms(own, certificateFile);
+    if (!isTrustedItself(trust, own.raw)) checkDates(own, certificateFile, nowMs);
+    if (javaTrust === null) for (const purpose of purposes) checkPurpose(own, certificateFile, purpose);
+    const known = authoritiesIn(trust, issuers);
+    // OpenSSL would complete a single certificate with its copies of Java's authorities.
+    const added = javaTrust !== null && issuers.length === 0 ? authoritiesAbove(own, known) : [];
+    // The key is passed on without its password, so that no log line or error can contain it.
+    const pem = key.export({ type: 'pkcs8', format: 'pem' });
+    const context: TlsContext = { cert: [held.chain, ...added].join('\n'), key: pem, ...trust };
+    checkUsable(context, `the certificate in ${nameOf(certificateFile)}`);
+    const authority = earlierAuthority(own, known);
+    return {
+      context,
+      certificate: { ...expiryOf(own), issuer: nameLine(own.issuer), ...(authority && { authority }) },
+    };
+  });
+}
+
+function readTrust({ caFile, java }: TlsFiles): TlsContext {
+  const file = caFile ?? java?.defaultTrustStore ?? null;
+  if (file === null) return java === undefined ? TRUST : { ...TRUST, javaTrust: '' };
+  const { trusted } = readHeld(file, null, 'authorities');
+  certificatesIn(trusted, file);
+  if (java === undefined) return { ...TRUST, ca: trusted };
+  return { ...TRUST, ca: javaTrustIn(trusted).forOpenSsl(), javaTrust: trusted };
+}
+
+/** An error about a value of a Kafka file. */
+class KeyedError extends QuorateError {}
+
+/** Begins the message of an error with the key in a Kafka file, unless it has one already. */
+function about<T>(key: string | undefined, read: () => T): T {
+  try {
+    return read();
+  } catch (thrown) {
+    if (key === undefined || !(thrown instanceof QuorateError) || thrown instanceof KeyedError) throw thrown;
+    throw new KeyedError(thrown.code, `${key}: ${thrown.message}`);
   }
-  checkDates(own, certificateFile, nowMs);
-  for (const purpose of purposes) checkPurpose(own, certificateFile, purpose);
-  // The key is passed on without its password, so that no log line or error can contain it.
-  const pem = key.export({ type: 'pkcs8', format: 'pem' });
-  const context: SecureContextOptions = { cert: chain, key: pem, ...trust };
-  checkUsable(context, `the certificate in ${nameOf(certificateFile)}`);
-  return {
-    context,
-    certificate: {
-      subject: nameLine(own.subject),
-      issuer: nameLine(own.issuer),
-      validTo: new Date(own.validTo).toISOString(),
-    },
-  };
 }
 
 /** The content of a file in PEM form. A PEM file may have all three parts. */
@@ -97,9 +126,9 @@ interface Held {
   readKey(password: string | null): string;
 }
 
-function readHeld(file: string, password: string | null, what: string): Held {
+function readHeld(file: string, password: string | null, what: string, choose?: KeyChoice): Held {
   const bytes = readBytes(file, what);
-  const store = readKeyStore(bytes, nameOf(file), readReference(file).password ?? password);
+  const store = readKeyStore(bytes, nameOf(file), readReference(file).password ?? password, choose);
   if (store === null) {
     const text = bytes.toString('utf8');
     return { chain: text, trusted: text, readKey: () => text };
@@ -123,9 +152,9 @@ function readBytes(file: string, what: string): Buffer {
 }
 
 function certificatesIn(text: string, file: string): readonly [X509Certificate, ...X509Certificate[]] {
-  let all: X509Certificate[];
+  let all: readonly X509Certificate[];
   try {
-    all = (text.match(PEM_CERTIFICATE) ?? []).map((pem) => new X509Certificate(pem));
+    all = certificatesOf(text);
   } catch (thrown) {
     throw refused(`a certificate in ${nameOf(file)} cannot be read: ${messageOf(thrown)}`);
   }
@@ -142,6 +171,13 @@ function readKey(key: string, file: string, password: string | null): KeyObject 
     const why = password === null ? 'or the key needs a password and none is given' : 'or the password is wrong';
     throw refused(`${nameOf(file)} holds no private key in PEM form, ${why}`);
   }
+}
+
+/** Java's clients could not connect to a server with such a certificate. */
+function checkAlgorithms(certificate: X509Certificate, file: string): void {
+  const weakness = keyProblem(certificate) ?? signatureProblem(certificate);
+  const todo = 'issue one with SHA-256, and with a key of RSA 2048 or P-256';
+  if (weakness !== null) throw refused(`the certificate in ${nameOf(file)} ${weakness}: ${todo}`);
 }
 
 function checkDates(certificate: X509Certificate, file: string, nowMs: number): void {
@@ -174,9 +210,9 @@ function checkPurpose(certificate: X509Certificate, file: string, purpose: 'serv
 }
 
 /** TLS has its own rules, such as a minimum length of keys. */
-function checkUsable(context: SecureContextOptions, what: string): void {
+function checkUsable(context: TlsContext, what: string): void {
   try {
-    createSecureContext(context);
+    secureContextOf(context);
   } catch (thrown) {
     throw refused(`${what} cannot be used: ${messageOf(thrown)}`);
   }

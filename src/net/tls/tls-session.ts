@@ -1,6 +1,7 @@
 /** What a Java principal builder can read of a client's TLS session. */
 import type { Socket } from 'node:net';
-import { type DetailedPeerCertificate, TLSSocket } from 'node:tls';
+import { TLSSocket } from 'node:tls';
+import { acceptedChain } from './peer-verdict.ts';
 
 export interface TlsSession {
   readonly protocol: string | null;
@@ -12,10 +13,6 @@ export interface TlsSession {
 /** null: the connection has no TLS. */
 export function tlsSessionOf(socket: Socket | undefined): TlsSession | null {
   if (!(socket instanceof TLSSocket)) return null;
-  const chain = new Set<DetailedPeerCertificate>();
-  let next = socket.authorized ? socket.getPeerCertificate(true) : undefined;
-  // A root is its own issuer.
-  for (; next?.raw !== undefined && !chain.has(next); next = next.issuerCertificate) chain.add(next);
-  const certificates = [...chain].map(({ raw }) => raw.toString('base64'));
+  const certificates = acceptedChain(socket).map((der) => der.toString('base64'));
   return { protocol: socket.getProtocol(), cipherSuite: socket.getCipher()?.standardName, certificates };
 }

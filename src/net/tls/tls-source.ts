@@ -12,11 +12,11 @@
  * 5. A node's own files must also pass `check-renewal.ts`. Clients in its process use what the node has accepted.
  */
 import { stat } from 'node:fs/promises';
-import type { SecureContextOptions } from 'node:tls';
 import { isDeepStrictEqual } from 'node:util';
 import { QuorateError, systemCodeOf } from '../../base/error.ts';
 import { readReference } from '../../base/file-reference.ts';
-import { checkRenewal } from './check-renewal.ts';
+import { checkRenewal, type Renewal } from './check-renewal.ts';
+import type { TlsContext } from './tls-context.ts';
 import { type CertificateSummary, readTlsFiles, type TlsFiles, type TlsMaterial } from './tls-files.ts';
 
 export interface TlsSourceEvents {
@@ -24,6 +24,8 @@ export interface TlsSourceEvents {
   reloaded(certificate: CertificateSummary | null): void;
   /** New files were refused; the old ones stay in use. */
   refused(error: QuorateError): void;
+  /** Only for a node's own files: rejects with a QuorateError if other nodes would not accept the new ones. */
+  tryOthers?(renewal: Renewal): Promise<void>;
 }
 
 /** How often the files are checked. */
@@ -41,15 +43,19 @@ export function tlsMaterialInUse(files: TlsFiles): TlsMaterial {
 /** A listener checks its files itself, for its own purposes. */
 function nodeSourceOf(files: TlsFiles): TlsSource | undefined {
   if (files.purposes !== undefined) return undefined;
-  const keys = ['certificateFile', 'keyFile', 'keyPassword', 'caFile'] as const;
   // The last one is that of the controller, whose checks are the strictest.
-  return [...OF_NODE].findLast(([, own]) => keys.every((key) => own[key] === files[key]))?.[0];
+  return [...OF_NODE].findLast(([, own]) => isDeepStrictEqual(inputsOf(own), inputsOf(files)))?.[0];
+}
+
+/** All that the material depends on. */
+function inputsOf({ certificateFile, keyFile, keyPassword, caFile, java }: TlsFiles): readonly unknown[] {
+  return [certificateFile, keyFile, keyPassword, caFile, java && { ...java, keys: null, requestsCertificate: null }];
 }
 
 export class TlsSource {
   readonly #files: TlsFiles;
   readonly #events: TlsSourceEvents;
-  readonly #listeners = new Set<(context: SecureContextOptions) => void>();
+  readonly #listeners = new Set<(context: TlsContext) => void>();
   readonly #timer: NodeJS.Timeout;
   #material: TlsMaterial;
   /** The state of the files when they were last read, and at the last check. */
@@ -80,7 +86,7 @@ export class TlsSource {
   }
 
   /** The material in use; a new object after each reload. */
-  get context(): SecureContextOptions {
+  get context(): TlsContext {
     return this.#material.context;
   }
 
@@ -94,8 +100,13 @@ export class TlsSource {
     return this.#files.checkHostName ?? true;
   }
 
+  /** Whether a listener asks for a certificate although it needs none. */
+  get requestsCertificate(): boolean {
+    return this.#files.java?.requestsCertificate ?? false;
+  }
+
   /** Calls back with every new context, until the source is closed. */
-  onReload(listener: (context: SecureContextOptions) => void): void {
+  onReload(listener: (context: TlsContext) => void): void {
     this.#listeners.add(listener);
   }
 
@@ -114,29 +125,31 @@ export class TlsSource {
     if (this.#isPolling) return;
     this.#isPolling = true;
     const look = await fingerprint(this.#files);
-    this.#isPolling = false;
-    if (this.#closed) return;
     const isUnchanged = look === this.#seen;
     this.#seen = look;
-    if (isUnchanged && (look !== this.#read || this.#refusal !== null)) this.#reload(look);
+    if (!this.#closed && isUnchanged && (look !== this.#read || this.#refusal !== null)) await this.#reload(look);
+    this.#isPolling = false;
   }
 
-  #reload(look: string): void {
+  async #reload(look: string): Promise<void> {
     const reported = look === this.#read ? this.#refusal : null;
     this.#read = look;
-    let material: TlsMaterial;
+    let next: TlsMaterial;
     try {
-      material = readTlsFiles(this.#files, Date.now());
-      const isNew = !isDeepStrictEqual(material, this.#material);
-      if (isNew && OF_NODE.has(this)) checkRenewal(this.#files, this.#material, material, Date.now());
+      next = readTlsFiles(this.#files, Date.now());
+      if (OF_NODE.has(this) && !isDeepStrictEqual(next, this.#material)) {
+        const renewal = { files: this.#files, old: this.#material.context, next: next.context };
+        await checkRenewal(renewal, Date.now());
+        await this.#events.tryOthers?.(renewal);
+      }
     } catch (thrown) {
       if (!(thrown instanceof QuorateError)) throw thrown;
       this.#refusal = thrown.message;
-      if (thrown.message !== reported) this.#events.refused(thrown);
+      if (!this.#closed && thrown.message !== reported) this.#events.refused(thrown);
       return;
     }
     this.#refusal = null;
-    this.#use(material);
+    if (!this.#closed) this.#use(next);
   }
 
   #use(material: TlsMaterial): void {
@@ -148,8 +161,8 @@ export class TlsSource {
 }
 
 /** Describes the state of the files, to notice changes. A missing file is a state too. */
-async function fingerprint({ certificateFile, keyFile, caFile }: TlsFiles): Promise<string> {
-  const looks = [certificateFile, keyFile, caFile].map(async (file) => {
+async function fingerprint({ certificateFile, keyFile, caFile, java }: TlsFiles): Promise<string> {
+  const looks = [certificateFile, keyFile, caFile ?? java?.defaultTrustStore ?? null].map(async (file) => {
     const path = file === null ? null : readReference(file).path;
     if (path === null) return '';
     try {

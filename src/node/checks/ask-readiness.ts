@@ -61,10 +61,13 @@ async function askBroker(broker: KafkaBroker): Promise<NodeReadiness> {
 
 /** With TLS, use the host name in the certificate. Otherwise avoid a DNS lookup. */
 function whereItListens({ security, endpoints, ports: [bound] }: NodeConfig): Pick<ServingProbe, 'address' | 'tls'> {
-  const { protocol, caFile, checkHostName } = security.listeners.QUORATE;
+  const { protocol, caFile, checkHostName, java } = security.listeners.QUORATE;
   const reached = endpoints.find(({ name }) => name === QUORATE);
   if (protocol !== 'plaintext' && reached !== undefined)
-    return { address: addressText(reached), tls: { caFile: security.client.caFile ?? caFile, checkHostName } };
+    return {
+      address: addressText(reached),
+      tls: { caFile: security.client.caFile ?? caFile, checkHostName, ...(java && { java }) },
+    };
   const host = bound === undefined || isWildcardHost(bound.host) ? '127.0.0.1' : bound.host;
   return { address: addressText({ host, port: bound?.port ?? 0 }), tls: null };
 }

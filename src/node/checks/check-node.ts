@@ -23,7 +23,7 @@ export async function checkNode(io: CheckIo, node: ConfiguredNode, purpose: Purp
   const rules: CheckRules = PURPOSES[purpose];
   const { controller, broker } = node;
   const findings = [
-    ...(controller === null ? [] : checkControllerStores(controller, io.wallMs())),
+    ...(controller === null ? [] : await checkControllerStores(controller, broker !== null, rules, io.wallMs())),
     ...(broker === null ? [] : checkBrokerStores(broker, io.wallMs())),
     ...(controller !== null && broker?.loginWarning ? [warning('login', broker.loginWarning)] : []),
     ...checkDirectories(node, rules),

@@ -1,41 +1,70 @@
 /** Checks the certificates and keys of a node's listeners. */
+
 import { caught, QuorateError } from '../../base/error.ts';
-import type { NodeConfig } from '../../config/config.ts';
+import { AUTHORITY_ADVICE, EXPIRY_NOTICE_MS } from '../../base/tls/certificate-expiry.ts';
+import type { NodeConfig, PortConfig } from '../../config/config.ts';
 import { certificatePurposes } from '../../config/node-config.ts';
 import { type CertificateSummary, readTlsFiles } from '../../net/tls/tls-files.ts';
+import { ownProblem, voterProblems } from '../../server/runtime/try-certificates.ts';
 import type { NodeBroker } from '../configured-node.ts';
 import { DAY_MS } from '../maintenance/certificates/certificate-files.ts';
-import { type Finding, ok, orProblem, problem, warning } from './doctor-finding.ts';
+import { type Finding, ok, problem, warning } from './doctor-finding.ts';
+import type { CheckRules } from './purposes.ts';
 
-/** Leaves enough time to renew a certificate. */
-const NOTICE_DAYS = 30;
-const FATAL_FOR_JAVA = /^cannot read the \w+ file |password is wrong/;
+const FATAL_FOR_JAVA = /cannot read the \w+ file |password is wrong/;
 
 /** Returns nothing for plaintext listeners. */
-export function checkControllerStores(config: NodeConfig, wallMs: number): readonly Finding[] {
-  return config.ports.flatMap((port) => {
-    const { protocol, sasl: _, ...files } = port.security;
-    if (protocol === 'plaintext') return [];
-    return orProblem('tls', () => {
-      const { certificate } = readTlsFiles({ ...files, purposes: certificatePurposes(config, port) }, wallMs);
-      if (certificate === null) return [problem('tls', 'the listener has no certificate: see docs/security.md')];
-      return [checkExpiry(certificate, wallMs)];
-    });
-  });
+export async function checkControllerStores(
+  controller: NodeConfig,
+  hasBroker: boolean,
+  rules: CheckRules,
+  wallMs: number,
+): Promise<readonly Finding[]> {
+  const ports = controller.ports.filter(({ security }) => security.protocol !== 'plaintext');
+  return (await Promise.all(ports.map((port) => checkPort(controller, port, hasBroker, rules, wallMs)))).flat();
+}
+
+async function checkPort(
+  config: NodeConfig,
+  port: PortConfig,
+  hasBroker: boolean,
+  { starts, isRestart = false }: CheckRules,
+  wallMs: number,
+): Promise<readonly Finding[]> {
+  const read = caught(() => readTlsFiles({ ...port.security, purposes: certificatePurposes(config, port) }, wallMs));
+  if (read instanceof QuorateError) return [problem('tls', read.message)];
+  const { certificate, context } = read;
+  if (certificate === null) return [problem('tls', 'the listener has no certificate: see docs/security.md')];
+  // A node that is down gains nothing from a refusal, and must not depend on the others.
+  const isDown = starts && !isRestart;
+  const own = await ownProblem(config, port, context, hasBroker);
+  if (own !== null) return [(isDown ? warning : problem)('tls', own)];
+  const ofVoters = isDown ? [] : await voterProblems(config, port, context);
+  return [...ofVoters.map((message) => problem('tls', message)), ...checkDates(certificate, wallMs)];
 }
 
 /** Java accepts more than Quorate can read, so only a missing file and a wrong password are problems. */
 export function checkBrokerStores({ stores }: NodeBroker, wallMs: number): readonly Finding[] {
   return stores.flatMap(({ files }) => {
     const read = caught(() => readTlsFiles(files, wallMs));
-    if (!(read instanceof QuorateError))
-      return read.certificate === null ? [] : [checkExpiry(read.certificate, wallMs)];
+    if (!(read instanceof QuorateError)) return read.certificate === null ? [] : checkDates(read.certificate, wallMs);
     return [(FATAL_FOR_JAVA.test(read.message) ? problem : warning)('tls', read.message)];
   });
 }
 
-function checkExpiry({ subject, validTo }: CertificateSummary, wallMs: number): Finding {
-  const days = Math.floor((Date.parse(validTo) - wallMs) / DAY_MS);
-  const what = `the certificate of ${subject} is valid until ${validTo}`;
-  return days >= NOTICE_DAYS ? ok('tls', what) : warning('tls', `${what}, only ${days} more days: renew it`);
+/** The earliest date comes first. */
+function checkDates({ subject, validTo, authority }: CertificateSummary, wallMs: number): readonly Finding[] {
+  const own = checkDate(`the certificate of ${subject}`, validTo, 'renew it', wallMs);
+  if (authority === undefined) return [own];
+  const whose = `the authority ${authority.subject} of the certificate of ${subject}`;
+  const first = checkDate(whose, authority.validTo, AUTHORITY_ADVICE, wallMs);
+  return own.status === 'ok' ? [first] : [first, own];
+}
+
+function checkDate(whose: string, validTo: string, todo: string, wallMs: number): Finding {
+  const leftMs = Date.parse(validTo) - wallMs;
+  if (leftMs < 0) return warning('tls', `${whose} has expired on ${validTo}: ${todo}`);
+  const what = `${whose} is valid until ${validTo}`;
+  if (leftMs >= EXPIRY_NOTICE_MS) return ok('tls', what);
+  return warning('tls', `${what}, only ${Math.floor(leftMs / DAY_MS)} more days: ${todo}`);
 }

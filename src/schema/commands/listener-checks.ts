@@ -23,6 +23,15 @@ export interface ServedCertificate {
   readonly serialNumber: string;
   /** Milliseconds since 1970. */
   readonly expiryTimestampMs: number;
+  /** The authority in its chain that expires first, if that is before the certificate itself; otherwise null. */
+  readonly authority: ExpiringAuthority | null;
+}
+
+/** An authority in the chain of a {@link ServedCertificate}. */
+export interface ExpiringAuthority {
+  readonly subject: string;
+  /** Milliseconds since 1970. */
+  readonly expiryTimestampMs: number;
 }
 
 /** A listener for a node to check. */
@@ -119,10 +128,13 @@ const ID_FIELDS = {
   name: [3, string],
 } as const;
 
+const authority = message<ExpiringAuthority>({ subject: [1, string], expiryTimestampMs: [2, uint64] });
+
 const certificate = message<ServedCertificate>({
   subject: [1, string],
   serialNumber: [2, string],
   expiryTimestampMs: [3, uint64],
+  authority: [4, optional(authority)],
 });
 
 const target = message<ListenerTarget>({

@@ -8,6 +8,7 @@
  */
 
 import { BoundedMap } from '../../base/collections/bounded-map.ts';
+import { REJECTED_CLIENT } from '../../base/common-errors.ts';
 import { type Failure, failure } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
 import { ROLES } from '../../base/roles.ts';
@@ -112,7 +113,7 @@ export class Authorizer {
 
   /** A client without a principal: all its requests are refused. */
   #unauthenticated(connection: Connection, problem: string): Caller {
-    const why = `this client is rejected: ${problem}. ${this.#options.wanted ?? CERTIFICATE}`;
+    const why = `${REJECTED_CLIENT}${problem}. ${this.#options.wanted ?? CERTIFICATE}`;
     const refused = (): Failure => this.#refuse(connection.peer, null, problem, why);
     return {
       name: null,

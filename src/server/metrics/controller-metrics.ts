@@ -206,8 +206,8 @@ export const CONTROLLER_METRICS = {
     ofLimits('refused'),
   ),
   quorate_certificate_expiry_timestamp_seconds: gauge<CommonScrape>(
-    'When the certificate of a listener expires; label listener. Absent without a certificate.',
-    ({ certificates }) => certificates.map(({ listener, validTo }) => [{ listener }, Date.parse(validTo) / 1000]),
+    'The earliest date in the chain of a listener; labels listener, and subject for whose date it is. Absent without a certificate.',
+    ({ certificates }) => certificates.map(({ validTo, ...labels }) => [labels, Date.parse(validTo) / 1000]),
   ),
   // --- other controllers
   quorate_peer_requests_total: counter('Requests to other controllers.', ({ traffic }) => traffic.requests),

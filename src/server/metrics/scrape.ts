@@ -23,7 +23,7 @@ export interface CommonScrape extends Pick<DriverInspection, 'state'> {
   /** Number of brokers in each state. */
   readonly brokers: Readonly<Record<BrokerRow['state'], number>>;
   readonly bounds: readonly BoundUse[];
-  readonly certificates: readonly { readonly listener: string; readonly validTo: string }[];
+  readonly certificates: readonly { readonly listener: string; readonly subject: string; readonly validTo: string }[];
   /** How long the event loop has been busy. */
   readonly busyMs: number;
   /** The release of Quorate. */

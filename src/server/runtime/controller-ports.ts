@@ -19,6 +19,7 @@ import { budgetLimits } from '../../net/budget/process-limits.ts';
 import { type Arrival, type ConnectionHandler, type ConnectionHandlers, clientOf, Port } from '../../net/port/port.ts';
 import type { TokenSource } from '../../net/sasl/known-tokens.ts';
 import type { CredentialSource, NeedsOldPassword } from '../../net/sasl/known-users.ts';
+import type { Expiry } from '../../net/tls/chains.ts';
 import { TlsSource } from '../../net/tls/tls-source.ts';
 import { Authorizer } from '../access/authorizer.ts';
 import type { Caller } from '../access/caller.ts';
@@ -31,6 +32,7 @@ import { RefusalLog } from '../kafka/refusal-log.ts';
 import type { UserInGrpc } from '../kafka/sasl-session.ts';
 import { JavaLogins } from './java-logins.ts';
 import { Logins, loginOptionsOf } from './logins.ts';
+import { tryRenewal } from './try-certificates.ts';
 
 /** A port of the configuration, and how it is protected. */
 interface Listener {
@@ -112,11 +114,13 @@ export class ControllerPorts {
     return this.#plugins !== null;
   }
 
-  /** The expiry of each listener's certificate, if it has one. */
-  get certificates(): readonly { readonly listener: string; readonly validTo: string }[] {
+  /** The earliest date in the chain of each listener's certificate, if it has one. */
+  get certificates(): readonly (Expiry & { readonly listener: string })[] {
     return this.#listeners.flatMap(({ port, tls }) => {
-      const certificate = tls?.certificate ?? null;
-      return certificate === null ? [] : port.names.map((listener) => ({ listener, validTo: certificate.validTo }));
+      const first = tls?.certificate?.authority ?? tls?.certificate ?? null;
+      return first === null
+        ? []
+        : port.names.map((listener) => ({ listener, subject: first.subject, validTo: first.validTo }));
     });
   }
 
@@ -260,7 +264,8 @@ function withoutPassword(arrival: Arrival, { mutual, hasPasswords }: Listener): 
 function callerOf(arrival: Arrival, listener: Listener, authorizer: Authorizer | null): Caller | null {
   if (authorizer === null) return null;
   const { socket, certificateProblem } = withoutPassword(arrival, listener);
-  const certificate = certificateProblem === null && socket instanceof TLSSocket ? socket.getPeerCertificate() : null;
+  const isAccepted = certificateProblem === null && socket instanceof TLSSocket && socket.authorized;
+  const certificate = isAccepted ? socket.getPeerCertificate() : null;
   return authorizer.callerOf({ peer: clientOf(socket), socket, certificate, certificateProblem });
 }
 
@@ -276,6 +281,7 @@ function createListener(port: PortConfig, config: NodeConfig, log: Log): Listene
     {
       reloaded: (certificate) => log('info', 'certificates-reloaded', { ...certificate }),
       refused: (error) => log('error', 'certificates-refused', { message: error.message }),
+      tryOthers: (renewal) => tryRenewal(config, port, renewal),
     },
   );
   log('info', 'certificates-loaded', { protocol, ...tls.certificate });

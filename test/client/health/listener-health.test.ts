@@ -22,12 +22,30 @@ test('unchecked listeners share one remark', () => {
 });
 
 test.each([
-  [13, 1],
-  [14, 0],
+  [30, 1],
+  [31, 0],
 ])('a served certificate with %d days left gets %d remarks', (days, count) => {
-  const certificate = { subject: 'CN=a', serialNumber: '1', expiryTimestampMs: NOW + days * 86_400_000 };
+  const certificate = {
+    subject: 'CN=a',
+    serialNumber: '1',
+    expiryTimestampMs: NOW + days * 86_400_000,
+    authority: null,
+  };
   const findings = { ...WELL, histories: [clockOf(1, 0)], listeners: [listener(1, { certificate })] };
   expect(evaluateHealth(findings).remarks).toHaveLength(count);
+});
+
+test.each([
+  [30, 'expires at'],
+  [-1, 'has expired at'],
+])('names an authority with %d days left, and stays healthy', (days, text) => {
+  const authority = { subject: 'CN=root', expiryTimestampMs: NOW + days * 86_400_000 };
+  const certificate = { subject: 'CN=a', serialNumber: '1', expiryTimestampMs: 2 ** 50, authority };
+  const findings = { ...WELL, histories: [clockOf(1, 0)], listeners: [listener(1, { certificate })] };
+  expect(evaluateHealth(findings)).toMatchObject({
+    problems: [],
+    remarks: [expect.stringContaining(`whose authority CN=root ${text}`)],
+  });
 });
 
 test('health waits for a check that is under way', async () => {

@@ -25,6 +25,7 @@ test('reads client files for plaintext, certificates and passwords', () => {
     keyFile: null,
     keyPassword: null,
     checkHostName: true,
+    java: expect.objectContaining({ protocols: [], cipherSuites: [] }),
   };
   expect(read('security.protocol=SSL', ...pem)).toEqual({ tls, sasl: null });
   const user = [`sasl.jaas.config=${PLAIN} username="alice" \\`, '  password="hunter2";'];

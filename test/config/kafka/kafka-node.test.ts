@@ -84,7 +84,7 @@ describe('keys that belong only to the broker or only to the controller', () => 
   test('accepts optional certificates for the controller if there is no authorizer', () => {
     const { node, warnings } = read([`${MAP}:SSL`, 'ssl.keystore.location=/node.p12', 'ssl.client.auth=requested']);
     expect(node.security.listeners.QUORATE.protocol).toBe('tls');
-    expect(warnings).toContain('ssl.client.auth: is requested, but the controller asks for no certificate');
+    expect(warnings).toContain('ssl.client.auth: is requested, so clients need no certificate');
   });
 
   test('reads mapping rules that change the case of letters, and warns of super users without an authorizer', () => {

@@ -124,3 +124,25 @@ test.each([
   const loaded = load('ssl.keystore.location=/node.jks', 'ssl.truststore.location=/trust.jks', ...lines);
   expect(own(loaded).checkHostName).toBe(checkHostName);
 });
+
+test("a listener's own protocols and cipher suites replace those for all, also if they are empty", () => {
+  const loaded = load(
+    'ssl.keystore.location=/keys.p12',
+    'ssl.truststore.location=/trust.p12',
+    'ssl.enabled.protocols=TLSv1.2',
+    'ssl.cipher.suites=TLS_AES_128_GCM_SHA256',
+    'listener.name.controlplane-9090.ssl.enabled.protocols=TLSv1.3, TLSv1.2',
+    'listener.name.controlplane-9090.ssl.cipher.suites=',
+  );
+  expect(own(loaded).java).toMatchObject({ protocols: ['TLSv1.3', 'TLSv1.2'], cipherSuites: [] });
+});
+
+test('trusts only the last of several certificates in one line, as Kafka does, and says so', () => {
+  const [first, last] = ['AAAA', 'BBBB'].map((text) => `-----BEGIN CERTIFICATE----- ${text} -----END CERTIFICATE-----`);
+  const trusting = (text: string) => load('ssl.keystore.location=/keys.p12', `ssl.truststore.certificates=${text}`);
+  const inOneLine = trusting(`${first} ${last}`);
+  expect(readReference(own(inOneLine).caFile ?? '').text?.match(/AAAA|BBBB/g)).toEqual(['BBBB']);
+  expect(inOneLine.warnings.join()).toContain('only the last is trusted');
+  const inTwoLines = trusting(`${first}\\n${last}`);
+  expect(readReference(own(inTwoLines).caFile ?? '').text?.match(/AAAA|BBBB/g)).toEqual(['AAAA', 'BBBB']);
+});

@@ -54,7 +54,7 @@ describe.each([
   ['a gRPC channel', connectByGrpc],
 ])('%s', (_kind, connect) => {
   test('rejects a certificate that does not name the host', async () => {
-    expect(await connect({ caFile: store('truststore-ec.p12') })).toContain('does not match');
+    expect(await connect({ caFile: store('truststore-ec.p12') })).toContain('does not name 127.0.0.1');
   });
 
   test('accepts a certificate for another host if host name verification is off', async () => {
@@ -62,6 +62,8 @@ describe.each([
   });
 
   test('still rejects a certificate of another authority', async () => {
-    expect(await connect({ caFile: store('truststore-rsa.p12'), checkHostName: false })).toContain('self-signed');
+    expect(await connect({ caFile: store('truststore-rsa.p12'), checkHostName: false })).toContain(
+      'is not from a trusted authority',
+    );
   });
 });

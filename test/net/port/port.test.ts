@@ -183,7 +183,7 @@ describe('a TLS port', () => {
       const { port, taken } = await open({ tls: own, mutual: true });
       const client = { ...own.context, cert: certificate, key };
       connect({ port: port.number, host: '127.0.0.1', ...client }).write(KAFKA, 'latin1');
-      expect((await taken).certificateProblem).toMatch(/^its certificate is for servers only/);
+      expect((await taken).certificateProblem).toBe('its certificate (CN=x) lacks the extended key usage clientAuth');
     },
     KEYS_TIMEOUT_MS,
   );

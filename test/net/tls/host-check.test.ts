@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { checkHost } from '../../../src/net/tls/host-check.ts';
+import { hostProblem } from '../../../src/net/tls/host-check.ts';
 import { KEYS_TIMEOUT_MS, newAuthority } from './test-certificates.ts';
 
 test(
@@ -13,10 +13,10 @@ test(
       hosts: ['::1', 'fe80::1', 'one.test'],
       ...times,
     });
-    const shown = new X509Certificate(certificate).toLegacyObject();
+    const shown = new X509Certificate(certificate).raw;
     const named = ['::1', '0:0:0:0:0:0:0:1', 'fe80::1%lo', 'one.test'];
     const others = ['::2', '127.0.0.1', 'two.test'];
-    expect([...named, ...others].filter((host) => checkHost(host, shown) === undefined)).toEqual(named);
+    expect([...named, ...others].filter((host) => hostProblem(host, shown, {}) === null)).toEqual(named);
   },
   KEYS_TIMEOUT_MS,
 );

@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import forge from 'node-forge';
+import type { JavaTls } from '../../../src/base/tls/java-tls.ts';
 import { Authority, type CertificateAndKey } from '../../../src/net/tls/authority.ts';
 import type { TlsFiles } from '../../../src/net/tls/tls-files.ts';
 import { newKeys } from './test-keys.ts';
@@ -10,6 +11,16 @@ import { newKeys } from './test-keys.ts';
 const DAY_MS = 86_400_000;
 /** How long a busy machine may take to make keys. */
 export const KEYS_TIMEOUT_MS = 120_000;
+
+/** As from a Kafka file that names only its stores. */
+export const JAVA_DEFAULTS: JavaTls = {
+  protocol: null,
+  protocols: [],
+  cipherSuites: [],
+  defaultTrustStore: null,
+  requestsCertificate: false,
+  keys: { certificateFile: 'chain', keyFile: 'key', caFile: 'trust', protocols: 'protocols', cipherSuites: 'suites' },
+};
 
 /** A directory with the certificates of one authority. */
 export class TestCertificates {

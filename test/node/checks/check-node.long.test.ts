@@ -164,7 +164,7 @@ test('config validate only warns about a machine that has no directory of the no
   const { exitCode, out } = await run(['config', 'validate', file]);
   expect([exitCode, out]).toEqual([
     0,
-    expect.stringContaining('warning: it would not start on this machine: cannot read'),
+    expect.stringContaining('warning: it would not start on this machine: ssl.keystore.location: cannot read'),
   ]);
   expect(await run(['config', 'validate', file, '--override', 'log.retention.hours=7d'])).toMatchObject({
     exitCode: 2,

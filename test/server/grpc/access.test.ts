@@ -6,7 +6,7 @@ import { Client, credentials, type ServiceError, status as Status } from '@grpc/
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import type { Log } from '../../../src/base/log.ts';
 import { AdminConnection } from '../../../src/client/admin-connection.ts';
-import { channelSecurity } from '../../../src/net/channel/channel-credentials.ts';
+import { channelCredentials } from '../../../src/net/channel/channel-credentials.ts';
 import { ChannelTls } from '../../../src/net/channel/channel-tls.ts';
 import {
   ADMIN_SERVICE,
@@ -177,8 +177,8 @@ describe('a listener with mTLS', () => {
 
   test.each([
     ['none', 'it presented no certificate'],
-    ['foreign', 'its certificate is not from a trusted authority'],
-    ['expired', 'its certificate has expired'],
+    ['foreign', 'its certificate (CN=admin) is not from a trusted authority'],
+    ['expired', 'its certificate (CN=admin) has expired'],
   ])('rejects calls and streams without a valid certificate (%s) and logs the reason once', async (name, why) => {
     const from = client(name);
     const ends = [
@@ -302,9 +302,8 @@ describe('a listener with mTLS', () => {
     const tls = new ChannelTls(tool);
     const address = `127.0.0.1:${server.port}`;
     const call = (): Promise<ServiceError | null> => {
-      const security = channelSecurity(tls, address);
-      const options = { 'grpc.use_local_subchannel_pool': 1, ...security.options };
-      const from = new Client(address, security.credentials, options);
+      const options = { 'grpc.use_local_subchannel_pool': 1 };
+      const from = new Client(address, channelCredentials(tls, address), options);
       cleanUps.push(() => from.close());
       return unary(from, ADMIN_SERVICE.ListTopics);
     };

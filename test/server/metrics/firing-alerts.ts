@@ -166,10 +166,13 @@ export const FIRING: Readonly<Record<string, Firing>> = {
     summary: 'New connections to listener CLIENTS of node 2 of quorate fail.',
   },
   QuorateBrokerCertificateExpires: {
-    series: { [`quorate_listener_certificate_expiry_timestamp_seconds${CLIENTS}`]: '864060x10' },
+    series: {
+      [`quorate_listener_certificate_expiry_timestamp_seconds${CLIENTS.replace('}', ', subject="CN=ca"}')}`]:
+        '864060x10',
+    },
     at: '1m',
-    labels: { ...JOB, node_id: '2', listener: 'CLIENTS' },
-    summary: 'The certificate that broker 2 of quorate serves (CLIENTS) is valid for 10d 0h 0m 0s more.',
+    labels: { ...JOB, node_id: '2', listener: 'CLIENTS', subject: 'CN=ca' },
+    summary: 'The certificate CN=ca in the chain of broker 2 of quorate (CLIENTS) is valid for 10d 0h 0m 0s more.',
   },
   QuorateBrokerDiskNearlyFull: {
     series: { 'quorate_broker_disk_nearly_full{job="quorate", instance="a", broker="2", path="/data"}': '1x10' },
@@ -235,11 +238,12 @@ export const FIRING: Readonly<Record<string, Firing>> = {
   },
   QuorateCertificateExpires: {
     series: {
-      'quorate_certificate_expiry_timestamp_seconds{job="quorate", instance="a", listener="QUORATE"}': '864060x10',
+      'quorate_certificate_expiry_timestamp_seconds{job="quorate", instance="a", listener="QUORATE", subject="CN=ca"}':
+        '864060x10',
     },
     at: '1m',
-    labels: { ...ONE, listener: 'QUORATE' },
-    summary: 'The certificate of a (QUORATE) is valid for 10d 0h 0m 0s more.',
+    labels: { ...ONE, listener: 'QUORATE', subject: 'CN=ca' },
+    summary: 'The certificate CN=ca in the chain of a (QUORATE) is valid for 10d 0h 0m 0s more.',
   },
   QuorateOpenFiles: {
     series: { [`process_open_fds${A}`]: '900x10', [`process_max_fds${A}`]: '1000x10' },

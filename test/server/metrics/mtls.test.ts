@@ -71,7 +71,9 @@ test("with mTLS, metrics need the read role and include the certificate's expiry
   const prometheus = await certificates.files('prometheus');
   const [status, text] = await scrape(prometheus);
   expect(status).toBe(200);
-  const expiry = /^quorate_certificate_expiry_timestamp_seconds\{listener="QUORATE"\} (\d+)$/m.exec(text);
+  const expiry = /^quorate_certificate_expiry_timestamp_seconds\{listener="QUORATE",subject="CN=[^"]+"\} (\d+)$/m.exec(
+    text,
+  );
   const daysLeft = (Number(expiry?.[1]) - Date.now() / 1000) / 86_400;
   expect(Math.round(daysLeft)).toBe(5);
   expect((await scrape(await certificates.files('stranger')))[0]).toBe(403);

@@ -7,7 +7,8 @@ import { messageOf } from '../../../base/error.ts';
 import type { Host } from '../../../base/host.ts';
 import { checkWritable } from '../../../directories/format-node.ts';
 import type { CertificateAndKey } from '../../../net/tls/authority.ts';
-import { hostsIn, isSignedBy } from '../../../net/tls/check-renewal.ts';
+import { isSignedBy } from '../../../net/tls/chains.ts';
+import { hostsIn } from '../../../net/tls/host-check.ts';
 import { replacePairs } from './certificate-files.ts';
 import { type CertificateOptions, openAuthority, type PlannedCertificate, validityOf } from './create-certificates.ts';
 

@@ -54,7 +54,7 @@ export function assessVisit(view: Viewpoint, visit: Visit, wallMs: number): Asse
   if (wrongPeer !== undefined) return unusable(view, wrongPeer, isMisdirected);
   const certificate = handshake?.certificate ?? null;
   const seen = { certificate, isIdentified: peer === 'identified' };
-  if (certificate !== null && certificate.expiryTimestampMs < wallMs) {
+  if (certificate !== null && certificate.expiryTimestampMs < wallMs && !handshake?.isTrustedItself) {
     const detail = `its certificate expired at ${timeText(certificate.expiryTimestampMs)}; run quorate certs renew`;
     return { outcome: 'FAILS', detail, passed: [], ...seen };
   }
@@ -93,7 +93,10 @@ function flawsOf(
   return [
     ...basic,
     ['host', namesHost ? null : `${its} does not name ${target.host}; add that name, or advertise another`],
-    ['trust', distrust && `node ${nodeId} does not trust ${its}: ${distrust}; check the key store and the trust store`],
+    [
+      'trust',
+      distrust && `node ${nodeId} does not trust it, because ${distrust}; check the key store and the trust store`,
+    ],
   ];
 }
 

@@ -46,6 +46,8 @@ export class ListenerCheck {
   #result: ListenerResult | null = null;
   #running: { readonly startMs: number; readonly ending: AbortController } | null = null;
   #dueMs = 0;
+  /** The time of day of the last assessment. */
+  #assessedAtMs = 0;
   /** When the first of the visits began that have not worked; null: the last one worked. */
   #badSinceMs: number | null = null;
   #rejection: { readonly visit: Visit; readonly gapMs: number; readonly untilMs: number } | null = null;
@@ -78,7 +80,7 @@ export class ListenerCheck {
   /** Invariant 3. */
   get #hasJustExpired(): boolean {
     const expiryMs = this.#result?.certificate?.expiryTimestampMs ?? Number.POSITIVE_INFINITY;
-    return this.#result?.outcome !== 'FAILS' && expiryMs < this.#context.wallMs();
+    return this.#result?.outcome !== 'FAILS' && this.#assessedAtMs <= expiryMs && expiryMs < this.#context.wallMs();
   }
 
   async #check({ clusterId, hasRemoteHosts }: ClusterView, startMs: number): Promise<void> {
@@ -95,7 +97,8 @@ export class ListenerCheck {
       .catch((thrown: unknown): Visit => ({ kind: 'unreachable', reason: messageOf(thrown) }));
     if (ending.signal.aborted) return;
     this.#running = null;
-    const assessment = assessVisit(this.#view, visit, context.wallMs());
+    this.#assessedAtMs = context.wallMs();
+    const assessment = assessVisit(this.#view, visit, this.#assessedAtMs);
     if (assessment.outcome !== 'UNVERIFIED' || visit.kind !== 'reached' || visit.peer === 'closed')
       this.#rejection = null;
     else if (visit !== assumed) this.#noteRejection(visit);

@@ -3,6 +3,7 @@ import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import type { Socket } from 'node:net';
 import type { SecureContext, TLSSocket } from 'node:tls';
+import { must } from '../../../base/assert.ts';
 import { messageOf } from '../../../base/error.ts';
 import { withoutLinkLocal } from '../../../brokers/broker-addresses.ts';
 import { type DialResult, dial } from '../../../brokers/probe/dial.ts';
@@ -16,7 +17,12 @@ import {
 } from '../../../brokers/probe/probe-port.ts';
 import { OutgoingConnection, SOFTWARE } from '../../../net/kafka/outgoing-connection.ts';
 import { KNOWN_APIS } from '../../../net/kafka/wire/apis.ts';
-import { checkHost } from '../../../net/tls/host-check.ts';
+import { earlierAuthority, endOf } from '../../../net/tls/chains.ts';
+import { hostProblem } from '../../../net/tls/host-check.ts';
+import { peerCertificateOf } from '../../../net/tls/peer-certificate.ts';
+import { acceptedChain, checkPeer } from '../../../net/tls/peer-verdict.ts';
+import { nameLine } from '../../../net/tls/subject.ts';
+import { authoritiesIn, contextBehind, isTrustedItself, type TlsContext } from '../../../net/tls/tls-context.ts';
 import type { ListenerTarget, ServedCertificate } from '../../../schema/commands/listener-checks.ts';
 
 const DIAL_TIMEOUT_MS = 3_000;
@@ -27,7 +33,9 @@ const REBOOTSTRAP_REQUIRED = 129;
 export interface Handshake {
   readonly certificate: ServedCertificate;
   readonly namesHost: boolean;
-  /** OpenSSL's code for why this node does not trust the certificate; null: it does. */
+  /** The certificate itself is in the trust store of a Kafka file. Java then accepts it after its last day too. */
+  readonly isTrustedItself: boolean;
+  /** Why this node does not trust the certificate, as the end of a sentence that begins with "it"; null: it does. */
   readonly distrust: string | null;
 }
 
@@ -93,21 +101,25 @@ async function visitWithTls(socket: TLSSocket, target: ListenerTarget, options: 
   } catch (thrown) {
     return { kind: 'reached', peer: handshakeFailureOf(thrown), handshake: null };
   }
-  const handshake = handshakeOf(socket, target.host);
+  const handshake = handshakeOf(socket, target.host, contextBehind(options.secureContext));
   const peer = await identify(socket, target, options.clusterId);
   // With TLS 1.3, a client learns only after its handshake that it is rejected.
   return { kind: 'reached', peer: peer === 'closed' ? 'tls-rejected' : peer, handshake };
 }
 
-function handshakeOf(socket: TLSSocket, host: string): Handshake {
-  const shown = socket.getPeerCertificate();
-  // A certificate may have an empty subject.
-  const { subject = '', serialNumber, validTo } = new X509Certificate(shown.raw);
-  const expiryTimestampMs = Math.max(0, Date.parse(validTo) || 0);
+function handshakeOf(socket: TLSSocket, host: string, context: TlsContext): Handshake {
+  const shown = must(peerCertificateOf(socket), 'a server shows a certificate');
+  const own = new X509Certificate(shown);
+  const distrust = checkPeer(socket, context, 'server');
+  const chain = acceptedChain(socket).map((der) => new X509Certificate(der));
+  const first = earlierAuthority(own, authoritiesIn(context, chain));
+  const authority = first && { subject: first.subject, expiryTimestampMs: Math.max(0, Date.parse(first.validTo)) };
+  const { subject, serialNumber } = own;
   return {
-    certificate: { subject: subject.split('\n').reverse().join(), serialNumber, expiryTimestampMs },
-    namesHost: checkHost(host, shown) === undefined,
-    distrust: socket.authorized ? null : String(socket.authorizationError),
+    certificate: { subject: nameLine(subject), serialNumber, expiryTimestampMs: Math.max(0, endOf(own)), authority },
+    namesHost: hostProblem(host, shown, context) === null,
+    isTrustedItself: isTrustedItself(context, shown),
+    distrust,
   };
 }
 

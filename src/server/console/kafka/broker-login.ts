@@ -9,6 +9,7 @@ import type { BrokerLogin } from '../../../brokers/broker-login.ts';
 import { controllerLogin } from '../../../brokers/choose-login.ts';
 import type { NodeConfig } from '../../../config/config.ts';
 import type { BrokerRegistration } from '../../../metadata/brokers.ts';
+import type { TlsContext } from '../../../net/tls/tls-context.ts';
 import { readTlsFiles } from '../../../net/tls/tls-files.ts';
 import type { HttpRequest } from '../../http/http-route.ts';
 
@@ -60,9 +61,7 @@ export function brokerLogin(
 }
 
 /** The certificate authorities that this controller trusts. They must have issued the brokers' certificates, too. */
-function authorities({ security }: NodeConfig): { readonly ca?: string } {
-  const { caFile } = security.listeners.QUORATE;
-  if (caFile === null) return {};
-  const { context } = readTlsFiles({ certificateFile: null, keyFile: null, keyPassword: null, caFile }, Date.now());
-  return context.ca === undefined ? {} : { ca: String(context.ca) };
+function authorities({ security }: NodeConfig): TlsContext {
+  const { caFile, java } = security.listeners.QUORATE;
+  return readTlsFiles({ certificateFile: null, keyFile: null, keyPassword: null, caFile, java }, Date.now()).context;
 }

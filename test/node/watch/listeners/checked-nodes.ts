@@ -20,8 +20,12 @@ export function reached(
   more: Partial<Handshake> = {},
   expiryTimestampMs = 2 ** 42,
 ): Visit {
-  const certificate = { subject: 'CN=broker', serialNumber: '01', expiryTimestampMs };
-  return { kind: 'reached', peer, handshake: { certificate, namesHost: true, distrust: null, ...more } };
+  const certificate = { subject: 'CN=broker', serialNumber: '01', expiryTimestampMs, authority: null };
+  return {
+    kind: 'reached',
+    peer,
+    handshake: { certificate, namesHost: true, isTrustedItself: false, distrust: null, ...more },
+  };
 }
 
 /** Lets a test wait for the writes. */

@@ -164,6 +164,15 @@ test('a listener gets six handshakes a minute in a cluster of fifty brokers', as
   expect(nodes.handshakes).toHaveLength(6 * 50);
 });
 
+test('a listener whose expired certificate is itself trusted goes on working, without more handshakes', async () => {
+  const nodes = await working();
+  nodes.find = () => reached('identified', { isTrustedItself: true }, 1);
+  await nodes.run(30);
+  nodes.handshakes = [];
+  expect(await nodes.run(60)).toEqual(['WORKING']);
+  expect(nodes.handshakes.filter((id) => id === 2)).toHaveLength(6);
+});
+
 test('a listener that rejects the nodes gets few handshakes, and its expiry is still seen at once', async () => {
   const nodes = new CheckedNodes();
   nodes.find = () => reached('tls-rejected', {}, 600_000);

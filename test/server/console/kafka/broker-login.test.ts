@@ -27,7 +27,10 @@ test('without a login, uses only the open listeners of active brokers', () => {
 
 test('sends a password only to an encrypted listener', () => {
   const both = brokerLogin(ALICE, [broker(101, false, 'PLAINTEXT', 'SASL_PLAINTEXT', 'SASL_SSL')], CONFIG);
-  expect([both.brokers[0]?.port, both.tls]).toEqual([9_094, { context: {}, checksHostName: true }]);
+  expect([both.brokers[0]?.port, both.tls]).toEqual([
+    9_094,
+    { context: { allowPartialTrustChain: true, minVersion: 'TLSv1.2' }, checksHostName: true },
+  ]);
   expect(both.users.map(({ mechanism }) => mechanism)).toEqual(['SCRAM-SHA-512', 'SCRAM-SHA-256', 'PLAIN']);
   const plain = brokerLogin(ALICE, [broker(101, false, 'SASL_PLAINTEXT')], CONFIG);
   expect(plain.users.map(({ mechanism }) => mechanism)).toEqual(['SCRAM-SHA-512', 'SCRAM-SHA-256']);

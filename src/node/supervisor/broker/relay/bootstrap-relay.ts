@@ -11,7 +11,8 @@ import { type AddressInfo, createServer, type Server, type Socket } from 'node:n
 import { pipeline } from 'node:stream/promises';
 import { createSecureContext, TLSSocket } from 'node:tls';
 import { messageOf } from '../../../../base/error.ts';
-import { type Certificates, ChannelTls } from '../../../../net/channel/channel-tls.ts';
+import { ChannelTls } from '../../../../net/channel/channel-tls.ts';
+import type { Certificates } from '../../../../net/tls/tls-client.ts';
 
 export interface Heartbeat {
   /** host:port of the other voters; empty: the broker must not reach any. */

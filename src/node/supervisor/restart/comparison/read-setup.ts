@@ -31,7 +31,9 @@ import {
 import { quorateAddresses } from '../../../../config/listeners.ts';
 import { readConfigFile } from '../../../../config/load-config.ts';
 import { listItems } from '../../../../config/plain-data.ts';
-import { PEM_CERTIFICATE, readTlsFiles, type TlsMaterial } from '../../../../net/tls/tls-files.ts';
+import { PEM_CERTIFICATE } from '../../../../net/tls/chains.ts';
+import { trustedIn } from '../../../../net/tls/tls-context.ts';
+import { readTlsFiles, type TlsMaterial } from '../../../../net/tls/tls-files.ts';
 import { tlsMaterialInUse } from '../../../../net/tls/tls-source.ts';
 import { type AccessRules, Principals } from '../../../../server/access/principals.ts';
 import type { ConfiguredNode } from '../../../configured-node.ts';
@@ -221,9 +223,12 @@ export function withStoresInUse(setup: NodeSetup): NodeSetup {
 }
 
 function storesOf(files: CertificateFiles, { context }: TlsMaterial): Stores {
-  const { cert = '', ca = rootCertificates } = context;
   const certificatesIn = (text: string): string => (text.match(PEM_CERTIFICATE) ?? []).join('\n');
-  return { files, own: certificatesIn(String(cert)), trusted: certificatesIn(String(ca)) };
+  return {
+    files,
+    own: certificatesIn(context.cert ?? ''),
+    trusted: certificatesIn(trustedIn(context) || rootCertificates.join()),
+  };
 }
 
 /** At a first start, the directory may not exist yet. */

@@ -2,13 +2,20 @@
  * The rules about certificates, logins and permissions. The node's old setup stands for the other nodes: old and new
  * must accept each other, and new must accept new. Pure.
  */
-import { X509Certificate } from 'node:crypto';
 import { shownName } from '../../../../base/settings/shown-value.ts';
 import { AUTHORIZER_KEY, BUILDER_KEY, POLICY_KEYS } from '../../../../config/kafka/kafka-keys.ts';
-import { checkHost } from '../../../../net/tls/host-check.ts';
-import { PEM_CERTIFICATE } from '../../../../net/tls/tls-files.ts';
+import { certificatesOf, isSignedBy } from '../../../../net/tls/chains.ts';
+import { hostProblem } from '../../../../net/tls/host-check.ts';
 import { hideSecrets } from '../../description/hide-secrets.ts';
-import { keptListeners, type ListenerSetup, type NodeSetup, never, type Objection, risky } from './node-setup.ts';
+import {
+  keptListeners,
+  type ListenerSetup,
+  type NodeSetup,
+  never,
+  type Objection,
+  risky,
+  type Stores,
+} from './node-setup.ts';
 
 const OPEN_KEY = 'allow.everyone.if.no.acl.found';
 const CLIENT_AUTH = 'ssl.client.auth';
@@ -108,7 +115,7 @@ function* certificateObjections(before: ListenerSetup, after: ListenerSetup): It
     yield risky('ssl', why, 'Correct the store or its location');
     return;
   }
-  if (advertised?.host && namesHost(old.own, before.advertised?.host ?? '') && !namesHost(tls.own, advertised.host)) {
+  if (advertised?.host && namesHost(old, before.advertised?.host ?? '') && !namesHost(tls, advertised.host)) {
     const key = advertised.host === before.advertised?.host ? KEYSTORE : 'advertised.listeners';
     yield risky(
       key,
@@ -158,19 +165,16 @@ function hasUser({ users }: ListenerSetup, { name, password }: ListenerSetup['us
   return users.some((user) => user.name === name && user.password === password);
 }
 
-function certificatesIn(pem: string): readonly X509Certificate[] {
-  return (pem.match(PEM_CERTIFICATE) ?? []).map((text) => new X509Certificate(text));
-}
-
-function namesHost(store: string, host: string): boolean {
-  const [own] = certificatesIn(store);
-  return own !== undefined && checkHost(host, own.toLegacyObject()) === undefined;
+function namesHost({ own, files, trusted }: Stores, host: string): boolean {
+  const [first] = certificatesOf(own);
+  const rules = files.java === undefined ? {} : { javaTrust: trusted };
+  return first !== undefined && hostProblem(host, first.raw, rules) === null;
 }
 
 /** It looks for mistakes, and is no validation of the chain. */
 function isTrusted(chain: string, trusted: string): boolean {
-  const authorities = certificatesIn(trusted);
-  return certificatesIn(chain).some((link) =>
-    authorities.some((each) => each.raw.equals(link.raw) || (link.checkIssued(each) && link.verify(each.publicKey))),
+  const authorities = certificatesOf(trusted);
+  return certificatesOf(chain).some((link) =>
+    authorities.some((each) => each.raw.equals(link.raw) || isSignedBy(link, each)),
   );
 }

@@ -1,23 +1,22 @@
 /** The TLS server of a port, whose certificates can be replaced while it listens. */
 import { constants } from 'node:crypto';
-import {
-  createServer,
-  type SecureContext,
-  type SecureContextOptions,
-  type TLSSocket,
-  type Server as TlsServer,
-} from 'node:tls';
-import type { TlsSource } from '../tls/tls-source.ts';
+import { createServer, type SecureContext, type SecureContextOptions, type Server as TlsServer } from 'node:tls';
+import type { TlsContext } from './tls-context.ts';
+
+export interface ServerCertificates {
+  readonly context: TlsContext;
+  onReload(listener: (context: TlsContext) => void): void;
+}
 
 export interface TlsServerOptions {
-  /** Clients are asked for a certificate, and accepted whether or not they have a valid one. */
+  /** Clients are asked for a certificate, and pass the handshake with any. `checkPeer` has the verdict. */
   readonly mutual: boolean;
   /** The protocol for clients that choose one by TLS (ALPN): that of gRPC, or of browsers. */
   readonly offered: 'h2' | 'http/1.1';
   readonly handshakeTimeoutMs: number;
 }
 
-export function createTlsServer(source: TlsSource, options: TlsServerOptions): TlsServer {
+export function createTlsServer(source: ServerCertificates, options: TlsServerOptions): TlsServer {
   const server = createServer({
     ...contextOptions(source.context),
     ALPNProtocols: [options.offered],
@@ -40,20 +39,6 @@ export function createTlsServer(source: TlsSource, options: TlsServerOptions): T
 function allowPartialTrustChain(server: TlsServer): void {
   const { _sharedCreds: made } = server as { readonly _sharedCreds?: SecureContext };
   made?.context.setAllowPartialTrustChain?.();
-}
-
-const CERTIFICATE_PROBLEMS: Readonly<Record<string, string>> = {
-  CERT_HAS_EXPIRED: 'its certificate has expired',
-  CERT_NOT_YET_VALID: 'its certificate is not valid yet (are the clocks right?)',
-  INVALID_PURPOSE: 'its certificate is for servers only, but a client certificate is needed (extended key usage)',
-};
-
-/** Why a client's certificate is not accepted, as the end of a sentence that begins with "it"; null: it is accepted. */
-export function certificateProblemOf(socket: TLSSocket): string | null {
-  if (socket.authorized) return null;
-  if (Object.keys(socket.getPeerCertificate()).length === 0) return 'it presented no certificate';
-  const code = String(socket.authorizationError);
-  return CERTIFICATE_PROBLEMS[code] ?? `its certificate is not from a trusted authority (${code})`;
 }
 
 function contextOptions(context: SecureContextOptions): SecureContextOptions {

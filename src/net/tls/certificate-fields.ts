@@ -1,0 +1,64 @@
+/** The parts of a certificate that Node does not show (RFC 5280, section 4.1). */
+import { type Element, elements, hex, membersOf } from './der.ts';
+
+/** The object identifiers of extensions, as the hexadecimal bytes of their DER. */
+export const EXTENSIONS = {
+  keyId: '551d0e',
+  keyUsage: '551d0f',
+  altNames: '551d11',
+  basicConstraints: '551d13',
+  nameConstraints: '551d1e',
+} as const;
+
+/** The bits of the extension keyUsage. */
+const KEY_USAGES = { digitalSignature: 0x80, keyEncipherment: 0x20, keyCertSign: 0x04 } as const;
+export type KeyUsage = keyof typeof KEY_USAGES;
+
+export const VERSION_TAG = 0xa0;
+export const EXTENSIONS_TAG = 0xa3;
+
+/** Each field in DER. */
+export interface CertificateFields {
+  /** Certificates of the first version have no version field, and no extensions. */
+  readonly isFirstVersion: boolean;
+  readonly serialNumber: Uint8Array;
+  readonly signatureAlgorithm: Uint8Array;
+  readonly issuer: Uint8Array;
+  readonly subject: Uint8Array;
+  readonly publicKey: Uint8Array;
+  readonly signature: Uint8Array;
+  /** The value of each extension, by the keys of {@link EXTENSIONS}. */
+  readonly extensions: ReadonlyMap<string, Uint8Array>;
+}
+
+export function fieldsOf(certificate: Uint8Array): CertificateFields {
+  const [signed, , signature] = membersOf(certificate);
+  const all = elements(signed?.content);
+  const isFirstVersion = all[0]?.tag !== VERSION_TAG;
+  const [serialNumber, signatureAlgorithm, issuer, , subject, publicKey, ...rest] = isFirstVersion ? all : all.slice(1);
+  const extensions = membersOf(rest.find(({ tag }) => tag === EXTENSIONS_TAG)?.content).map(({ content }) => {
+    const parts = elements(content);
+    return [hex(parts[0]?.content), parts.at(-1)?.content ?? new Uint8Array()] as const;
+  });
+  return {
+    isFirstVersion,
+    serialNumber: bytesOf(serialNumber),
+    signatureAlgorithm: bytesOf(signatureAlgorithm),
+    issuer: bytesOf(issuer),
+    subject: bytesOf(subject),
+    publicKey: bytesOf(publicKey),
+    signature: bytesOf(signature),
+    extensions: new Map(extensions),
+  };
+}
+
+/** A certificate without the extension keyUsage allows everything. */
+export function allowsUsage({ extensions }: CertificateFields, usage: KeyUsage): boolean {
+  const value = extensions.get(EXTENSIONS.keyUsage);
+  // The first byte counts the unused bits.
+  return value === undefined || ((elements(value)[0]?.content[1] ?? 0) & KEY_USAGES[usage]) !== 0;
+}
+
+function bytesOf(element: Element | undefined): Uint8Array {
+  return element?.whole ?? new Uint8Array();
+}

@@ -1,0 +1,44 @@
+/** Explains why OpenSSL has not verified a chain, and finds the certificate that is at fault. */
+import type { X509Certificate } from 'node:crypto';
+import { authoritiesAbove, endOf, expiryOf, shownName } from './chains.ts';
+
+const PURPOSES = { server: '1.3.6.1.5.5.7.3.1', client: '1.3.6.1.5.5.7.3.2' } as const;
+
+/**
+ * The end of a sentence that begins with "it". `own`: the peer's certificate. Of its authorities, only those in
+ * `trusted` are known (see `peer-certificate.ts`).
+ */
+export function verificationText(
+  code: string,
+  own: X509Certificate,
+  trusted: readonly X509Certificate[],
+  peer: 'client' | 'server',
+): string {
+  const chain = [own, ...authoritiesAbove(own, trusted)];
+  const presented = `its authority (${shownName(own.issuer)}), or one above it,`;
+  const named = (one: X509Certificate): string =>
+    `its ${one === own ? 'certificate' : 'authority'} (${shownName(one.subject)})`;
+  const untrusted = `${named(own)} is not from a trusted authority: its issuer is ${shownName(own.issuer)}`;
+  switch (code) {
+    case 'CERT_HAS_EXPIRED': {
+      const expired = chain.find((one) => endOf(one) < Date.now());
+      return expired ? `${named(expired)} has expired on ${expiryOf(expired).validTo}` : `${presented} has expired`;
+    }
+    case 'CERT_NOT_YET_VALID': {
+      const early = chain.find(({ validFrom }) => Date.parse(validFrom) > Date.now());
+      return `${early ? named(early) : presented} is not valid yet (are the clocks right?)`;
+    }
+    case 'INVALID_PURPOSE': {
+      // Node calls the extended usages `keyUsage`. Undefined, in spite of the types: there are no restrictions.
+      const restricted = chain.find(({ keyUsage }) => keyUsage?.includes(PURPOSES[peer]) === false);
+      if (restricted !== undefined) return `${named(restricted)} lacks the extended key usage ${peer}Auth`;
+      return `${named(own)}, or an authority above it, is not meant for this: check the key usages and basic constraints`;
+    }
+    case 'CERT_SIGNATURE_FAILURE':
+      return `${untrusted}, but the first authority with that name has another key (${code})`;
+    case 'DEPTH_ZERO_SELF_SIGNED_CERT':
+      return `${named(own)} is not from a trusted authority: it is self-signed, or has the same name as its issuer`;
+    default:
+      return `${untrusted} (${code})`;
+  }
+}

@@ -1,0 +1,79 @@
+/** Tries a controller's certificates with the code that will serve: against itself, and against the voters that run. */
+import { usageError } from '../../base/common-errors.ts';
+import { addressText } from '../../config/address.ts';
+import { asksForCertificate, type NodeConfig, type PortConfig, QUORATE } from '../../config/config.ts';
+import { quorateAddresses } from '../../config/listeners.ts';
+import { tryVoter } from '../../net/kafka/try-voter.ts';
+import type { Renewal } from '../../net/tls/check-renewal.ts';
+import type { TlsContext } from '../../net/tls/tls-context.ts';
+import { tryHandshake } from '../../net/tls/try-handshake.ts';
+
+const WAYS_OUT = 'See docs/certificates.md#what-quorate-refuses';
+
+/** Why the listener cannot work with these certificates; null: it can. `hasBroker`: the node's broker connects too. */
+export async function ownProblem(
+  config: NodeConfig,
+  port: PortConfig,
+  context: TlsContext,
+  hasBroker: boolean,
+): Promise<string | null> {
+  const { security, names } = port;
+  const isForNodes = names.includes(QUORATE) && (hasBroker || otherVoters(config).length > 0);
+  const reached = config.endpoints.find(({ name }) => name === QUORATE)?.host || null;
+  // The trust store of another listener may be only for its clients. Then this client trusts the certificate itself.
+  const client = isForNodes ? context : { ...context, javaTrust: context.cert ?? '' };
+  const host = isForNodes && security.checkHostName ? reached : null;
+  const failed = await tryHandshake({
+    client,
+    server: context,
+    host,
+    mutual: isForNodes && asksForCertificate(security),
+  });
+  if (failed === null) return null;
+  const { certificateFile = 'certificateFile', caFile = 'caFile' } = security.java?.keys ?? {};
+  const stores = failed.atFault === null ? certificateFile : `${certificateFile} and ${caFile}`;
+  const isDefault = security.java !== undefined && security.caFile === null && failed.atFault !== null;
+  const hint = isDefault ? ` Without ${caFile}, it trusts what Java would with these variables.` : '';
+  return `this node cannot connect to a node with the same files, because ${failed.problem}.${hint} Check ${stores}. ${WAYS_OUT}`;
+}
+
+/** One sentence for each running voter with which the handshake fails. */
+export async function voterProblems(
+  config: NodeConfig,
+  port: PortConfig,
+  context: TlsContext,
+): Promise<readonly string[]> {
+  const problems = await Promise.all(addressesFor(config, port).map((address) => problemAt(address, port, context)));
+  return problems.flatMap((problem) => (problem === null ? [] : `${problem}. ${WAYS_OUT}`));
+}
+
+/** Rejects if a voter works with the old files, but not with the new. One that fails with both must not block them. */
+export async function tryRenewal(config: NodeConfig, port: PortConfig, { old, next }: Renewal): Promise<void> {
+  const problems = await Promise.all(
+    addressesFor(config, port).map(async (address) => {
+      const problem = await problemAt(address, port, next);
+      return problem !== null && (await problemAt(address, port, old)) === null ? [problem] : [];
+    }),
+  );
+  const [first] = problems.flat();
+  if (first !== undefined) throw usageError(`with the new files, ${first}. All nodes must trust an authority first`);
+}
+
+function problemAt(address: string, { security }: PortConfig, context: TlsContext): Promise<string | null> {
+  const { checkHostName, protocol } = security;
+  return tryVoter({ address, certificates: { context, checkHostName }, isMutual: protocol === 'mtls' });
+}
+
+function addressesFor(config: NodeConfig, { names }: PortConfig): readonly string[] {
+  return names.includes(QUORATE) ? otherVoters(config) : [];
+}
+
+/** As far as the configuration names them. */
+function otherVoters({ controllers, bootstrapServers, endpoints }: NodeConfig): readonly string[] {
+  const own = endpoints.map(addressText);
+  const all = [
+    ...controllers.flatMap((each) => quorateAddresses(each.endpoints)),
+    ...bootstrapServers.map(addressText),
+  ];
+  return [...new Set(all)].filter((address) => !own.includes(address));
+}
