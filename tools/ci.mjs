@@ -1,6 +1,6 @@
 // The steps of `.ci/run`. It runs first what fails most often. This file and those that it imports must run before
 // `npm ci`.
-import { FETCH_KAFKA, HISTORIES, KAFKA_SMOKE, RANDOM_FAILURES, TWIN_RUN } from './kafka-steps.mjs';
+import { FETCH_KAFKA, HISTORIES, KAFKA_SMOKE, RANDOM_FAILURES, TLS_SETUPS, TWIN_RUN } from './kafka-steps.mjs';
 import { ENVIRONMENT, runSteps } from './run-steps.mjs';
 import { CHECKS, longSteps } from './steps.mjs';
 
@@ -22,6 +22,7 @@ await runSteps([
   // The nightly workflow has time for more.
   ...longSteps({ liteSeeds: 225, quorumRuns: 1 }),
   ...KAFKA_SMOKE,
+  TLS_SETUPS,
   HISTORIES,
   RANDOM_FAILURES,
   TWIN_RUN,

@@ -14,6 +14,9 @@ export const KAFKA_SMOKE = [
   smokeStep('authorization/comparison/beside-kafka', "-t 'a few sets'"),
 ];
 
+/** It needs the compiled tests, and no cluster. @type {import('./run-steps.mjs').Step} */
+export const TLS_SETUPS = ['Kafka: TLS set-ups', `${program('kafka/tls-setups/main')} --setups 100`];
+
 /** A virtual environment of Python, for librdkafka's clients. */
 const LIBRDKAFKA = 'node_modules/.cache/librdkafka';
 

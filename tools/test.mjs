@@ -84,6 +84,10 @@ await runTask('npm test', {
     help: "operators' histories on Kafka's controllers and on Quorate; --help lists the options (needs Linux, Java and Maven)",
     steps: (args) => [BUILD_FOR_TESTS, ['histories', `${program('kafka/histories/main')} ${args}`]],
   },
+  tls: {
+    help: "generated TLS set-ups on Kafka's classes and on Quorate; --help lists the options (needs Java and Maven)",
+    steps: (args) => [BUILD_FOR_TESTS, ['TLS set-ups', `${program('kafka/tls-setups/main')} ${args}`]],
+  },
   containers: {
     help: 'builds the images and the archive, and runs them; --help lists the options (needs root and podman)',
     steps: (args) => [BUILD_FOR_TESTS, ['containers', `${program('containers/main')} ${args}`]],
