@@ -147,6 +147,8 @@ function notOurs(what: string, code: QuorateError['code'] = 'STORAGE_STATE'): Qu
   return new QuorateError(code, `${what}. ${hint}`);
 }
 
+const OR_EMPTIED = 'or it has been emptied (docs/disaster.md#one-controller-is-lost)';
+
 /** Reads the files of a formatted directory. Throws STORAGE_STATE if it is not formatted, CORRUPT for bad files. */
 export function readFormatted(disk: Disk): FormattedDirectory {
   const metaProperties = loadMetaProperties(disk);
@@ -155,7 +157,7 @@ export function readFormatted(disk: Disk): FormattedDirectory {
     throw new QuorateError('STORAGE_STATE', `the directory is not formatted (it has no ${META_PROPERTIES}): ${how}`);
   }
   if (disk.size(BOOTSTRAP_CHECKPOINT) === null)
-    throw notOurs(`the directory has no ${BOOTSTRAP_CHECKPOINT}: it was not formatted by this program`);
+    throw notOurs(`the directory has no ${BOOTSTRAP_CHECKPOINT}: it was not formatted by this program, ${OR_EMPTIED}`);
   const { head, records } = readBootstrap(disk);
   const hasVoters = disk.size(BOOTSTRAP_SNAPSHOT) !== null;
   const voters = hasVoters ? readSnapshotFile(disk, BOOTSTRAP_SNAPSHOT).head.voters : null;
