@@ -40,7 +40,7 @@ test('fences no broker that is looking for a new active controller because anoth
   expectNoFencing(brokers, LONG_MS);
 });
 
-test('remembers the open listener of a broker whose registration is not applied yet, whoever else connects', () => {
+test('remembers the open listener of a broker whose registration is not applied yet, if an unknown id connects', () => {
   const brokers = new WatchedBrokers([]);
   const { crashes, nowMs, state } = brokers.world;
   const broker = must(state.brokers.get(1), 'broker 1 is registered');
