@@ -30,7 +30,7 @@ export async function checkRestart(io: NodeHost, node: ConfiguredNode, purpose: 
   if (node.around.environment.RESTART_CHECK_PROTOCOL === PROTOCOL.RESTART_CHECK_PROTOCOL) {
     const { running, acceptedKeys, ...cluster } = (await json(process.stdin)) as CheckRequest;
     const next = readSetup(node, io.wallMs());
-    const comparison = compareSetups(running, next, { ...cluster, hasPartitions }, acceptedKeys);
+    const comparison = await compareSetups(running, next, { ...cluster, hasPartitions }, acceptedKeys);
     io.err(`${COMPARISON}${JSON.stringify(comparison)}\n`);
     if (comparison.refusals.length > 0) return 1;
     if (next.backupDir !== running.backupDir) await requireBackups(io, node);

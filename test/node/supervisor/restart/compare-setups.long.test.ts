@@ -77,7 +77,11 @@ function setupOf(edits: readonly Edit[]): NodeSetup {
 }
 
 /** `running`: how the running node differs from the manual's. */
-function compare(edits: readonly Edit[], running: readonly Edit[] = [], accepted: readonly string[] = []): Comparison {
+function compare(
+  edits: readonly Edit[],
+  running: readonly Edit[] = [],
+  accepted: readonly string[] = [],
+): Promise<Comparison> {
   return compareSetups(setupOf(running), setupOf([...running, ...edits]), CLUSTER, accepted);
 }
 
@@ -109,6 +113,7 @@ test.each<[string, readonly Edit[], (readonly Edit[])?]>([
   ],
   ['the removal of an empty disk', [[/,\S+empty/, '']], [['/data', '/data,/var/lib/quorate/empty']]],
   ['a minimum of two replicas', ['min.insync.replicas=2'], [without('min.insync.replicas')]],
+  ['the end of TLS 1.2', ['ssl.enabled.protocols=TLSv1.3']],
   ['a second authority', [['ca.crt', 'both.crt']]],
   ['a certificate of that authority', [['node.pem', 'foreign.pem']], [['ca.crt', 'both.crt']]],
   [
@@ -125,8 +130,8 @@ test.each<[string, readonly Edit[], (readonly Edit[])?]>([
     [['"a" password="first-secret"', '"b" password="x"']],
     [...PLAIN, ['user_a', 'user_b="x" user_a']],
   ],
-])('lets %s through', (_, edits, running = []) => {
-  expect(compare(edits, running)).toMatchObject({
+])('lets %s through', async (_, edits, running = []) => {
+  expect(await compare(edits, running)).toMatchObject({
     refusals: [],
     differences: expect.arrayContaining([expect.any(String)]),
   });
@@ -151,8 +156,8 @@ test.each<[string, string, readonly Edit[], (readonly Edit[])?]>([
       [/:SSL/g, ':PLAINTEXT'],
     ],
   ],
-])('never rolls a change of %s, saying "%s"', (key, text, edits, running = []) => {
-  expect(compare(edits, running, [key]).refusals).toContainEqual(expect.stringMatching(`^${key}: .*${text}`));
+])('never rolls a change of %s, saying "%s"', async (key, text, edits, running = []) => {
+  expect((await compare(edits, running, [key])).refusals).toContainEqual(expect.stringMatching(`^${key}: .*${text}`));
 });
 
 test.each<[string, string, Edit, (readonly Edit[])?]>([
@@ -176,6 +181,7 @@ test.each<[string, string, Edit, (readonly Edit[])?]>([
   ['ssl.client.auth', 'without a certificate', 'listener.name.clients.ssl.client.auth=required'],
   ['ssl.keystore.location', 'may not trust', ['node.pem', 'foreign.pem']],
   ['ssl.truststore.location', 'would not trust', ['ca.crt', 'other.crt']],
+  ['ssl.cipher.suites', 'may not connect', ['=TLSv1.2', '=TLSv1.3'], ['ssl.enabled.protocols=TLSv1.2']],
   ['ssl', 'ca.crr: there is no such file', ['ca.crt', 'ca.crr']],
   ['ssl.truststore.type', 'Write PEM', without('ssl.truststore.type')],
   ['ssl.keystore.type', 'Write PEM', ['=PEM', '=pem']],
@@ -190,41 +196,61 @@ test.each<[string, string, Edit, (readonly Edit[])?]>([
     'alter.config.policy.class.name=',
     ['alter.config.policy.class.name=a.B'],
   ],
-])('refuses a change of %s until it is accepted, saying "%s"', (key, text, edit, running = []) => {
-  expect(compare([edit], running).refusals).toContainEqual(expect.stringMatching(`${text}.* --accept-change ${key}$`));
-  const { refusals, warnings } = compare([edit], running, [key]);
+])('refuses a change of %s until it is accepted, saying "%s"', async (key, text, edit, running = []) => {
+  expect((await compare([edit], running)).refusals).toContainEqual(
+    expect.stringMatching(`${text}.* --accept-change ${key}$`),
+  );
+  const { refusals, warnings } = await compare([edit], running, [key]);
   expect(refusals.filter((line) => line.startsWith(key))).toEqual([]);
   expect(warnings.join()).toContain(text);
 });
 
-test('refuses a Kafka that has lost a codec', () => {
+test('lets an upgrade from 0.7.0 through, unless the certificates change with it', async () => {
+  const running = setupOf([]);
+  const firstOf = (chain: string): string => chain.replace(/(?<=-----END CERTIFICATE-----).*/s, '');
+  const listeners = running.listeners.map(({ tls, ...listener }) => ({
+    ...listener,
+    tls: tls && { files: tls.files, own: firstOf(tls.own), trusted: tls.trusted },
+  }));
+  const refusalsOf = async (edits: readonly Edit[]): Promise<readonly string[]> =>
+    (await compareSetups({ ...running, listeners }, setupOf(edits), CLUSTER, [])).refusals;
+  expect(await refusalsOf([])).toEqual([]);
+  expect((await refusalsOf([['ca.crt', 'other.crt']])).join()).toContain('Change them after the upgrade');
+});
+
+test('refuses a Kafka that has lost a codec', async () => {
   const having = (...jars: string[]): NodeSetup => ({ ...setupOf([]), jars });
-  const { refusals } = compareSetups(having('lz4-java-1.jar', 'zstd-jni-1.jar'), having('lz4-java-2.jar'), CLUSTER, []);
+  const { refusals } = await compareSetups(
+    having('lz4-java-1.jar', 'zstd-jni-1.jar'),
+    having('lz4-java-2.jar'),
+    CLUSTER,
+    [],
+  );
   expect(refusals).toEqual([expect.stringContaining('lacks zstd-jni,')]);
 });
 
-test('puts no planted secret into a plan', () => {
+test('puts no planted secret into a plan', async () => {
   const plain = setupOf([]);
-  const property = fc.property(secretInKey, secretInVariable, (key, variable) => {
+  const property = fc.asyncProperty(secretInKey, secretInVariable, async (key, variable) => {
     const planted = setupOf([`${key.name}=${key.value}`]);
     const plan = JSON.stringify([
-      compareSetups(plain, planted, CLUSTER, []),
-      compareSetups(planted, plain, CLUSTER, []),
+      await compareSetups(plain, planted, CLUSTER, []),
+      await compareSetups(planted, plain, CLUSTER, []),
       differencesOf({}, { [variable.name]: variable.value }),
     ]);
     for (const { secret } of [key, variable]) expect(plan).not.toContain(secret);
   });
-  fc.assert(property, { numRuns: 40 });
+  await fc.assert(property, { numRuns: 40 });
 });
 
-test('shows that a secret changes, but not its value', () => {
-  expect(compare(['ldap.bind.pw=new\nnum.io.threads=4'], ['ldap.bind.pw=old']).differences).toEqual([
+test('shows that a secret changes, but not its value', async () => {
+  expect((await compare(['ldap.bind.pw=new\nnum.io.threads=4'], ['ldap.bind.pw=old'])).differences).toEqual([
     'ldap.bind.pw: (hidden) -> (hidden)',
     'num.io.threads: (not set) -> 4',
   ]);
 });
 
-test('refuses the files of a new authority under the old paths, unless the node has accepted them', () => {
+test('refuses the files of a new authority under the old paths, unless the node has accepted them', async () => {
   const paths: readonly Edit[] = [
     ['node.pem', 'live.pem'],
     ['ca.crt', 'live.crt'],
@@ -243,9 +269,10 @@ test('refuses the files of a new authority under the old paths, unless the node 
   };
   const old = holdFiles();
   const next = install('foreign.pem', 'other.crt');
-  const refusals = (): string => compareSetups(withStoresInUse(started), next, CLUSTER, []).refusals.join();
-  expect(refusals()).toContain('may not trust the new certificate');
+  const refusals = async (): Promise<string> =>
+    (await compareSetups(withStoresInUse(started), next, CLUSTER, [])).refusals.join();
+  expect(await refusals()).toContain('may not trust the new certificate');
   old.close();
   holdFiles();
-  expect(refusals()).toBe('');
+  expect(await refusals()).toBe('');
 });

@@ -1,7 +1,8 @@
-/** Compares the setup with which a node runs with the one that it would start with. Pure. */
+/** Compares the setup with which a node runs with the one that it would start with. */
 import { shownName, shownValue } from '../../../../base/settings/shown-value.ts';
 import type { Environment } from '../../../../config/environment/placeholders.ts';
 import { addressObjections } from './address-rules.ts';
+import { certificateObjections } from './certificate-rules.ts';
 import { dataObjections, identityObjections } from './data-rules.ts';
 import type { Circumstances, NodeSetup, Objection } from './node-setup.ts';
 import { trustObjections } from './trust-rules.ts';
@@ -13,14 +14,14 @@ export interface Comparison {
   readonly refusals: readonly string[];
 }
 
-export function compareSetups(
+export async function compareSetups(
   old: NodeSetup,
   next: NodeSetup,
   around: Circumstances,
   acceptedKeys: readonly string[],
-): Comparison {
+): Promise<Comparison> {
   const [warnings, refusals] = [new Set<string>(), new Set<string>()];
-  for (const { kind, key, text } of objectionsTo(old, next, around)) {
+  for (const { kind, key, text } of await objectionsTo(old, next, around)) {
     if (kind === 'never') refusals.add(`${key}: ${text}`);
     else if (kind === 'warning') warnings.add(`${key}: ${text}`);
     else if (acceptedKeys.includes(key)) warnings.add(`${key} (accepted): ${text}`);
@@ -41,9 +42,14 @@ export function differencesOf(old: Environment, next: Environment): readonly str
     });
 }
 
-function objectionsTo(old: NodeSetup, next: NodeSetup, around: Circumstances): readonly Objection[] {
+async function objectionsTo(old: NodeSetup, next: NodeSetup, around: Circumstances): Promise<readonly Objection[]> {
   // Another node differs in everything, which would hide the cause.
   const identity = [...identityObjections(old, next)];
   if (identity.length > 0) return identity;
-  return [...dataObjections(old, next, around), ...addressObjections(old, next, around), ...trustObjections(old, next)];
+  return [
+    ...dataObjections(old, next, around),
+    ...addressObjections(old, next, around),
+    ...(await certificateObjections(old, next)),
+    ...trustObjections(old, next),
+  ];
 }

@@ -5,6 +5,7 @@
 import type { NamedPassword } from '../../../../base/sasl.ts';
 import type { Address } from '../../../../config/address.ts';
 import type { CertificateFiles } from '../../../../config/config.ts';
+import type { TlsContext } from '../../../../net/tls/tls-context.ts';
 
 export type Values = Readonly<Record<string, string>>;
 
@@ -53,11 +54,13 @@ export interface ListenerSetup {
   readonly principal: { readonly name: string; readonly isSuper: boolean } | null;
 }
 
-/** The certificates are PEM, without any key. */
+/** The certificates are PEM. */
 export interface Stores {
   readonly files: CertificateFiles;
   readonly own: string;
   readonly trusted: string;
+  /** With the private key. Release 0.7.0 and earlier ones do not send it. */
+  readonly context?: TlsContext;
 }
 
 /** What a rule knows beside the two setups. */

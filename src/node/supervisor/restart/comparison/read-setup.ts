@@ -226,6 +226,7 @@ function storesOf(files: CertificateFiles, { context }: TlsMaterial): Stores {
   const certificatesIn = (text: string): string => (text.match(PEM_CERTIFICATE) ?? []).join('\n');
   return {
     files,
+    context,
     own: certificatesIn(context.cert ?? ''),
     trusted: certificatesIn(trustedIn(context) || rootCertificates.join()),
   };

@@ -1,28 +1,13 @@
 /**
- * The rules about certificates, logins and permissions. The node's old setup stands for the other nodes: old and new
+ * The rules about logins and permissions. The node's old setup stands for the other nodes: old and new
  * must accept each other, and new must accept new. Pure.
  */
 import { shownName } from '../../../../base/settings/shown-value.ts';
 import { AUTHORIZER_KEY, BUILDER_KEY, POLICY_KEYS } from '../../../../config/kafka/kafka-keys.ts';
-import { certificatesOf, isSignedBy } from '../../../../net/tls/chains.ts';
-import { hostProblem } from '../../../../net/tls/host-check.ts';
-import { hideSecrets } from '../../description/hide-secrets.ts';
-import {
-  keptListeners,
-  type ListenerSetup,
-  type NodeSetup,
-  never,
-  type Objection,
-  risky,
-  type Stores,
-} from './node-setup.ts';
+import { keptListeners, type ListenerSetup, type NodeSetup, never, type Objection, risky } from './node-setup.ts';
 
 const OPEN_KEY = 'allow.everyone.if.no.acl.found';
 const CLIENT_AUTH = 'ssl.client.auth';
-const KEYSTORE = 'ssl.keystore.location';
-const TRUSTSTORE = 'ssl.truststore.location';
-const BOTH_AUTHORITIES =
-  'All must trust the old and the new authority first: see docs/security.md#replace-the-authority';
 const RENAMES =
   /(?:^|\.)(ssl\.principal\.mapping\.rules|principal\.builder\.class|sasl\.kerberos\.principal\.to\.local\.rules)$/;
 const TOKEN_KEY = 'delegation.token.secret.key';
@@ -33,7 +18,6 @@ export function* trustObjections(old: NodeSetup, next: NodeSetup): Iterable<Obje
     if (before.protocol !== after.protocol) continue;
     yield* startObjections(before, after);
     yield* clientAuthObjections(before, after);
-    yield* certificateObjections(before, after);
     yield* loginObjections(before, after);
   }
   yield* principalObjections(old, next);
@@ -107,30 +91,6 @@ function* clientAuthObjections(before: ListenerSetup, after: ListenerSetup): Ite
     yield risky(CLIENT_AUTH, `${name} would reject clients without a certificate`, 'Give each client one first');
 }
 
-function* certificateObjections(before: ListenerSetup, after: ListenerSetup): Iterable<Objection> {
-  const [{ name, serves, advertised, tls }, old] = [after, before.tls];
-  if (old === null) return;
-  if (tls === null || (tls.own === '' && old.own !== '')) {
-    const why = hideSecrets(after.tlsProblem ?? `${name} would have no certificate`);
-    yield risky('ssl', why, 'Correct the store or its location');
-    return;
-  }
-  if (advertised?.host && namesHost(old, before.advertised?.host ?? '') && !namesHost(tls, advertised.host)) {
-    const key = advertised.host === before.advertised?.host ? KEYSTORE : 'advertised.listeners';
-    yield risky(
-      key,
-      `the certificate of ${name} does not name ${advertised.host}`,
-      'Correct the host, or issue a certificate for it',
-    );
-  }
-  if (!isTrusted(old.own, old.trusted)) return;
-  const checksPeers = serves !== 'clients' || after.needsCertificate;
-  if (!isTrusted(tls.own, old.trusted))
-    yield risky(KEYSTORE, `${serves} may not trust the new certificate of ${name}`, BOTH_AUTHORITIES);
-  else if (checksPeers && !(isTrusted(old.own, tls.trusted) && isTrusted(tls.own, tls.trusted)))
-    yield risky(TRUSTSTORE, `${name} would not trust the certificates of ${serves}`, BOTH_AUTHORITIES);
-}
-
 function* loginObjections(before: ListenerSetup, after: ListenerSetup): Iterable<Objection> {
   const { name, serves, bound } = after;
   if (bound === null) return;
@@ -163,18 +123,4 @@ function accepts(server: ListenerSetup, { login }: ListenerSetup): boolean {
 
 function hasUser({ users }: ListenerSetup, { name, password }: ListenerSetup['users'][number]): boolean {
   return users.some((user) => user.name === name && user.password === password);
-}
-
-function namesHost({ own, files, trusted }: Stores, host: string): boolean {
-  const [first] = certificatesOf(own);
-  const rules = files.java === undefined ? {} : { javaTrust: trusted };
-  return first !== undefined && hostProblem(host, first.raw, rules) === null;
-}
-
-/** It looks for mistakes, and is no validation of the chain. */
-function isTrusted(chain: string, trusted: string): boolean {
-  const authorities = certificatesOf(trusted);
-  return certificatesOf(chain).some((link) =>
-    authorities.some((each) => each.raw.equals(link.raw) || isSignedBy(link, each)),
-  );
 }
