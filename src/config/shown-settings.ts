@@ -19,6 +19,8 @@ export interface ShownSetting {
 }
 
 const DEFAULT = 'default';
+/** They are only for messages. */
+const NAMES_OF_KEYS = '.java.keys';
 /** Settings of other controllers that do not matter to this one. */
 const THEIR_OWN = ['dir', 'http'];
 
@@ -26,6 +28,7 @@ const THEIR_OWN = ['dir', 'http'];
 export function shownSettings(shape: unknown, source: ConfigSource, nodeId: NodeId | null): readonly ShownSetting[] {
   const settings: ShownSetting[] = [];
   const add = (value: unknown, path: ConfigPath, name: string): void => {
+    if (name.endsWith(NAMES_OF_KEYS)) return;
     if (isMap(value)) {
       for (const [key, inner] of Object.entries(value))
         add(inner, [...path, key], name === '' ? key : `${name}.${key}`);

@@ -149,7 +149,9 @@ function listenerSecurity(file: KafkaFile, name: string, as: string, hasSasl: bo
   const at = `security.listeners.${as}.`;
   file.setBy(`${at}keyPassword`, keyOf('ssl.key.password'));
   const { java, ...files } = readStores(file, keyOf);
-  for (const [name, key] of Object.entries(java.keys)) file.setBy(`${at}${name}`, key);
+  for (const [name, key] of Object.entries(java.keys)) file.setBy(`${at}${name in files ? '' : 'java.'}${name}`, key);
+  file.setBy(`${at}java.protocol`, keyOf('ssl.protocol'));
+  file.setBy(`${at}java.requestsCertificate`, clientAuthKey);
   const requestsCertificate = usesClientAuth && clientAuth.toLowerCase() === 'requested';
   const { key: hostCheckKey, checkHostName } = readHostCheck(file, `listener.name.${name.toLowerCase()}.`);
   file.setBy(`${at}checkHostName`, hostCheckKey);
