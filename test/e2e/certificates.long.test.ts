@@ -104,6 +104,16 @@ test.each([
   expect(code).not.toBe(0);
 });
 
+test('refuses the files of a node with only a broker, if the controllers reject its certificate', async () => {
+  trust('broker', OLD);
+  certify('broker', NEW);
+  const role = ['process.roles=broker', 'node.id=7', 'listeners=PLAINTEXT://127.0.0.1:0'];
+  writeFile(1, 'broker', ...role, 'listener.security.protocol.map=CONTROLLER:SSL,PLAINTEXT:PLAINTEXT');
+  const { code, stdout } = await run(['doctor', '-c', fileOf('broker')]);
+  expect(stdout.replace(/\s+/g, ' ')).toMatch(/problem tls the controller at \S+ rejects this node/);
+  expect(code).not.toBe(0);
+});
+
 test(
   'replaces the authority by the steps of the manual, and holds back a certificate that comes too early',
   async () => {

@@ -1,5 +1,4 @@
 /** The client's end of a TLS connection. */
-import { once } from 'node:events';
 import { isIP } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { type ConnectionOptions, connect, type SecureContext, type TLSSocket } from 'node:tls';
@@ -41,7 +40,12 @@ export async function secureAsClient(
   options: Pick<ConnectionOptions, 'ALPNProtocols'> = {},
 ): Promise<TLSSocket> {
   const socket = connectForCheck(connection, host, secureContextOf(context), options);
-  await once(socket, 'secureConnect');
+  await new Promise((resolve, reject) => {
+    socket.once('secureConnect', resolve).once('error', reject);
+    socket.once('close', () =>
+      reject(new QuorateError('UNREACHABLE', 'the connection has closed during the handshake')),
+    );
+  });
   const shown = peerCertificateOf(socket);
   const problem =
     checkPeer(socket, context, 'server') ??

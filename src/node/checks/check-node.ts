@@ -13,7 +13,7 @@ import { checkKafka } from './check-kafka.ts';
 import { checkListeners } from './check-listeners.ts';
 import { checkMonitoring } from './check-monitoring.ts';
 import { checkPlugins } from './check-plugins.ts';
-import { checkBrokerStores, checkControllerStores } from './check-stores.ts';
+import { checkBrokerAtVoters, checkBrokerStores, checkControllerStores } from './check-stores.ts';
 import { type Finding, warning } from './doctor-finding.ts';
 import { type CheckRules, PURPOSES, type Purpose } from './purposes.ts';
 
@@ -25,6 +25,7 @@ export async function checkNode(io: CheckIo, node: ConfiguredNode, purpose: Purp
   const findings = [
     ...(controller === null ? [] : await checkControllerStores(controller, broker !== null, rules, io.wallMs())),
     ...(broker === null ? [] : checkBrokerStores(broker, io.wallMs())),
+    ...(controller === null ? await checkBrokerAtVoters(broker, rules, io.wallMs()) : []),
     ...(controller !== null && broker?.loginWarning ? [warning('login', broker.loginWarning)] : []),
     ...checkDirectories(node, rules),
     ...(broker === null ? [] : checkCodecDirectories(node.around.environment, rules)),

@@ -2,10 +2,12 @@
 
 import { caught, QuorateError } from '../../base/error.ts';
 import { AUTHORITY_ADVICE, EXPIRY_NOTICE_MS } from '../../base/tls/certificate-expiry.ts';
+import { addressText } from '../../config/address.ts';
 import type { NodeConfig, PortConfig } from '../../config/config.ts';
 import { certificatePurposes } from '../../config/node-config.ts';
+import { tryVoter } from '../../net/kafka/try-voter.ts';
 import { type CertificateSummary, readTlsFiles } from '../../net/tls/tls-files.ts';
-import { ownProblem, voterProblems } from '../../server/runtime/try-certificates.ts';
+import { ownProblem, voterProblems, WAYS_OUT } from '../../server/runtime/try-certificates.ts';
 import type { NodeBroker } from '../configured-node.ts';
 import { DAY_MS } from '../maintenance/certificates/certificate-files.ts';
 import { type Finding, ok, problem, warning } from './doctor-finding.ts';
@@ -28,19 +30,44 @@ async function checkPort(
   config: NodeConfig,
   port: PortConfig,
   hasBroker: boolean,
-  { starts, isRestart = false }: CheckRules,
+  rules: CheckRules,
   wallMs: number,
 ): Promise<readonly Finding[]> {
   const read = caught(() => readTlsFiles({ ...port.security, purposes: certificatePurposes(config, port) }, wallMs));
   if (read instanceof QuorateError) return [problem('tls', read.message)];
   const { certificate, context } = read;
   if (certificate === null) return [problem('tls', 'the listener has no certificate: see docs/security.md')];
-  // A node that is down gains nothing from a refusal, and must not depend on the others.
-  const isDown = starts && !isRestart;
   const own = await ownProblem(config, port, context, hasBroker);
-  if (own !== null) return [(isDown ? warning : problem)('tls', own)];
-  const ofVoters = isDown ? [] : await voterProblems(config, port, context);
+  if (own !== null) return [(isDown(rules) ? warning : problem)('tls', own)];
+  const ofVoters = isDown(rules) ? [] : await voterProblems(config, port, context);
   return [...ofVoters.map((message) => problem('tls', message)), ...checkDates(certificate, wallMs)];
+}
+
+/** A node that is down gains nothing from a refusal, and must not depend on the others. */
+function isDown({ starts, isRestart = false }: CheckRules): boolean {
+  return starts && !isRestart;
+}
+
+/** For a node without a controller. {@link checkBrokerStores} reports files that cannot be read. */
+export async function checkBrokerAtVoters(
+  broker: NodeBroker,
+  rules: CheckRules,
+  wallMs: number,
+): Promise<readonly Finding[]> {
+  if (isDown(rules)) return [];
+  const trial = caught(() => {
+    const { tls, sasl } = broker.controllerLogin();
+    const certificates = tls && {
+      context: readTlsFiles(tls, wallMs).context,
+      checkHostName: tls.checkHostName ?? true,
+    };
+    return certificates && { certificates, isMutual: sasl === null };
+  });
+  if (trial === null || trial instanceof QuorateError) return [];
+  const problems = await Promise.all(
+    broker.controllers.map((each) => tryVoter({ ...trial, address: addressText(each) })),
+  );
+  return problems.flatMap((message) => (message === null ? [] : problem('tls', `${message}. ${WAYS_OUT}`)));
 }
 
 /** Java accepts more than Quorate can read, so only a missing file and a wrong password are problems. */

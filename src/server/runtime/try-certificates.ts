@@ -8,7 +8,7 @@ import type { Renewal } from '../../net/tls/check-renewal.ts';
 import type { TlsContext } from '../../net/tls/tls-context.ts';
 import { tryHandshake } from '../../net/tls/try-handshake.ts';
 
-const WAYS_OUT = 'See docs/certificates.md#what-quorate-refuses';
+export const WAYS_OUT = 'See docs/certificates.md#what-quorate-refuses';
 
 /** Why the listener cannot work with these certificates; null: it can. `hasBroker`: the node's broker connects too. */
 export async function ownProblem(
@@ -30,11 +30,11 @@ export async function ownProblem(
     mutual: isForNodes && asksForCertificate(security),
   });
   if (failed === null) return null;
-  const { certificateFile = 'certificateFile', caFile = 'caFile' } = security.java?.keys ?? {};
-  const stores = failed.atFault === null ? certificateFile : `${certificateFile} and ${caFile}`;
+  const { certificateFile = 'certificateFile', caFile = 'caFile', cipherSuites } = security.java?.keys ?? {};
+  const keys = [certificateFile, failed.atFault === null ? cipherSuites : caFile].filter(Boolean).join(' and ');
   const isDefault = security.java !== undefined && security.caFile === null && failed.atFault !== null;
   const hint = isDefault ? ` Without ${caFile}, it trusts what Java would with these variables.` : '';
-  return `this node cannot connect to a node with the same files, because ${failed.problem}.${hint} Check ${stores}. ${WAYS_OUT}`;
+  return `this node cannot connect to a node with the same files, because ${failed.problem}.${hint} Check ${keys}. ${WAYS_OUT}`;
 }
 
 /** One sentence for each running voter with which the handshake fails. */
