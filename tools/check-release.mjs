@@ -24,6 +24,7 @@ const STEPS = [
   partOf('manual', ''),
   partOf('mistakes', '--requests 1-50'),
   partOf('histories', '--seeds 1-6'),
+  partOf('tls', '--setups 2000'),
   partOf('kafka-own', '--short'),
   partOf('long-life', '--short'),
   partOf('mutation', '--count 100'),

@@ -41,6 +41,8 @@ jobs:
             command: npm test -- histories --seeds "$(seq -s, 1 2 39)"
           - name: Histories with separate controllers
             command: npm test -- histories --seeds "$(seq -s, 2 2 40)"
+          - name: TLS set-ups
+            command: npm test -- tls
           - name: Faults
             command: npm test -- faults brokers --seed "$GITHUB_RUN_NUMBER"
           - name: Faults on the Python store

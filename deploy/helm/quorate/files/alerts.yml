@@ -178,10 +178,10 @@ groups:
           description: '`quorate cluster health` names the address and the cause.'
           runbook: docs/runbooks.md#quoratelistenerfailing
       - alert: QuorateBrokerCertificateExpires
-        expr: min by (namespace, job, node_id, listener) (quorate_listener_certificate_expiry_timestamp_seconds{role="broker"}) - time() < 14 * 86400
+        expr: min by (namespace, job, node_id, listener, subject) (quorate_listener_certificate_expiry_timestamp_seconds{role="broker"}) - time() < 14 * 86400
         labels: {severity: warning}
         annotations:
-          summary: 'The certificate that broker {{ $labels.node_id }} of {{ $labels.job }} serves ({{ $labels.listener }}) is valid for {{ $value | humanizeDuration }} more.'
+          summary: 'The certificate {{ $labels.subject }} in the chain of broker {{ $labels.node_id }} of {{ $labels.job }} ({{ $labels.listener }}) is valid for {{ $value | humanizeDuration }} more.'
           description: Renew it. The alert ends only when new connections get the new one.
           runbook: docs/runbooks.md#quoratebrokercertificateexpires
 
@@ -264,7 +264,7 @@ groups:
         expr: quorate_certificate_expiry_timestamp_seconds - time() < 14 * 86400
         labels: {severity: warning}
         annotations:
-          summary: 'The certificate of {{ $labels.instance }} ({{ $labels.listener }}) is valid for {{ $value | humanizeDuration }} more.'
+          summary: 'The certificate {{ $labels.subject }} in the chain of {{ $labels.instance }} ({{ $labels.listener }}) is valid for {{ $value | humanizeDuration }} more.'
           description: Renew it, and replace its files. The controller reads them at once.
           runbook: docs/runbooks.md#quoratecertificateexpires
       - alert: QuorateOpenFiles
