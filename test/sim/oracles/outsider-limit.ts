@@ -73,7 +73,7 @@ export class OutsiderLimit {
   }
 
   /** Runs the controller's code for an outsider (way 1). `what` describes the request. */
-  forOutsider(what: string, code: () => void): void {
+  forOutsider(what: string, code: () => void, maxTurns: number = MAX_TURNS): void {
     const { ports, counters, nodeId } = this.#parts;
     const dueMs = Math.min(this.#wakeAtMs, this.driver.inspect().raft.nextDeadlineMs);
     const hasOwnWork = dueMs <= ports.clock.monotonicMs();
@@ -82,7 +82,7 @@ export class OutsiderLimit {
     this.#visit = visit;
     try {
       code();
-      for (let count = 0; count < MAX_TURNS && !hasOwnWork; count++) visit.turns.shift()?.();
+      for (let count = 0; count < maxTurns && !hasOwnWork; count++) visit.turns.shift()?.();
     } finally {
       this.#visit = null;
     }
@@ -93,6 +93,15 @@ export class OutsiderLimit {
     const [write] = visit.writes;
     if (write !== undefined)
       this.#fail(`${what} has made controller ${nodeId} ${write.kind} ${'path' in write ? write.path : write.to}`);
+  }
+
+  /**
+   * Ends the connection of an outsider that has named this id. If that is a broker's, the connection may have hidden
+   * its crash, and the next turn then fences it. M10 checks the evidence for that.
+   */
+  endConnection(id: number, close: () => void): void {
+    const isBroker = this.driver.inspect().state.brokers.get(id) !== undefined;
+    this.forOutsider("the end of an outsider's connection", close, isBroker ? 0 : MAX_TURNS);
   }
 
   #state(): string {

@@ -97,7 +97,7 @@ class Visits {
     const gapMs = heavyTail(this.#random, GAP_MS.min, GAP_MS.max);
     this.#world.timeline.after(gapMs, 'outsider', this.#process.nodeId, () =>
       this.#process.run(() => {
-        this.#limit.forOutsider("the end of an outsider's connection", this.#leave);
+        this.#limit.endConnection(this.#claim?.id ?? -1, this.#leave);
         this.#send();
         this.scheduleNext();
       }),
