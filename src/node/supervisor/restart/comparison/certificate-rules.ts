@@ -2,6 +2,7 @@
  * The rules about certificates. They make real handshakes in memory, in which the node's old setup stands for the other
  * nodes and for the clients.
  */
+import { isDeepStrictEqual } from 'node:util';
 import { certificatesOf } from '../../../../net/tls/chains.ts';
 import { hostProblem } from '../../../../net/tls/host-check.ts';
 import type { TlsContext } from '../../../../net/tls/tls-context.ts';
@@ -56,6 +57,7 @@ async function handshakeObjections(
     const what = `the running release cannot try the new certificates of ${name}`;
     return isSame ? [] : [risky(KEYSTORE, what, 'Change them after the upgrade')];
   }
+  if (isDeepStrictEqual(old, next)) return [];
   // A trust store may be only for the certificates of others. So a trial counts only if the old setup passes it.
   const tryNew = async (client: TlsContext, server: TlsContext, mutual: boolean): Promise<FailedTrial | null> =>
     (await tryHandshake({ client: old, server: old, mutual, host: null })) === null
