@@ -4,8 +4,15 @@ import { runSteps } from './run-steps.mjs';
 
 /** A comparison needs two runs on Kafka. */
 const TWIN_OPTIONS = '--runs 1 --kafka-runs 2 --producers java-acks1,java-default,java-transactions';
-/** Files in test/kafka/real that replace or move metadata, or guard rights, and that `.ci/run` leaves out. */
-const KAFKA_TESTS = ['stale-backup', 'set-back', 'kept-topics/undeleted-offsets', 'revoked-rights', 'tls'];
+/** Files in test/kafka/real that move metadata or leaderships, or guard rights, and that `.ci/run` leaves out. */
+const KAFKA_TESTS = [
+  'stale-backup',
+  'set-back',
+  'kept-topics/undeleted-offsets',
+  'revoked-rights',
+  'tls',
+  'sick-broker',
+];
 
 /**
  * `.ci/run` comes last because it fails least often: every commit on main has passed it. The other steps run what it
@@ -21,6 +28,7 @@ const STEPS = [
   partOf('restarts', `${TWIN_OPTIONS} quorate-upgrade`),
   partOf('kafka', KAFKA_TESTS.map((name) => `test/kafka/real/${name}.test.ts`).join(' ')),
   partOf('kafka', "test/kafka/real/hand-back.test.ts -t 'survives a kill'", 'hand-back'),
+  ['past', 'PAST_SHORT=1 npm test -- kafka test/kafka/real/kept-topics/past/past.test.ts'],
   partOf('manual', ''),
   partOf('mistakes', '--requests 1-50'),
   partOf('histories', '--seeds 1-6'),

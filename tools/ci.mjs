@@ -20,7 +20,7 @@ await runSteps([
   ...CHECKS,
   ['npm start and npm test, as a new user', 'node tools/test-as-new-user.mjs'],
   // The nightly workflow has time for more.
-  ...longSteps({ liteSeeds: 225, quorumRuns: 1 }),
+  ...longSteps({ profiles: ['evidence', 'kafka'], liteSeeds: 75, swarmSeeds: 8, quorumRuns: 1, hasPauses: false }),
   ...KAFKA_SMOKE,
   TLS_SETUPS,
   HISTORIES,

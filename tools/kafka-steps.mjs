@@ -2,7 +2,7 @@
 import { program } from './steps.mjs';
 
 /** Files in test/kafka/real. Those that depend on most of the code come first, so that a failure shows early. */
-const SMOKE_TESTS = ['short-migration', 'fencing', 'sick-broker', 'min-isr', 'unclean-election', 'smoke', 'node-files'];
+const SMOKE_TESTS = ['short-migration', 'fencing', 'min-isr', 'unclean-election', 'smoke', 'node-files'];
 
 /** Fails if Kafka cannot run here. The tests would only skip themselves. @type {import('./run-steps.mjs').Step} */
 export const FETCH_KAFKA = ['fetch Kafka', 'node tools/fetch-kafka.mjs'];
@@ -10,7 +10,6 @@ export const FETCH_KAFKA = ['fetch Kafka', 'node tools/fetch-kafka.mjs'];
 /** One step for each file, so that a name that matches no file fails. @type {import('./run-steps.mjs').Steps} */
 export const KAFKA_SMOKE = [
   ...SMOKE_TESTS.map((name) => smokeStep(name)),
-  smokeStep('kept-topics/past/past', '', 'PAST_SHORT=1 '),
   smokeStep('authorization/comparison/beside-kafka', "-t 'a few sets'"),
 ];
 
@@ -64,6 +63,6 @@ export const HISTORIES = [
 ];
 
 /** @param {string} name @returns {import('./run-steps.mjs').Step} */
-function smokeStep(name, flags = '', variables = '') {
-  return [`Kafka: ${name}`, `${variables}vitest run --project kafka test/kafka/real/${name}.test.ts ${flags}`];
+function smokeStep(name, flags = '') {
+  return [`Kafka: ${name}`, `vitest run --project kafka test/kafka/real/${name}.test.ts ${flags}`];
 }

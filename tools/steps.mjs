@@ -48,32 +48,50 @@ export const QUICK = [
   ['unit and end-to-end tests', 'TEST_SHORT_REPORT=1 vitest run --project unit --project e2e --silent=passed-only'],
 ];
 
-export const LONG = longSteps({ liteSeeds: COVERING_LITE_SEEDS, quorumRuns: setting('QUORATE_FAULT_RUNS', 3) });
+/**
+ * @typedef {object} LongSizes
+ * @property {readonly string[]} profiles Those that run 100 seeds, and must reach their minimum coverage.
+ * @property {number} liteSeeds
+ * @property {number} swarmSeeds
+ * @property {number} quorumRuns
+ * @property {boolean} hasPauses
+ */
 
-/** @param {{ liteSeeds: number, quorumRuns: number }} sizes @returns {Steps} */
-export function longSteps({ liteSeeds, quorumRuns }) {
+export const LONG = longSteps({
+  profiles: ['evidence', 'kafka', 'moves'],
+  liteSeeds: COVERING_LITE_SEEDS,
+  swarmSeeds: 30,
+  quorumRuns: setting('QUORATE_FAULT_RUNS', 3),
+  hasPauses: true,
+});
+
+/** @param {LongSizes} sizes @returns {Steps} */
+export function longSteps(sizes) {
+  const { quorumRuns, hasPauses } = sizes;
+  /** @type {Step} */
+  const plantedBugs = [
+    'simulator: planted bugs',
+    `${program('sim/mutants/main')} --only ${SHORT_LIVED} --bases 1 --max-lite 20`,
+  ];
   return [
     // Tests with real processes mostly wait. The simulator uses the remaining processor time.
-    ['simulator: further seeds', furtherSeeds(liteSeeds), 'low-priority'],
+    ['simulator: further seeds', furtherSeeds(sizes), 'low-priority'],
     ['long tests', 'vitest run --project long'],
     [['faults: brokers', `${program('faults/main')} brokers --minutes 0.3 --seed 2`], PYTHON_STORE],
     // This seed begins with a pause, a cut link and a crash.
     ['faults: store', `${program('faults/main')} store --minutes 0.2 --seed 40582`],
     ['faults: quorum', `${program('faults/main')} quorum --runs ${quorumRuns}`],
-    [
-      ['faults: pauses', `${program('faults/main')} pauses`],
-      ['simulator: planted bugs', `${program('sim/mutants/main')} --only ${SHORT_LIVED} --bases 1 --max-lite 20`],
-    ],
+    hasPauses ? [['faults: pauses', `${program('faults/main')} pauses`], plantedBugs] : plantedBugs,
   ];
 }
 
-/** Each profile is one run, because a shorter one is not checked for its minimum coverage. @param {number} liteSeeds */
-function furtherSeeds(liteSeeds) {
+/** Each profile is one run, because a shorter one is not checked for its minimum coverage. @param {LongSizes} sizes */
+function furtherSeeds({ profiles, liteSeeds, swarmSeeds }) {
   const lite = simulator('lite', liteSeeds, FIRST_SEED + FIRST_SEEDS);
   return [
-    ...['evidence', 'kafka', 'moves'].map((profile) => `${simulator(profile, 100, FIRST_SEED)} --require-coverage`),
+    ...profiles.map((profile) => `${simulator(profile, 100, FIRST_SEED)} --require-coverage`),
     liteSeeds >= COVERING_LITE_SEEDS ? `${lite} --require-coverage` : lite,
-    simulator('swarm', 30, FIRST_SWARM_SEED),
+    simulator('swarm', swarmSeeds, FIRST_SWARM_SEED),
   ].join(' && ');
 }
 

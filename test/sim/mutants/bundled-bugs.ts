@@ -30,6 +30,14 @@ export function readBugs(world: string): Bug[] {
   });
 }
 
+/** All bugs of a world take minutes, so only the nightly workflow plants them. Other runs plant the `usual` ones. */
+export function bugsToPlant(world: string, usual: readonly string[]): Bug[] {
+  const all = readBugs(world);
+  for (const name of usual)
+    if (!all.some((bug) => bug.name === name)) throw new Error(`${world} has no planted bug ${name}`);
+  return all.filter(({ name }) => process.env.QUORATE_ALL_BUGS === '1' || usual.includes(name));
+}
+
 /** Runs seeds with the bug until an invariant breaks. Returns its id, if one does, and all output. */
 export async function findBug(bug: Bug): Promise<{ readonly killer: string | undefined; readonly output: string }> {
   const directory = mkdtempSync(join(tmpdir(), 'quorate-planted-'));

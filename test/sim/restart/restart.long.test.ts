@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { Counters } from '../counters.ts';
 import { SEPARATE_COVERAGE } from '../coverage/separate-coverage.ts';
-import { findBug, readBugs } from '../mutants/bundled-bugs.ts';
+import { bugsToPlant, findBug, readBugs } from '../mutants/bundled-bugs.ts';
 import { drawPlan } from './plan.ts';
 import { runRestart } from './run-restart.ts';
 
@@ -44,7 +44,10 @@ test('the same seed generates the same events of a restart', async () => {
   expect(one.cluster.timeline.trace.hash()).toBe(other.cluster.timeline.trace.hash());
 });
 
-test.each(BUGS)('finds the planted bug $name', async (bug) => {
-  const { killer, output } = await findBug(bug);
-  expect(bug.killers, output).toContain(killer);
-});
+test.each(bugsToPlant('restart', ['stops-a-leader', 'done-when-started']))(
+  'finds the planted bug $name',
+  async (bug) => {
+    const { killer, output } = await findBug(bug);
+    expect(bug.killers, output).toContain(killer);
+  },
+);

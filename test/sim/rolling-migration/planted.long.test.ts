@@ -1,8 +1,11 @@
 /** With each bug of the folder `bugs`, the first invariant that breaks must be one that its header names. */
 import { expect, test } from 'vitest';
-import { findBug, readBugs } from '../mutants/bundled-bugs.ts';
+import { bugsToPlant, findBug } from '../mutants/bundled-bugs.ts';
 
-test.each(readBugs('rolling-migration'))('finds the planted bug $name', async (bug) => {
-  const { killer, output } = await findBug(bug);
-  expect(bug.killers, output).toContain(killer);
-});
+test.each(bugsToPlant('rolling-migration', ['forgets-its-vote', 'chains-checksums']))(
+  'finds the planted bug $name',
+  async (bug) => {
+    const { killer, output } = await findBug(bug);
+    expect(bug.killers, output).toContain(killer);
+  },
+);
