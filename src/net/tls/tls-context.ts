@@ -17,6 +17,8 @@ export interface TlsContext extends SecureContextOptions {
 
 const MADE = new WeakMap<TlsContext, SecureContext>();
 const SOURCES = new WeakMap<SecureContext, TlsContext>();
+/** Any client can cause a refusal, whose message needs them. Parsing them each time would stall the node. */
+const AUTHORITIES = new WeakMap<TlsContext, readonly X509Certificate[]>();
 /** Java's own trust store has more than a hundred entries, and each query to a broker needs it. */
 const TRUST_STORES = new BoundedMap<string, JavaTrust>(16);
 
@@ -55,7 +57,11 @@ export function trustedIn({ javaTrust, ca }: TlsContext): string {
 
 /** The certificates of a chain and of the trust store, without the copies that were made for OpenSSL. */
 export function authoritiesIn(context: TlsContext, chain: readonly X509Certificate[]): readonly X509Certificate[] {
-  if (context.javaTrust === undefined) return [...chain, ...certificatesOf(context.ca ?? '')];
+  if (context.javaTrust === undefined) {
+    const trusted = AUTHORITIES.get(context) ?? certificatesOf(context.ca ?? '');
+    AUTHORITIES.set(context, trusted);
+    return [...chain, ...trusted];
+  }
   const trust = javaTrustIn(context.javaTrust);
   return [...chain.filter((one) => !trust.endsChain(one)), ...trust.entries];
 }
