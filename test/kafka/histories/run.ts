@@ -93,7 +93,19 @@ class Run {
     this.#logPartitions();
     let attempt = 0;
     const takesNewTopic = await eventually(() => this.#tryNewTopic(`last-${++attempt}`), LAST_TRY_MS);
-    return { takesNewTopic, topics: await this.#traffic.outcomes(LAST_TRY_MS) };
+    const topics = await this.#traffic.outcomes(LAST_TRY_MS);
+    return { takesNewTopic, topics: { ...topics, ...(await this.#lookIntoLeaderless(topics)) } };
+  }
+
+  /** Nobody can read a topic without a leader. The election that an operator must force shows what is back in it. */
+  async #lookIntoLeaderless(topics: Outcome['topics']): Promise<Outcome['topics']> {
+    const names = this.#traffic.names.filter((name) => this.#cluster.partitions.get(name)?.leader === -1);
+    if (names.length === 0) return {};
+    this.#note(`an operator must force a leader for ${names.join(' ')}`);
+    await this.#administer({ kind: 'elect-unclean', topics: names });
+    const forced = await this.#traffic.outcomes(LAST_TRY_MS, names);
+    const withBack = Object.entries(topics).map(([name, own]) => [name, { ...own, back: (forced[name] ?? own).back }]);
+    return Object.fromEntries(withBack);
   }
 
   async #tryNewTopic(name: string): Promise<boolean> {

@@ -116,21 +116,21 @@ export class Traffic {
   }
 
   /** Writes to every topic, which also commits all that its leader has, and then reads it. */
-  async outcomes(timeoutMs: number): Promise<Record<string, TopicOutcome>> {
+  async outcomes(timeoutMs: number, names = this.names): Promise<Record<string, TopicOutcome>> {
     const contents = new Map<string, readonly StoredMessage[]>();
     const writable = new Set<string>();
     await eventually(async () => {
-      const refusing = this.names.filter((name) => !writable.has(name));
+      const refusing = names.filter((name) => !writable.has(name));
       for (const topic of await this.write(refusing)) writable.add(topic);
-      const unread = this.names.filter((name) => refusing.includes(name) || !contents.has(name));
+      const unread = names.filter((name) => refusing.includes(name) || !contents.has(name));
       for (const [topic, messages] of await this.#read(unread)) contents.set(topic, messages);
-      if (writable.size === this.names.length && contents.size === this.names.length) return true;
+      if (writable.size === names.length && contents.size === names.length) return true;
       await this.#cluster.look();
       return false;
     }, timeoutMs);
     const outcomeOf = (name: string): TopicOutcome =>
       this.#ledger(name).outcome(idsOf(contents.get(name)), writable.has(name));
-    return Object.fromEntries(this.names.map((name) => [name, outcomeOf(name)]));
+    return Object.fromEntries(names.map((name) => [name, outcomeOf(name)]));
   }
 
   /** `at`: the part of the day that has passed. Returns the topics that have taken the messages. */
