@@ -26,6 +26,8 @@ type Connection = Required<Pick<Connected, 'peer' | 'isCurrent'>> & Pick<Client,
 
 /** Number of refusals that are remembered as logged. */
 const MAX_LOGGED = 1000;
+/** The reason has the names in a client's certificate, which the client can choose. */
+const MAX_REASONS_OF_HOST = 10;
 
 /** How access is decided, if not only by roles. */
 export interface AuthorizerOptions {
@@ -52,6 +54,8 @@ export class Authorizer {
   readonly #rules: Rules;
   readonly #state: () => AccessState;
   readonly #logged = new BoundedMap<string, true>(MAX_LOGGED);
+  /** For clients without a principal. */
+  readonly #reasonsOfHosts = new BoundedMap<string, number>(MAX_LOGGED);
   #isInTrial = false;
 
   constructor(rules: AccessRules, log: Log, options: AuthorizerOptions = { acls: null, anonymous: null }) {
@@ -163,7 +167,9 @@ export class Authorizer {
   #refuse(peer: string, principal: Pick<Principal, 'name' | 'subject'> | null, what: string, message: string): Failure {
     const who = principal === null ? hostOf(peer) : `${principal.subject} ${principal.name}`;
     const key = `${who} ${what}`;
-    if (!this.#isInTrial && !this.#logged.has(key)) {
+    const reasons = principal === null ? (this.#reasonsOfHosts.get(who) ?? 0) : 0;
+    if (!this.#isInTrial && !this.#logged.has(key) && reasons < MAX_REASONS_OF_HOST) {
+      if (principal === null) this.#reasonsOfHosts.set(who, reasons + 1);
       this.#logged.set(key, true);
       const { name = null, subject = null } = principal ?? {};
       this.#log('warn', 'access-refused', { peer, principal: name, subject, message });

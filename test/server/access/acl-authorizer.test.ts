@@ -322,3 +322,14 @@ test('reports each denied action every time, but not what a list leaves out', ()
     ...['DeleteTopics DESCRIBE a', 'DeleteTopics DELETE a', 'DescribeQuorum DESCRIBE kafka-cluster'],
   ]);
 });
+
+test('logs only ten reasons for a host whose certificates have ever new names', () => {
+  const authorizer = new Authorizer(RULES, (_level, _event, { peer }) => void lines.push(String(peer)));
+  const refuse = (peer: string, name: string): unknown =>
+    authorizer
+      .callerOf({ peer, certificate: null, certificateProblem: `its certificate (CN=${name}) is not trusted` })
+      .authorizeRequest('Fetch', 'broker');
+  for (let count = 0; count < 50; count++) expect(refuse('10.0.0.9:1', `${count}`)).not.toBeNull();
+  refuse('10.0.0.8:1', 'other');
+  expect(lines).toEqual([...Array(10).fill('10.0.0.9:1'), '10.0.0.8:1']);
+});
