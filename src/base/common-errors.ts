@@ -13,3 +13,5 @@ export function stateError(message: string, options?: ErrorOptions): QuorateErro
 
 /** Begins the refusal of a client that has not authenticated. Nodes of other releases look for these words. */
 export const REJECTED_CLIENT = 'this client is rejected: ';
+/** The same for a login that fails because of the client's certificate. */
+export const NEEDS_CERTIFICATE_TOO = 'the client needs a trusted certificate too, but ';

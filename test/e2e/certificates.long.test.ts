@@ -1,7 +1,9 @@
 /** Three controllers with Kafka files, whose authority has expired and is replaced by one with the same name. */
-import { renameSync, writeFileSync } from 'node:fs';
+import { once } from 'node:events';
+import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { scratchForAllTests } from '../fixtures/scratch.ts';
 import { type Content, issue, keyFor } from '../net/tls/any-certificate.ts';
@@ -113,6 +115,54 @@ test('refuses the files of a node with only a broker, if the controllers reject 
   expect(stdout.replace(/\s+/g, ' ')).toMatch(/problem tls the controller at \S+ rejects this node/);
   expect(code).not.toBe(0);
 });
+
+test('warns that it has not tried a voter that does not respond', async () => {
+  const silent = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1');
+  onTestFinished(() => void silent.close());
+  await once(silent, 'listening');
+  const address = `127.0.0.1:${(silent.address() as AddressInfo).port}`;
+  trust('other', OLD);
+  certify('other', OLD);
+  writeFile(1, 'other', `controller.quorum.voters=1@127.0.0.1:${ports[0]},2@127.0.0.1:${ports[1]},3@${address}`);
+  const { stdout, stderr } = await run(['config', 'validate', '-c', fileOf('other')]);
+  expect((stdout + stderr).replace(/\s+/g, ' ')).toContain(`not tried with the controller at ${address}`);
+});
+
+test(
+  'refuses a certificate that a voter rejects only during the login',
+  async () => {
+    const [own, other] = await freePorts(2);
+    const login = 'org.apache.kafka.common.security.plain.PlainLoginModule required username="node" password="secret"';
+    const lines = (port: number | undefined): readonly string[] => [
+      `controller.quorum.voters=8@127.0.0.1:${own},9@127.0.0.1:${other}`,
+      `listeners=CONTROLLER://127.0.0.1:${port}`,
+      'listener.security.protocol.map=CONTROLLER:SASL_SSL',
+      'listener.name.controller.ssl.client.auth=required',
+      'sasl.enabled.mechanisms=PLAIN',
+      'sasl.mechanism.controller.protocol=PLAIN',
+      `listener.name.controller.plain.sasl.jaas.config=${login} user_node="secret";`,
+    ];
+    trust(9, OLD);
+    certify(9, OLD);
+    writeFile(9, 9, ...lines(other));
+    await quorate('storage', 'format', '-t', 'AAAAAAAAQACAAAAAAAAAAQ', '-c', fileOf(9));
+    start(9);
+    onTestFinished(async () => void (await running.get(9)?.crash()));
+    await until(() => logOf(9).includes('role-changed'), 'the start', TIMEOUT_MS);
+    // Without its directory, a file is taken for that of another machine.
+    mkdirSync(join(dir, 'data-8'));
+    const validate = async (issuer: Content): Promise<string> => {
+      trust(8, OLD, NEW);
+      certify(8, issuer);
+      writeFile(8, 8, ...lines(own));
+      const { code, stdout, stderr } = await run(['config', 'validate', '-c', fileOf(8)]);
+      return `${code} ${stdout}${stderr}`.replace(/\s+/g, ' ');
+    };
+    expect(await validate(NEW)).toMatch(/^[1-9].* rejects this node: its certificate \(CN=node\)/);
+    expect(await validate(OLD)).toMatch(/^0 /);
+  },
+  TIMEOUT_MS,
+);
 
 test(
   'replaces the authority by the steps of the manual, and holds back a certificate that comes too early',

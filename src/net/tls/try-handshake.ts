@@ -1,11 +1,11 @@
 /** Makes a real handshake in memory, with the code that serves and opens connections. */
 import { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
-import { messageOf } from '../../base/error.ts';
 import { checkPeer } from './peer-verdict.ts';
 import { secureAsClient, UntrustedServerError } from './tls-client.ts';
 import type { TlsContext } from './tls-context.ts';
 import { createTlsServer } from './tls-server.ts';
+import { opensslReason } from './verification-text.ts';
 
 export interface Trial {
   readonly client: TlsContext;
@@ -51,7 +51,7 @@ export async function tryHandshake({ client, server, host, mutual }: Trial): Pro
 }
 
 function failed(thrown: unknown): FailedTrial {
-  const reason = thrown instanceof Error && 'reason' in thrown ? String(thrown.reason) : messageOf(thrown);
+  const reason = opensslReason(thrown);
   return { atFault: null, problem: `its key, protocols and cipher suites allow no connection (${reason})` };
 }
 

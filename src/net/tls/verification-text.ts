@@ -1,5 +1,6 @@
 /** Explains why OpenSSL has not verified a chain, and finds the certificate that is at fault. */
 import type { X509Certificate } from 'node:crypto';
+import { messageOf } from '../../base/error.ts';
 import { authoritiesAbove, endOf, expiryOf, shownName } from './chains.ts';
 
 const PURPOSES = { server: '1.3.6.1.5.5.7.3.1', client: '1.3.6.1.5.5.7.3.2' } as const;
@@ -41,4 +42,9 @@ export function verificationText(
     default:
       return `${untrusted} (${code})`;
   }
+}
+
+/** The short cause of a failed handshake, without OpenSSL's codes and source files. */
+export function opensslReason(thrown: unknown): string {
+  return thrown instanceof Error && 'reason' in thrown ? String(thrown.reason) : messageOf(thrown).trim();
 }

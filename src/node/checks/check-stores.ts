@@ -1,13 +1,14 @@
 /** Checks the certificates and keys of a node's listeners. */
 
 import { caught, QuorateError } from '../../base/error.ts';
+import { isJavaLogin } from '../../base/sasl.ts';
 import { AUTHORITY_ADVICE, EXPIRY_NOTICE_MS } from '../../base/tls/certificate-expiry.ts';
 import { addressText } from '../../config/address.ts';
 import type { NodeConfig, PortConfig } from '../../config/config.ts';
 import { certificatePurposes } from '../../config/node-config.ts';
-import { tryVoter } from '../../net/kafka/try-voter.ts';
+import { tryVoter, type VoterFinding } from '../../net/kafka/try-voter.ts';
 import { type CertificateSummary, readTlsFiles } from '../../net/tls/tls-files.ts';
-import { ownProblem, voterProblems, WAYS_OUT } from '../../server/runtime/try-certificates.ts';
+import { ownProblem, voterFindings, WAYS_OUT } from '../../server/runtime/try-certificates.ts';
 import type { NodeBroker } from '../configured-node.ts';
 import { DAY_MS } from '../maintenance/certificates/certificate-files.ts';
 import { type Finding, ok, problem, warning } from './doctor-finding.ts';
@@ -39,8 +40,12 @@ async function checkPort(
   if (certificate === null) return [problem('tls', 'the listener has no certificate: see docs/security.md')];
   const own = await ownProblem(config, port, context, hasBroker);
   if (own !== null) return [(isDown(rules) ? warning : problem)('tls', own)];
-  const ofVoters = isDown(rules) ? [] : await voterProblems(config, port, context);
-  return [...ofVoters.map((message) => problem('tls', message)), ...checkDates(certificate, wallMs)];
+  const ofVoters = isDown(rules) ? [] : await voterFindings(config, port, context);
+  return [...ofVoters.map(findingOf), ...checkDates(certificate, wallMs)];
+}
+
+function findingOf({ hasFailed, message }: VoterFinding): Finding {
+  return hasFailed ? problem('tls', `${message}. ${WAYS_OUT}`) : warning('tls', message);
 }
 
 /** A node that is down gains nothing from a refusal, and must not depend on the others. */
@@ -61,13 +66,14 @@ export async function checkBrokerAtVoters(
       context: readTlsFiles(tls, wallMs).context,
       checkHostName: tls.checkHostName ?? true,
     };
-    return certificates && { certificates, isMutual: sasl === null };
+    const user = sasl === null || isJavaLogin(sasl) ? null : sasl;
+    return certificates && { certificates, isMutual: sasl === null, user };
   });
   if (trial === null || trial instanceof QuorateError) return [];
-  const problems = await Promise.all(
+  const findings = await Promise.all(
     broker.controllers.map((each) => tryVoter({ ...trial, address: addressText(each) })),
   );
-  return problems.flatMap((message) => (message === null ? [] : problem('tls', `${message}. ${WAYS_OUT}`)));
+  return findings.filter((finding) => finding !== null).map(findingOf);
 }
 
 /** Java accepts more than Quorate can read, so only a missing file and a wrong password are problems. */

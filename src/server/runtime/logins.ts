@@ -1,6 +1,7 @@
 /** The logins of a port, and the check of user and password in HTTP requests (Basic authentication). */
 
 import { setTimeout as after } from 'node:timers/promises';
+import { NEEDS_CERTIFICATE_TOO } from '../../base/common-errors.ts';
 import { QuorateError } from '../../base/error.ts';
 import { isSaslMechanism } from '../../base/sasl.ts';
 import type { NodeConfig, PortConfig } from '../../config/config.ts';
@@ -53,7 +54,7 @@ export function loginOptionsOf(
       },
       callerOf: (user, login) =>
         authorizer.callerOf({ peer, certificate: null, certificateProblem: null, user, login, socket }),
-      obstacle: lacksCertificate ? `the client needs a trusted certificate too, but ${certificateProblem}` : undefined,
+      obstacle: lacksCertificate ? `${NEEDS_CERTIFICATE_TOO}${certificateProblem}` : undefined,
       failureDelayMs: timers.failedAuthenticationDelayMs,
       maxSessionMs: timers.maxReauthMs,
       maxSessionMsOf: sasl.maxReauthMs,

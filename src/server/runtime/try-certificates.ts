@@ -3,7 +3,7 @@ import { usageError } from '../../base/common-errors.ts';
 import { addressText } from '../../config/address.ts';
 import { asksForCertificate, type NodeConfig, type PortConfig, QUORATE } from '../../config/config.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
-import { tryVoter } from '../../net/kafka/try-voter.ts';
+import { tryVoter, type VoterFinding } from '../../net/kafka/try-voter.ts';
 import type { Renewal } from '../../net/tls/check-renewal.ts';
 import type { TlsContext } from '../../net/tls/tls-context.ts';
 import { tryHandshake } from '../../net/tls/try-handshake.ts';
@@ -37,31 +37,32 @@ export async function ownProblem(
   return `this node cannot connect to a node with the same files, because ${failed.problem}.${hint} Check ${keys}. ${WAYS_OUT}`;
 }
 
-/** One sentence for each running voter with which the handshake fails. */
-export async function voterProblems(
+/** Tries each running voter. Those that work have no finding. */
+export async function voterFindings(
   config: NodeConfig,
   port: PortConfig,
   context: TlsContext,
-): Promise<readonly string[]> {
-  const problems = await Promise.all(addressesFor(config, port).map((address) => problemAt(address, port, context)));
-  return problems.flatMap((problem) => (problem === null ? [] : `${problem}. ${WAYS_OUT}`));
+): Promise<readonly VoterFinding[]> {
+  const findings = await Promise.all(addressesFor(config, port).map((address) => tryAt(address, port, context)));
+  return findings.filter((finding) => finding !== null);
 }
 
 /** Rejects if a voter works with the old files, but not with the new. One that fails with both must not block them. */
 export async function tryRenewal(config: NodeConfig, port: PortConfig, { old, next }: Renewal): Promise<void> {
   const problems = await Promise.all(
     addressesFor(config, port).map(async (address) => {
-      const problem = await problemAt(address, port, next);
-      return problem !== null && (await problemAt(address, port, old)) === null ? [problem] : [];
+      const finding = await tryAt(address, port, next);
+      return finding?.hasFailed && !(await tryAt(address, port, old))?.hasFailed ? [finding.message] : [];
     }),
   );
   const [first] = problems.flat();
   if (first !== undefined) throw usageError(`with the new files, ${first}. All nodes must trust an authority first`);
 }
 
-function problemAt(address: string, { security }: PortConfig, context: TlsContext): Promise<string | null> {
-  const { checkHostName, protocol } = security;
-  return tryVoter({ address, certificates: { context, checkHostName }, isMutual: protocol === 'mtls' });
+function tryAt(address: string, { security }: PortConfig, context: TlsContext): Promise<VoterFinding | null> {
+  const { checkHostName, protocol, sasl } = security;
+  const user = sasl?.needsCertificate ? sasl.controller : null;
+  return tryVoter({ address, certificates: { context, checkHostName }, isMutual: protocol === 'mtls', user });
 }
 
 function addressesFor(config: NodeConfig, { names }: PortConfig): readonly string[] {

@@ -45,9 +45,10 @@ export class QuorateNode {
   }
 
   /** What they find at a running voter. No name resolves here, so the host is not checked. */
-  voterProblem(port: number): Promise<string | null> {
+  async voterProblem(port: number): Promise<string | null> {
     const certificates = { context: this.#tls.context, checkHostName: false };
-    return tryVoter({ address: `${LOOPBACK}:${port}`, certificates, isMutual: false });
+    const finding = await tryVoter({ address: `${LOOPBACK}:${port}`, certificates, isMutual: false });
+    return finding?.hasFailed ? finding.message : null;
   }
 
   /** Returns the port. */
