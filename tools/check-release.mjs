@@ -11,6 +11,7 @@ const KAFKA_TESTS = [
   'kept-topics/undeleted-offsets',
   'revoked-rights',
   'tls',
+  'old-certificates',
   'sick-broker',
 ];
 

@@ -49,6 +49,8 @@ export interface ClusterShape {
   readonly heap?: string;
   /** Default: `bin/quorate` of this checkout. */
   readonly program?: string;
+  /** A name of the loopback address, for a node's listeners. Default: the address itself. */
+  readonly hostOf?: (id: number) => string;
   /** More variables for each start of a node. */
   readonly variablesOf?: (id: number) => NodeJS.ProcessEnv;
 }
@@ -122,7 +124,8 @@ export class MigratingCluster {
   }
 
   address(id: number, listener: keyof NodePorts): string {
-    return `127.0.0.1:${must(this.#ports.get(id), `there is no node ${id}`)[listener]}`;
+    const host = this.#shape.hostOf?.(id) ?? '127.0.0.1';
+    return `${host}:${must(this.#ports.get(id), `there is no node ${id}`)[listener]}`;
   }
 
   /** The node's server.properties. */

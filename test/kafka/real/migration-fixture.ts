@@ -23,8 +23,9 @@ export async function startForMigration(shape: ClusterShape): Promise<MigrationF
 /** Three combined nodes that have never run Kafka's controller. `variablesOf`: for the first start of a node. */
 export async function startOnQuorate(
   variablesOf: (id: number) => NodeJS.ProcessEnv = () => ({}),
+  shape: Partial<ClusterShape> = {},
 ): Promise<MigrationFixture> {
-  const cluster = await MigratingCluster.format({ quorum: 'static' });
+  const cluster = await MigratingCluster.format({ ...shape, quorum: 'static' });
   destroyAfterTest(cluster);
   for (const id of cluster.ids) cluster.launchQuorate(id, variablesOf(id));
   await until(
