@@ -10,6 +10,7 @@ import type { CheckHealthReply } from '../schema/commands/commands.ts';
 import { FailedDirectories } from './brokers/failed-directories.ts';
 import { knownDefaults, RowMinimums } from './configs/known-minimums.ts';
 import type { Decision } from './context.ts';
+import { unusedFeatures } from './features/unused-features.ts';
 import { type Outcome, type Steps, unit } from './outcome.ts';
 import { RackRisks } from './partitions/rack-risks.ts';
 
@@ -31,6 +32,8 @@ export function checkHealth(decision: Decision): Outcome {
   const outdatedNodes = decision.runs.outdated(decision.now.monotonicMs);
   const uncheckedRestores = decision.kept.uncheckedRestores(decision.now);
   const failedStarts = decision.runs.failedStarts(decision.now.monotonicMs);
+  const unsupervisedBrokerIds = decision.runs.unsupervised(decision.now.monotonicMs);
+  const unused = unusedFeatures(decision.state);
   return unit(
     'health check',
     countAndProbe(decision, counts),
@@ -45,6 +48,8 @@ export function checkHealth(decision: Decision): Outcome {
       ...(outdatedNodes.length > 0 && { outdatedNodes }),
       ...(uncheckedRestores > 0 && { uncheckedRestores }),
       ...(failedStarts.length > 0 && { failedStarts }),
+      ...(unused !== null && { unusedFeatures: unused }),
+      ...(unsupervisedBrokerIds.length > 0 && { unsupervisedBrokerIds }),
     }),
   );
 }

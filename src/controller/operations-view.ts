@@ -70,6 +70,8 @@ export interface RunsView {
   /** The nodes whose files or release have changed since their start. */
   outdated(nowMs: number): readonly OutdatedNode[];
   failedStarts(nowMs: number): readonly FailedStart[];
+  /** The unfenced Kafka brokers whose nodes do not report, as when Kafka's own script has started them. */
+  unsupervised(nowMs: number): readonly number[];
 }
 
 /** The deleted topics whose files the nodes keep. */

@@ -42,6 +42,17 @@ export function firstLevels(
   return levels;
 }
 
+/** For a controller that cannot know the release of its brokers; null: the options choose the levels. */
+export function defaultLevelsNote(releaseVersion: string | undefined, features: readonly string[]): string | null {
+  if (releaseVersion !== undefined || readFeatures(features).has(METADATA_VERSION)) return null;
+  const levels = firstLevels(releaseVersion, features);
+  const off = [...levelsOfRelease(NEWEST_METADATA_VERSION).keys()].filter((name) => levels.get(name) === 0);
+  const release = metadataVersionName(DEFAULT_METADATA_VERSION);
+  const what = `a new cluster begins with the levels of Kafka ${release}, so these features are off: ${off.join(', ')}`;
+  const how = 'give all controllers --release-version with the release of your oldest broker';
+  return `${what}. To have them from the start, ${how}. Or run \`quorate features upgrade\` later`;
+}
+
 /** The metadata.version of a release such as 3.9 or 3.9-IV0. */
 export function readRelease(release: string): number {
   const supported = `${metadataVersionName(OLDEST_METADATA_VERSION)} to ${metadataVersionName(NEWEST_METADATA_VERSION)}`;

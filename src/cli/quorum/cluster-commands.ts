@@ -2,6 +2,7 @@
  * `quorate cluster …`. `health` commits a no-op record through the quorum, as any change would be, and lists all
  * problems. Exit code 0: healthy, 10: not healthy, 3: no controller can be reached.
  */
+
 import { configRequests } from '../../client/broker-requests.ts';
 import { awaitChecks, findHealth, proposed } from '../../client/health/find-health.ts';
 import {
@@ -12,7 +13,7 @@ import {
 } from '../../client/health/health-verdict.ts';
 import { knownListeners, listenerCounts } from '../../client/health/listener-health.ts';
 import { surveyControllers } from '../../client/health/survey.ts';
-import type { BrokerDescription } from '../../schema/commands/commands.ts';
+import type { BrokerDescription, CheckHealthReply } from '../../schema/commands/commands.ts';
 import { sicknessDetails, sicknessText } from '../../schema/sickness-text.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, group, type OptionsOf } from '../command.ts';
@@ -69,12 +70,8 @@ function healthData(
   report: HealthReport,
 ): unknown {
   const isCommitted = proposal !== null && !('failed' in proposal);
-  const {
-    kind: _,
-    outdatedNodes,
-    failedStarts,
-    ...partitions
-  } = isCommitted ? proposal.counts : { kind: null, outdatedNodes: undefined, failedStarts: undefined };
+  const counts: Partial<CheckHealthReply> = isCommitted ? proposal.counts : {};
+  const { kind: _, outdatedNodes, failedStarts, unusedFeatures, unsupervisedBrokerIds, ...partitions } = counts;
   return {
     healthy: report.healthy,
     problems: report.problems,
@@ -92,6 +89,8 @@ function healthData(
     ...(knownListeners(listeners).length > 0 && { listeners }),
     ...(outdatedNodes && { outdatedNodes }),
     ...(failedStarts && { failedStarts }),
+    ...(unusedFeatures && { unusedFeatures }),
+    ...(unsupervisedBrokerIds && { unsupervisedBrokerIds }),
   };
 }
 

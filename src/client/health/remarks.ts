@@ -5,6 +5,8 @@ import { type BrokerMinimum, SET_MINIMUM_FOR_ALL, unknownMinimumTexts } from '..
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import type { ElectionHistory } from '../../schema/descriptions.ts';
 import { records, seconds } from './amounts.ts';
+import { strayRemarks } from './disks/stray-remarks.ts';
+import { tailRemarks } from './disks/tail-remarks.ts';
 import type { HealthFindings } from './health-verdict.ts';
 import { certificateRemarks, flawRemarks, knownListeners, uncheckedRemarks } from './listener-health.ts';
 import { machineRemarks } from './machine-remarks.ts';
@@ -13,9 +15,8 @@ import { rackRemarks } from './rack-remarks.ts';
 import { repairRemarks } from './repair-remarks.ts';
 import { recoveryRemarks } from './sick-brokers.ts';
 import { spaceRemarks } from './space-remarks.ts';
-import { strayRemarks } from './stray-remarks.ts';
 import type { SurveyedController } from './survey.ts';
-import { tailRemarks } from './tail-remarks.ts';
+import { featureRemarks, unsupervisedRemarks } from './unused-remarks.ts';
 import { lagOf, type VoterCondition, voterStates } from './voter-states.ts';
 
 /** How long a disk problem is mentioned. */
@@ -84,6 +85,7 @@ export function remarksOn(findings: HealthFindings): string[] {
     ...limitRemarks(controllers),
     ...histories.flatMap(diskRemarks),
     ...clockRemarks(histories),
+    ...(canRepair ? [...unsupervisedRemarks(proposal.counts, outsideTurn), ...featureRemarks(proposal.counts)] : []),
   ];
 }
 

@@ -27,6 +27,7 @@ import { listener } from './broker-listener.ts';
 import { type ConfigCheck, configCheck } from './configs.ts';
 import { change, done, ofBroker, query } from './declared.ts';
 import { type DiskSpace, diskSpace } from './disk-space.ts';
+import { type UnusedFeatures, unusedFeatures } from './features.ts';
 import { onCluster } from './needs.ts';
 import { type FailedStart, failedStart, type OutdatedNode, outdatedNode } from './node-run.ts';
 import { consistency, type Query, type QueryReply, readFrom } from './query.ts';
@@ -230,6 +231,10 @@ export interface CheckHealthReply {
   readonly uncheckedRestores?: number;
   /** Left out: no node reports that its broker fails to start. */
   readonly failedStarts?: readonly FailedStart[];
+  /** Left out: there are none, or the brokers are not Kafka's. */
+  readonly unusedFeatures?: UnusedFeatures;
+  /** The unfenced Kafka brokers for which no `quorate server` has reported for some seconds. Left out: none. */
+  readonly unsupervisedBrokerIds?: readonly number[];
 }
 
 export const checkHealth = change<CheckHealthCommand, CheckHealthReply>('CheckHealth', {
@@ -245,6 +250,8 @@ export const checkHealth = change<CheckHealthCommand, CheckHealthReply>('CheckHe
     outdatedNodes: [8, absentAs(undefined, wrappedList(outdatedNode))],
     uncheckedRestores: [9, absentAs(undefined, uint32)],
     failedStarts: [12, absentAs(undefined, wrappedList(failedStart))],
+    unusedFeatures: [13, absentAs(undefined, unusedFeatures)],
+    unsupervisedBrokerIds: [14, absentAs(undefined, wrappedList(nodeId))],
   },
   needs: () => [onCluster('ALTER')],
   // Another no-op record does no harm.

@@ -68,6 +68,18 @@ const featureDescription = message<FeatureDescription>({
   level: [4, uint32],
 });
 
+/** The features of Kafka that all registered brokers support at a higher level than the cluster has. */
+export interface UnusedFeatures {
+  /** The highest metadata.version that all of them support. */
+  readonly metadataVersion: number;
+  readonly names: readonly string[];
+}
+
+export const unusedFeatures = message<UnusedFeatures>({
+  metadataVersion: [1, uint32],
+  names: [2, repeated(string)],
+});
+
 /** Lists all features and their levels. */
 export interface DescribeFeaturesCommand extends Query {
   readonly kind: 'DescribeFeatures';

@@ -180,8 +180,7 @@ describe('storage format while a quorum is running', () => {
 
 describe("storage format with Kafka's controller.properties", () => {
   const DIRECTORY = 'kNKVMSSPSBCWNs_EbeSDVA';
-  /** Formats controller 1 with such a file, and returns the first voters. */
-  async function voters(line: string, ...args: string[]) {
+  function writeFile(line: string): string {
     const file = join(dir, 'controller.properties');
     const lines = [
       'process.roles=controller',
@@ -190,7 +189,11 @@ describe("storage format with Kafka's controller.properties", () => {
       `log.dirs=${join(dir, 'c1')}`,
     ];
     writeFileSync(file, [...lines, 'controller.listener.names=CONTROLLER', line].join('\n'));
-    const outcome = await run(['storage', 'format', '-c', file, '-t', CLUSTER, ...args], {
+    return file;
+  }
+  /** Formats controller 1 with such a file, and returns the first voters. */
+  async function voters(line: string, ...args: string[]) {
+    const outcome = await run(['storage', 'format', '-c', writeFile(line), '-t', CLUSTER, ...args], {
       openAdmin: openSilentAdmin,
     });
     return outcome.exitCode === 0 ? formatted().bootstrapVoters : outcome;
@@ -199,6 +202,19 @@ describe("storage format with Kafka's controller.properties", () => {
     id,
     directoryId,
     endpoints: ['QUORATE', 'CONTROLLER'].map((name) => ({ name, host, port: 9093 })),
+  });
+
+  test.each([
+    [[], /features are off: eligible.leader.replicas.version, group.version, share.version, .* --release-version/s],
+    [['--feature', 'group.version=1'], /features are off: eligible.leader.replicas.version, share.version/],
+    [['--release-version', '3.9'], /^$/],
+    [['--feature', 'metadata.version=21'], /^$/],
+  ])('with %j, says which features are off unless the release is chosen', async (args, note) => {
+    const file = writeFile('controller.quorum.voters=1@127.0.0.1:9093');
+    const { err } = await run(['storage', 'format', '-c', file, '-t', CLUSTER, ...args], {
+      openAdmin: openSilentAdmin,
+    });
+    expect(err.replace(/\s+/g, ' ')).toMatch(note);
   });
 
   test.each([

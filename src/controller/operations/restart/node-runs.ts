@@ -88,6 +88,14 @@ export class NodeRuns {
     );
   }
 
+  unsupervised(nowMs: number): readonly number[] {
+    const { brokers } = this.#state;
+    if (brokers.clusterKind() !== 'kafka') return [];
+    return brokers
+      .all()
+      .flatMap(({ brokerId, fenced }) => (!fenced && this.overdueMs(brokerId, nowMs) > 0 ? brokerId : []));
+  }
+
   forgetCheck(nodeId: number): void {
     this.#checks.delete(nodeId);
   }

@@ -12,6 +12,7 @@ import {
   readBrokerDirectories,
 } from '../../../directories/broker-directories.ts';
 import { refuseEmptyCluster } from '../../../directories/empty-cluster.ts';
+import { defaultLevelsNote } from '../../../directories/feature-levels.ts';
 import { checkIdentity, checkWritable, formatNode, readIdentity } from '../../../directories/format-node.ts';
 import { type FormatOptions, type FormatPlan, warnOfClusterId } from '../../../directories/format-plan.ts';
 import { refuseSecondQuorum } from '../../../directories/second-quorum.ts';
@@ -72,7 +73,14 @@ export async function formatDirectories(io: Host & AdminAccess, flags: FormatReq
     if (flags.dryRun === true) checkWritable(controller.dir);
     else formatNode(controller, io.wallMs(), { users });
   }
+  if (controller !== null && broker === null && node.hasKafkaKey !== undefined) noteDefaultLevels(io, flags);
   return { controller, dataDirs, alreadyFormatted };
+}
+
+/** A controller that joins a quorum gets the levels from it. */
+function noteDefaultLevels(io: Host, { releaseVersion, feature = [], noInitialControllers }: FormatRequest): void {
+  const note = noInitialControllers ? null : defaultLevelsNote(releaseVersion, feature);
+  if (note !== null) io.err(`warning: ${note}\n`);
 }
 
 /** --ignore-formatted replaces a lost disk, as in Kafka. It must not be advised for a missing one. */

@@ -12,7 +12,7 @@ export const IDS = [1, 2, 3, 4];
 const STEP_MS = 500;
 const DOWN_MS = 3_000;
 
-class FakeNode {
+export class FakeNode {
   run: NodeRun = { runId: 'first', changes: [], problem: null, isStopping: false, hasFailedStart: false, check: null };
   check: { problem: string | null; maxMetadataVersion: number } = { problem: null, maxMetadataVersion: 0 };
   nextRun: Partial<NodeRun> = {};

@@ -1,6 +1,6 @@
 /** Names the tails that nodes have saved, or could not save. The cluster works, so they are no problem. Pure. */
-import { counted } from '../../base/text/sentences.ts';
-import type { BrokerDescription } from '../../schema/commands/commands.ts';
+import { counted } from '../../../base/text/sentences.ts';
+import type { BrokerDescription } from '../../../schema/commands/commands.ts';
 
 export function tailRemarks(brokers: readonly BrokerDescription[]): string[] {
   return brokers.flatMap(({ brokerId, savedTails }) => {

@@ -1,6 +1,6 @@
 /** Names the partitions that brokers have set aside. Deleted topics leave them too, so they are no problem. Pure. */
-import { counted } from '../../base/text/sentences.ts';
-import type { BrokerDescription } from '../../schema/commands/commands.ts';
+import { counted } from '../../../base/text/sentences.ts';
+import type { BrokerDescription } from '../../../schema/commands/commands.ts';
 
 export function strayRemarks(brokers: readonly BrokerDescription[]): string[] {
   return brokers.flatMap(({ brokerId, strayPartitions }) => {
