@@ -10,6 +10,7 @@ import type { Cluster } from '../test/e2e/cluster.ts';
 import { access } from './access.ts';
 import { acls } from './acls.ts';
 import { attached } from './attached.ts';
+import { connections } from './connections.ts';
 import { deletions } from './deletions.ts';
 import {
   BENCH_YAML,
@@ -57,6 +58,7 @@ const BENCHMARKS: Readonly<Record<string, () => Promise<void>>> = {
   attached: () => attached(note),
   startup,
   commands,
+  connections: () => connections(note),
   deletions: () => deletions(note),
   failover,
   idle: () => idle(note),
