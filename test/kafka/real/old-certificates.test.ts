@@ -81,7 +81,7 @@ describe.skipIf(kafkaProblem() !== null)('a cluster with old certificates', MIGR
 
     await until(() => Date.now() > untilMs + 1_000, 'the end of the authority', STEP_MS);
     await cluster.quorate('cluster', 'restart', '--yes', '-c', cluster.file(1));
-    for (const id of cluster.ids) expect(cluster.log(id).match(/"kafka-broker-ready"/g)).toHaveLength(2);
+    for (const id of cluster.ids) expect(cluster.log(id).match(/"kafka-broker-started"/g)).toHaveLength(2);
     expect(await health()).toMatch(/authority CN=ca .* has expired/);
     await expectUnharmed(applications);
   });
