@@ -116,6 +116,20 @@ test('refuses the files of a node with only a broker, if the controllers reject 
   expect(code).not.toBe(0);
 });
 
+test('tries its own certificate also where a client need not have one', async () => {
+  trust('other', OLD);
+  const key = keyFor('P-256', 'node');
+  const issuer: Content = { name: [[['CN', 'issuer']]], key: NEW.key, isAuthority: true, purposes: ['server'] };
+  const chain = [
+    issue({ name: [[['CN', 'node']]], key, hosts: ['127.0.0.1'] }, issuer),
+    issue({ ...issuer, hasKeyIds: false }, OLD),
+  ];
+  replace('other.pem', `${key.privateKey.export({ type: 'pkcs8', format: 'pem' })}${chain.join('')}`);
+  writeFile(1, 'other', 'ssl.client.auth=requested');
+  const { stdout, stderr } = await run(['config', 'validate', '-c', fileOf('other')]);
+  expect((stdout + stderr).replace(/\s+/g, ' ')).toContain('cannot connect to a node with the same files');
+});
+
 test('warns that it has not tried a voter that does not respond', async () => {
   const silent = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1');
   onTestFinished(() => void silent.close());

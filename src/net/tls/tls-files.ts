@@ -8,7 +8,7 @@ import { messageOf, QuorateError, systemCodeOf } from '../../base/error.ts';
 import { fileName, readReference } from '../../base/file-reference.ts';
 import type { JavaTls } from '../../base/tls/java-tls.ts';
 import { authoritiesAbove, certificatesOf, type Expiry, earlierAuthority, expiryOf } from './chains.ts';
-import { keyProblem, signatureProblem } from './java/algorithms.ts';
+import { HANDSHAKE_SIGNATURES, keyProblem, signatureProblem } from './java/algorithms.ts';
 import { cipherOptions } from './java/cipher-suites.ts';
 import { javaChoice } from './java/key-choice.ts';
 import { type KeyChoice, readKeyStore } from './key-store.ts';
@@ -62,7 +62,10 @@ export function readTlsFiles(files: TlsFiles, nowMs: number): TlsMaterial {
     const [given, missing] = certificateFile === null ? ['key', 'certificate'] : ['certificate', 'key'];
     throw refused(`a ${given} needs its ${missing}: give both files, or none`);
   }
-  const trust = { ...about(java?.keys.caFile, () => readTrust(files)), ...(java && cipherOptions(java)) };
+  const trust = {
+    ...about(java?.keys.caFile, () => readTrust(files)),
+    ...(java && { ...cipherOptions(java), sigalgs: HANDSHAKE_SIGNATURES }),
+  };
   if (certificateFile === null || keyFile === null) {
     about(java?.keys.caFile, () => checkUsable(trust, `the authorities in ${nameOf(files.caFile)}`));
     return { context: trust, certificate: null };

@@ -27,7 +27,8 @@ export async function ownProblem(
     client,
     server: context,
     host,
-    mutual: isForNodes && asksForCertificate(security),
+    // A node presents its certificate also where it is optional, and is rejected if that is not accepted.
+    mutual: isForNodes && (asksForCertificate(security) || security.java?.requestsCertificate === true),
   });
   if (failed === null) return null;
   const { certificateFile = 'certificateFile', caFile = 'caFile', cipherSuites } = security.java?.keys ?? {};

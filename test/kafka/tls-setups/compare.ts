@@ -47,7 +47,10 @@ export async function compare({ nodes }: Setup, kafka: KafkaEnds, dir: string): 
       return { verdict: "WRONG: the trial misses a voter's refusal", detail: refusal };
     // Quorate refuses `requested` beside an authorizer. Without one, a principal decides nothing.
     const comparesNames = !nodes.server.settings.some((line) => line.endsWith('=requested'));
-    return await verdictOn(ofKafka, ofQuorate, [client, server], comparesNames);
+    const found = await verdictOn(ofKafka, ofQuorate, [client, server], comparesNames);
+    if (found.verdict !== 'WRONG: Quorate fails without a warning' || server instanceof QuorateError) return found;
+    const detail = await refusalOnWayBack(kafka, files, server);
+    return detail === null ? found : { verdict: 'Quorate refuses the files beforehand', detail };
   } finally {
     for (const node of [client, server]) if (node instanceof QuorateNode) node.close();
   }
@@ -79,6 +82,17 @@ async function connectWithQuorate(
   results.set('Quorate to Kafka', await client.connect(host, kafka.port));
   if (port !== null) results.set('Quorate to Quorate', await client.connect(host, port));
   return results;
+}
+
+/** Two voters connect both ways, so `adopt` on the server's node tries the other. That counts only if Kafka can too. */
+async function refusalOnWayBack(
+  kafka: KafkaEnds,
+  { client, server }: Files,
+  node: QuorateNode,
+): Promise<string | null> {
+  if (!(await kafka.ask('serve', client.properties, client.defaultTrustStore)).isOk) return null;
+  const ofKafka = await connectFromKafka(kafka, { client: server, server: client }, kafka.port);
+  return ofKafka.isOk ? node.voterProblem(kafka.port) : null;
 }
 
 /** How Kafka's server has refused Quorate; null: it has not, or it cannot use its own key and hangs up on everybody. */

@@ -46,6 +46,8 @@ const SIGNATURES: Readonly<Record<string, string>> = {
   ed448: '1.3.101.113',
 };
 const DAY_MS = 86_400_000;
+/** One moment for all certificates, so that two with the same period never differ by a second. */
+const NOW_MS = Date.now();
 /** In days from now. */
 const PERIODS = { current: [-400, 400], longer: [-1, 4000], past: [-800, -30], future: [30, 800] } as const;
 
@@ -104,7 +106,7 @@ export function issue(content: Content, issuer: Holder = content): X509Certifica
 
 function datesOf({ period = 'current' }: Content): readonly number[] {
   if (typeof period === 'object') return [Date.now() - DAY_MS, period.untilMs];
-  return PERIODS[period].map((days) => Date.now() + days * DAY_MS);
+  return PERIODS[period].map((days) => NOW_MS + days * DAY_MS);
 }
 
 function extensionsOf(content: Content, issuer: Holder): readonly Buffer[] {

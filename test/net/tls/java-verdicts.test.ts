@@ -116,6 +116,18 @@ test.each([
   expect(failed).toEqual(matches ? null : { atFault: 'server', problem: expect.stringContaining(`name ${host}`) });
 });
 
+test('signs a handshake with each type of key that Java has', async () => {
+  for (const type of ['RSA 1024', 'P-384', 'P-521', 'Ed25519', 'Ed448'] as const) {
+    const key = keyFor(type, 'node');
+    const own = {
+      cert: `${issue({ ...NODE, key }, ROOT)}`,
+      key: key.privateKey.export({ type: 'pkcs8', format: 'pem' }),
+    };
+    const context = { ...read(USUAL, rootWith({})).context, ...own };
+    expect(await tryHandshake({ client: context, server: context, host: null, mutual: true }), type).toBeNull();
+  }
+});
+
 const GCM = 'TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384';
 
 test.each<[Partial<JavaTls>, Partial<JavaTls>, boolean]>([

@@ -1,4 +1,4 @@
-/** The keys and signatures that Java refuses in a chain, by the defaults of `jdk.certpath.disabledAlgorithms`. */
+/** The keys and signatures that Java accepts, by the defaults of its `java.security`. */
 import type { X509Certificate } from 'node:crypto';
 import { fieldsOf } from '../certificate-fields.ts';
 import { hex, membersOf } from '../der.ts';
@@ -16,6 +16,14 @@ const SIGNATURES = [
   /^6086480165030403(0[1-9a-f]|10)$/, // DSA with SHA-2, and all with SHA-3
   /^2b657[01]$/, // EdDSA
 ];
+
+/** What Java offers for the signatures of a handshake, in OpenSSL's words. Some builds of Node offer fewer by default. */
+export const HANDSHAKE_SIGNATURES: string = [
+  'ECDSA+SHA256:ECDSA+SHA384:ECDSA+SHA512:ed25519:ed448',
+  'rsa_pss_rsae_sha256:rsa_pss_rsae_sha384:rsa_pss_rsae_sha512:rsa_pss_pss_sha256:rsa_pss_pss_sha384:rsa_pss_pss_sha512',
+  'RSA+SHA256:RSA+SHA384:RSA+SHA512:DSA+SHA256',
+  'ECDSA+SHA224:RSA+SHA224:DSA+SHA224:ECDSA+SHA1:RSA+SHA1:DSA+SHA1',
+].join(':');
 
 /** Follows the certificate in a sentence; null: Java accepts its key. */
 export function keyProblem({ publicKey }: X509Certificate): string | null {
