@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { connect as connectHttp2 } from 'node:http2';
-import { connect, type TLSSocket } from 'node:tls';
+import { checkServerIdentity, connect, type TLSSocket } from 'node:tls';
 import { Client, credentials, type ServiceError, status as Status } from '@grpc/grpc-js';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import type { Log } from '../../../src/base/log.ts';
@@ -132,8 +132,11 @@ describe('a listener with mTLS', () => {
     const read = (file: string | null): Buffer | null => (file === null ? null : readFileSync(file));
     const made = new Client(
       `127.0.0.1:${server.port}`,
-      credentials.createSsl(read(caFile), read(keyFile), read(certificateFile)),
-      { 'grpc.use_local_subchannel_pool': 1, 'grpc.ssl_target_name_override': '127.0.0.1' },
+      // The library would send the address as the server's name, which TLS does not allow.
+      credentials.createSsl(read(caFile), read(keyFile), read(certificateFile), {
+        checkServerIdentity: (_name, certificate) => checkServerIdentity('127.0.0.1', certificate),
+      }),
+      { 'grpc.use_local_subchannel_pool': 1, 'grpc.ssl_target_name_override': 'localhost' },
     );
     cleanUps.push(() => made.close());
     return made;
