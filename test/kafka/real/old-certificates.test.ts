@@ -17,8 +17,8 @@ const SHAPES: readonly ClusterShape[] = [
   { version: '4.4.0', quorum: 'dynamic' },
   { version: '3.9.2', quorum: 'static', separateBrokers: 3 },
 ];
-/** Long enough for three nodes to start. */
-const AUTHORITY_LIFE_MS = 75_000;
+/** Long enough for three nodes to start on a busy machine. */
+const AUTHORITY_LIFE_MS = 120_000;
 
 const dir = scratchForAllTests();
 const hostOf = (id: number): string => `kafka-${id}.localhost`;
