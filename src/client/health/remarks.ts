@@ -85,7 +85,9 @@ export function remarksOn(findings: HealthFindings): string[] {
     ...limitRemarks(controllers),
     ...histories.flatMap(diskRemarks),
     ...clockRemarks(histories),
-    ...(canRepair ? [...unsupervisedRemarks(proposal.counts, outsideTurn), ...featureRemarks(proposal.counts)] : []),
+    ...(canRepair
+      ? [...unsupervisedRemarks(proposal.counts, outsideTurn), ...featureRemarks(proposal.counts, known)]
+      : []),
   ];
 }
 

@@ -5,8 +5,12 @@ import type { BrokerDescription, CheckHealthReply } from '../../schema/commands/
 
 const MAX_NAMED = 20;
 
-export function featureRemarks({ unusedFeatures }: CheckHealthReply): readonly string[] {
-  if (unusedFeatures === undefined) return [];
+/** While a broker is away or sick, an upgrade is no good advice. */
+export function featureRemarks(
+  { unusedFeatures }: CheckHealthReply,
+  brokers: readonly BrokerDescription[],
+): readonly string[] {
+  if (unusedFeatures === undefined || brokers.some(({ fenced, sickness }) => fenced || sickness)) return [];
   const release = metadataVersionName(unusedFeatures.metadataVersion);
   const what = `all brokers support higher levels of ${unusedFeatures.names.join(', ')}`;
   return [

@@ -22,10 +22,14 @@ function withBrokers(...releases: readonly number[]): World {
 }
 
 test('names the features that the oldest broker supports, and the command that tries them', () => {
-  expect(featureRemarks(healthOf(withBrokers(KAFKA_4_4, KAFKA_4_0)))).toEqual([
+  expect(featureRemarks(healthOf(withBrokers(KAFKA_4_4, KAFKA_4_0)), [broker(101), broker(102)])).toEqual([
     'all brokers support higher levels of group.version, transaction.version; when no older broker will return, ' +
       'try: quorate features upgrade --release-version 4.0-IV3 --dry-run',
   ]);
+});
+
+test('advises no upgrade while a broker is away', () => {
+  expect(featureRemarks(healthOf(withBrokers(KAFKA_4_4)), [broker(101, { fenced: true })])).toEqual([]);
 });
 
 test('names no feature once the levels are raised', () => {
