@@ -17,7 +17,7 @@ const SIGNATURES = [
   /^2b657[01]$/, // EdDSA
 ];
 
-/** What Java offers for the signatures of a handshake, in OpenSSL's words. Some builds of Node offer fewer by default. */
+/** The signatures that Java offers in a handshake, as OpenSSL names them. Some builds of Node offer fewer. */
 export const HANDSHAKE_SIGNATURES: string = [
   'ECDSA+SHA256:ECDSA+SHA384:ECDSA+SHA512:ed25519:ed448',
   'rsa_pss_rsae_sha256:rsa_pss_rsae_sha384:rsa_pss_rsae_sha512:rsa_pss_pss_sha256:rsa_pss_pss_sha384:rsa_pss_pss_sha512',
