@@ -5,7 +5,7 @@ import type { BrokerDescription, CheckHealthReply } from '../../schema/commands/
 
 const MAX_NAMED = 20;
 
-/** While a broker is away or sick, an upgrade is no good advice. */
+/** It advises no upgrade while a broker is away or sick, because that broker needs the operator first. */
 export function featureRemarks(
   { unusedFeatures }: CheckHealthReply,
   brokers: readonly BrokerDescription[],
