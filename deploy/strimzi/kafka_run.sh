@@ -8,20 +8,26 @@ own=/tmp/.quorate
 wanted=$own/operator.properties
 cluster=--cluster-id=$(cat custom-config/cluster.id)
 
-case ${QUORATE_HAND_BACK:-false} in
-  true) direction=(--back) ;;
-  false) direction=() ;;
-  *)
-    echo "error: QUORATE_HAND_BACK is '$QUORATE_HAND_BACK'; allowed: true or false" >&2
-    exit 2
-    ;;
-esac
+options=()
+# Takes the name of a variable, and the option that it turns on.
+choose() {
+  case ${!1:-false} in
+    true) options+=("$2") ;;
+    false) ;;
+    *)
+      echo "error: $1 is '${!1}'; allowed: true or false" >&2
+      exit 2
+      ;;
+  esac
+}
+choose QUORATE_HAND_BACK --back
+choose QUORATE_ON_BROKERS --brokers
 
 # The operator's file changes while the pod runs. The node must go on describing the one that it started with.
 mkdir -p $own
 cat custom-config/server.config >$wanted
 
-start=$(LOG_DIR=/tmp quorate kubernetes prepare-strimzi $wanted --into $own "$cluster" "${direction[@]}")
+start=$(LOG_DIR=/tmp quorate kubernetes prepare-strimzi $wanted --into $own "$cluster" "${options[@]}")
 case $start in
   strimzi) exec ./strimzi_run.sh ;;
   kafka) exec ./strimzi_exec.sh bin/kafka-server-start.sh /tmp/strimzi.properties ;;

@@ -1,4 +1,4 @@
-# Scrapes the cluster of docs/production.md. install.sh fills in the names.
+# Scrapes the controllers of docs/production.md. install.sh fills in the names.
 global:
   scrape_interval: 15s
   evaluation_interval: 15s
@@ -9,4 +9,4 @@ scrape_configs:
     scheme: https
     tls_config: {ca_file: ca.crt, cert_file: prometheus.crt, key_file: prometheus.key}
     static_configs:
-      - targets: ['@HOST1@:9190', '@HOST2@:9190', '@HOST3@:9190']
+      - targets: [@TARGETS@]

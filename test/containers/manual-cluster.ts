@@ -93,7 +93,12 @@ export class ManualCluster {
   }
 
   async #type(id: Id, written: string): Promise<void> {
+    // These are the page's three combined nodes, without racks.
+    if (written.includes('certs issue broker')) return;
     const command = written
+      .replace('--role ROLE', '--role both')
+      .replace('--rack ZONE ', '')
+      .replaceAll('ROLE', 'controller')
       .replace(/\bID\b/g, String(id))
       .replaceAll('VERSION-linux-x64', `${VERSION}-linux-${process.arch}`)
       .replace('CLUSTER_ID', this.#clusterId);

@@ -19,7 +19,7 @@ test.skipIf(!isOnPath('prometheus'))(
   'the manual leads to a sound cluster, and doctor finds mistakes in it',
   async () => {
     const steps = stepsOf('From fresh machines');
-    expect(steps.flatMap(({ commands }) => commands).length).toBeLessThanOrEqual(15);
+    expect(steps.flatMap(({ commands }) => commands).length).toBeLessThanOrEqual(16);
     const cluster = await ManualCluster.boot();
     await cluster.follow(steps);
     await useAsClient(cluster);

@@ -1,15 +1,16 @@
 /** Finds the cluster for a command, and connects to it. */
 
 import { usageError } from '../../base/common-errors.ts';
-import { QuorateError } from '../../base/error.ts';
+import { caught, QuorateError } from '../../base/error.ts';
 import { ONE_CLUSTER_ID } from '../../base/text/cluster-ids.ts';
-import type { Admin } from '../../client/admin.ts';
+import type { Admin, ClientCredentials } from '../../client/admin.ts';
 import { withConnection } from '../../client/admin.ts';
 import { clientCredentials } from '../../client/credentials.ts';
 import { addressText, parseAddressList } from '../../config/address.ts';
 import { BOOTSTRAP_SERVER, type Config, DEFAULT_CONFIG_FILE } from '../../config/config.ts';
 import { thisMachine } from '../../config/host-environment.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
+import type { NodeBroker } from '../../node/configured-node.ts';
 import type { Command, Query, Replies } from '../../schema/commands/commands.ts';
 import type { CliIo } from '../cli-io.ts';
 import { DEFAULT_TIMEOUT_SECONDS, type GlobalOptions } from '../options.ts';
@@ -26,8 +27,9 @@ export async function withAdmin<T>(
   work: (admin: Admin, bootstrap: readonly string[]) => Promise<T>,
 ): Promise<T> {
   const timeoutMs = (options.timeout ?? DEFAULT_TIMEOUT_SECONDS) * 1000;
-  const { bootstrap, config } = await whereToAsk(options);
-  const shown = await clientCredentials(options, config);
+  const cluster = await whereToAsk(options);
+  const { bootstrap } = cluster;
+  const shown = await credentialsFor(options, cluster);
   return withConnection(io, { bootstrap, timeoutMs, ...shown }, async (admin) => {
     const done = new AbortController();
     // A local read needs no leader, however long it takes.
@@ -67,6 +69,14 @@ interface Cluster {
   readonly bootstrap: readonly string[];
   /** The configuration, if one is named or used; null: none. */
   readonly config: Config | null;
+  /** Only if the configuration has a broker and no controller. */
+  readonly broker?: NodeBroker;
+}
+
+/** With a broker's file, a command logs in as that broker does, unless the options name another login. */
+async function credentialsFor(options: GlobalOptions, { config, broker }: Cluster): Promise<ClientCredentials> {
+  const isNamed = [options.commandConfig, options.tlsCa, options.tlsCert, options.tlsKey].some(Boolean);
+  return broker === undefined || isNamed ? clientCredentials(options, config) : broker.controllerLogin();
 }
 
 /**
@@ -82,7 +92,13 @@ export async function whereToAsk(options: GlobalOptions): Promise<Cluster> {
       `no cluster is given, and there is no ${DEFAULT_CONFIG_FILE} here: use -c <file> or --bootstrap-server host:port`,
     );
   }
-  const { config } = loadConfigOrDefault(options.config);
+  const loaded = caught(() => loadConfigOrDefault(options.config));
+  if (loaded instanceof QuorateError) {
+    const broker = await brokerAlone(options);
+    if (broker === null) throw loaded;
+    return { bootstrap: named ?? broker.controllers.map(addressText), config: null, broker };
+  }
+  const { config } = loaded;
   return {
     bootstrap: named ?? [
       ...config.controllers.flatMap(({ endpoints }) => quorateAddresses(endpoints)),
@@ -90,6 +106,13 @@ export async function whereToAsk(options: GlobalOptions): Promise<Cluster> {
     ],
     config,
   };
+}
+
+/** null: the configuration has a controller, or cannot be read. */
+async function brokerAlone({ config }: GlobalOptions): Promise<NodeBroker | null> {
+  const { loadConfiguration } = await import('../../node/configured-node.ts');
+  const loaded = caught(() => loadConfiguration(config === undefined ? {} : { config }));
+  return loaded instanceof QuorateError || loaded.config !== null ? null : loaded.broker;
 }
 
 /**

@@ -30,6 +30,7 @@ const PREPARE_STRIMZI = [
   option('--into <dir>', 'where to write the file and the certificates for `quorate server`').makeOptionMandatory(),
   option('--cluster-id <id>', 'the id of the cluster').makeOptionMandatory(),
   option('--back', "hand the node back to Kafka's own controller"),
+  option('--brokers', 'run a pod with only a broker under `quorate server` too'),
   ACCOUNT,
 ] as const;
 
@@ -82,11 +83,12 @@ async function prepareStrimzi(
   file: string,
 ): Promise<void> {
   const { prepareStrimziPod } = await import('../../node/pods/strimzi/prepare-strimzi-pod.ts');
-  const { into, clusterId, back, accountDir } = options;
+  const { into, clusterId, back, brokers, accountDir } = options;
   const start = await prepareStrimziPod(io, requireKubernetes(accountDir), {
     file,
     into,
     clusterId,
+    supervisesBrokers: brokers === true,
     handsBack: back === true,
   });
   print({ start }, () => [start]);

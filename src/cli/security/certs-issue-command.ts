@@ -33,7 +33,7 @@ export const ISSUE = [
   option('--name <name>', 'common name and file name (default: the kind and the id)'),
   option(
     '--host <host>',
-    'host name or address of a controller; repeatable (default: as in the configuration)',
+    'host name or address of a controller or broker; repeatable (default for a controller: as in the configuration)',
     gather,
   ),
   ...SIGNING,
@@ -78,17 +78,15 @@ function nameFor(kind: Kind, { name, id }: IssueOptions): string {
   return chosen;
 }
 
-/** Only controllers need hosts in their certificates. */
+/** Only servers need hosts in their certificates. A broker without any can only log in at the controllers. */
 function hostsFor(io: CliIo, kind: Kind, options: IssueOptions): readonly string[] {
   const { host = [], id } = options;
-  if (kind !== 'controller') {
-    if (host.length > 0) throw usageError(`--host is only for controllers, not for a ${kind}`);
-    return [];
-  }
+  if (kind !== 'controller' && kind !== 'broker' && host.length > 0)
+    throw usageError(`--host is only for controllers and brokers, not for the kind ${kind}`);
   const wrong = host.find((text) => isIP(text) === 0 && !/^(\*\.)?[\p{L}\p{N}]([\p{L}\p{N}._-]*)$/u.test(text));
   if (wrong !== undefined)
     throw usageError(`--host '${wrong}' is not valid: give a host name or an address, without port and brackets`);
-  if (host.length > 0) return host;
+  if (host.length > 0 || kind !== 'controller') return host;
   const config = readConfig(io, options);
   const controller = config.controllers.find((each) => each.id === id);
   const hosts = controller === undefined ? [] : hostsOf(controller);

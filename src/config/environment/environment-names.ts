@@ -102,7 +102,7 @@ export const KNOWN_VARIABLES: readonly string[] = [
 const SERVICE_LINK = /_(SERVICE_HOST|SERVICE_PORT(_\w+)?|PORT(_\d+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)?)$/;
 /** Variables for `bin/quorate`, for Strimzi's pods, and for the tests and benchmarks of this project. */
 const FOR_OTHERS =
-  /^QUORATE_(SIGHUP$|RESTARTED$|ENVIRONMENT_FILE$|KAFKA_CACHE$|HAND_BACK$|(FAULTS?|FUZZ|SHIM|SIM|BENCH)_)/;
+  /^QUORATE_(SIGHUP$|RESTARTED$|ENVIRONMENT_FILE$|KAFKA_CACHE$|HAND_BACK$|ON_BROKERS$|(FAULTS?|FUZZ|SHIM|SIM|BENCH)_)/;
 
 /** Whether the variable has our prefix, but is not a setting. */
 export function isForOthers(variable: string): boolean {

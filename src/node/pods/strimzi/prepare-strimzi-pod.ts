@@ -37,6 +37,8 @@ export interface StrimziPod {
   readonly into: string;
   readonly clusterId: string;
   readonly handsBack: boolean;
+  /** Whether a pod with only a broker runs under `quorate server`. */
+  readonly supervisesBrokers: boolean;
 }
 
 /** `strimzi`: Strimzi's own script. `kafka`: Kafka, on the files exactly as the hand-back has left them. */
@@ -47,8 +49,7 @@ export async function prepareStrimziPod(io: NodeHost, api: KubernetesApi, pod: S
   const wanted = new Map(readProperties(readConfigFile(pod.file).text).map(({ key, value }) => [key, value]));
   const ownHost = advertisedHostOf(wanted);
   if (ownHost !== null) await untilOwnName(io, ownHost);
-  // A broker works with either controller.
-  if (!wanted.get('process.roles')?.includes('controller')) return 'strimzi';
+  if (!wanted.get('process.roles')?.includes('controller')) return prepareBrokerPod(io, api, pod, wanted);
   // The file may be one that Quorate refuses, so only its directories are read here.
   const isAdopted = (): boolean => (wanted.get('log.dirs') ?? '').split(',').some(isQuorates);
   const config = await writePodFile(api, wanted, pod.into);
@@ -61,12 +62,32 @@ export async function prepareStrimziPod(io: NodeHost, api: KubernetesApi, pod: S
     return pod.handsBack ? 'kafka' : 'quorate';
   } catch (thrown) {
     if (!(thrown instanceof QuorateError)) throw thrown;
-    const program = isAdopted() ? 'Quorate' : 'Kafka';
-    io.err(
-      `warning: this pod stays on ${program}: ${thrown.message}\nIt tries again at its next start (docs/strimzi.md).\n`,
-    );
+    warnOfStaying(io, isAdopted() ? 'Quorate' : 'Kafka', thrown);
     return isAdopted() ? 'quorate' : 'strimzi';
   }
+}
+
+/** A broker works with either controller, and under either program. So each start can choose anew. */
+async function prepareBrokerPod(
+  io: NodeHost,
+  api: KubernetesApi,
+  { supervisesBrokers, handsBack, into, clusterId }: StrimziPod,
+  wanted: ReadonlyMap<string, string>,
+): Promise<PodStart> {
+  if (!supervisesBrokers || handsBack) return 'strimzi';
+  const config = await writePodFile(api, wanted, into);
+  try {
+    await requireStartable(io, { ...nodeOf(loadConfiguration({ config }), null), clusterId }, 'formatAndStart');
+    return 'quorate';
+  } catch (thrown) {
+    if (!(thrown instanceof QuorateError)) throw thrown;
+    warnOfStaying(io, "Strimzi's script", thrown);
+    return 'strimzi';
+  }
+}
+
+function warnOfStaying(io: NodeHost, program: string, { message }: QuorateError): void {
+  io.err(`warning: this pod stays on ${program}: ${message}\nIt tries again at its next start (docs/strimzi.md).\n`);
 }
 
 function isQuorates(home: string): boolean {

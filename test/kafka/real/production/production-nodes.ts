@@ -1,5 +1,5 @@
 /**
- * The cluster of docs/production.md on one machine, from that page's own files and commands. Each node has a loopback
+ * The combined nodes of docs/production.md on one machine, from that page's own files and commands. Each has a loopback
  * address, and a folder that stands for its root directory. It runs as an ordinary user, as its unit would run it.
  */
 import { execFile } from 'node:child_process';
@@ -80,6 +80,7 @@ export class ProductionNodes extends CombinedNodes {
   localized(id: number, text: string): string {
     return text
       .replaceAll('@ID@', `${id}`)
+      .replace('@TARGETS@', this.ids.map((each) => `'@HOST${each}@:9190'`).join(', '))
       .replace(/(?<=:\/\/)(?=:)|0\.0\.0\.0/g, '@HOST@')
       .replace(/@HOST(\d?)@/g, (_, other) => this.host(Number(other || id)))
       .replace(/(?<=:)9[01]9\d\b/g, (port) => `${this.port(Number(port))}`)
@@ -214,7 +215,8 @@ export class ProductionNodes extends CombinedNodes {
       .join(' && ')
       .replaceAll('ssh kafka-1', 'cd ../../node-1/root &&')
       .replace('runuser -u quorate -- ', '')
-      .replace(/\bID\b/g, '@ID@')
+      .replaceAll('ROLE-ID', 'controller-@ID@')
+      .replace(/--release-version \S+ /, '')
       .replace('CLUSTER_ID', clusterId);
     await Promise.all(this.ids.map((id) => this.#succeed(id, script)));
   }

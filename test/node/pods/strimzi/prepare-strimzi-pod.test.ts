@@ -1,4 +1,4 @@
-import { appendFileSync, readFileSync, rmSync } from 'node:fs';
+import { appendFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { SeededRandom } from '../../../../src/base/random.ts';
@@ -44,6 +44,7 @@ describe.each([
         into: join(dir, 'own'),
         clusterId: 'the-cluster',
         handsBack,
+        supervisesBrokers: false,
       });
     };
     const canKafkaStart = (): boolean =>
@@ -84,6 +85,38 @@ describe.each([
     expect(await start(false, [{ kind: 'quorate' }])).toBe('quorate');
   });
 });
+
+test.each([
+  ['', false, 'quorate', ''],
+  ['', true, 'strimzi', ''],
+  ['node.id=one', false, 'strimzi', "stays on Strimzi's script: .*node.id"],
+])(
+  'runs a broker with the line "%s" under quorate server on request (hand-back: %s): %s',
+  async (line, handsBack, expected, warning) => {
+    useFakeRelease(dir);
+    const [port, voterPort] = await freePorts(2);
+    const file = join(dir, 'broker.properties');
+    const lines = [
+      'process.roles=broker',
+      'node.id=4',
+      `log.dirs=${join(dir, 'data')}`,
+      `listeners=PLAINTEXT://127.0.0.1:${port}`,
+    ];
+    const quorum = ['controller.listener.names=CONTROLLER', `controller.quorum.voters=1@127.0.0.1:${voterPort}`];
+    writeFileSync(file, [...lines, ...quorum, line].join('\n'));
+    let said = '';
+    const io: Partial<NodeHost> = {
+      err: (text) => {
+        said += text;
+      },
+      wallMs: () => 1,
+      monotonicMs: () => 1,
+    };
+    const pod = { file, into: join(dir, 'own'), clusterId: 'the-cluster', handsBack, supervisesBrokers: true };
+    expect(await prepareStrimziPod(io as NodeHost, new FakeKubernetes(), pod)).toBe(expected);
+    expect(said).toMatch(new RegExp(warning || '^$'));
+  },
+);
 
 test('gives Quorate the value of a Secret without writing it into the file, and names a missing one', async () => {
   const api = new FakeKubernetes();
