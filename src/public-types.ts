@@ -307,7 +307,7 @@ export type { DirectorySpace, DiskSpace } from './schema/commands/disk-space.ts'
 export type { UnusedFeatures } from './schema/commands/features.ts';
 export type { RestoredPartition, UncheckedTopic } from './schema/commands/kept-topics.ts';
 export type { CheckTerms, FailedStart, NodeRun, OutdatedNode, StartCheck } from './schema/commands/node-run.ts';
-export type { RackRemedy, RackRisk } from './schema/commands/rack-risk.ts';
+export type { ControllerRack, RackRemedy, RackRisk } from './schema/commands/rack-risk.ts';
 export type {
   CoordinatorFacts,
   CopyState,
@@ -338,6 +338,7 @@ export type {
   ReadEndsResult,
   SaveTailsOrder,
 } from './schema/commands/reports/log-comparison.ts';
+export type { NodeSetup } from './schema/commands/reports/node-setup.ts';
 export type { SavedTails } from './schema/commands/reports/saved-tails.ts';
 export type { StrayPartitions } from './schema/commands/reports/stray-partitions.ts';
 export type { PlannedNode } from './schema/commands/restarts.ts';

@@ -7,6 +7,8 @@
 export const FETCH_OVERDUE_MS = 700;
 /** Without a fetch or a heartbeat for this long, it is out of contact. That only supports other evidence. */
 export const OUT_OF_CONTACT_MS = 1_000;
+/** After this long, its next heartbeat is overdue too. */
+export const HEARTBEAT_OVERDUE_MS = 2_000;
 /** For this long, a fetch shows that the process of a fenced broker runs. */
 export const STILL_FETCHING_MS = 3_000;
 /** After this long it has missed two heartbeats, and the stop of another node may not count on it. */

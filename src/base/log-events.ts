@@ -24,7 +24,7 @@ export const LOG_EVENTS = {
   'broker-awaited':
     'A new active controller has had no heartbeat from a broker for a session, but does not fence it yet, and why.',
   'broker-cut-off':
-    'The active controller hands over to another one, because its own link to the node of a broker is broken.',
+    'The active controller hands over to another one, which reaches brokers that are cut off from this one.',
   'broker-decommissioned': 'A broker was marked as decommissioned. It gets no new replicas.',
   'broker-demoted': 'A broker was demoted. It leads only partitions that no other replica can lead.',
   'broker-directory-failed':
@@ -119,7 +119,7 @@ export const LOG_EVENTS = {
   'kafka-broker-unregistered':
     'The Kafka broker of this node was unregistered while it ran, and still has replicas. The node restarts it, so that it registers again.',
   'kafka-clients-disconnected':
-    'The node has disconnected the clients of its sick broker, so that they ask for the new leaders.',
+    'The node has disconnected the clients of its broker, which is sick or cut off, so that they ask for the new leaders.',
   'kafka-clients-let-in': 'The node no longer locks out the clients of its broker.',
   'kafka-clients-not-disconnected':
     'The node could not disconnect the clients of its sick broker, so they wait for their timeouts.',
@@ -165,6 +165,8 @@ export const LOG_EVENTS = {
     'The controller has begun to move replicas: why, how many partitions and bytes, and with which throttle.',
   'no-space':
     'The disk is full. The controller rejects writes and hands over leadership until there is space. At the start, it waits for space.',
+  'node-cut-off':
+    'The node reaches neither an active controller nor most other brokers. It sends its clients away for a fixed time.',
   'node-report-failed':
     'This node cannot report what its probes show, because its login, its rights or its cluster id are wrong. The controllers then notice fewer failures of its broker.',
   'node-restarting': 'The node stops for a rolling restart, and then starts again: what has changed on its machine.',

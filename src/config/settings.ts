@@ -239,7 +239,7 @@ const sickBrokers = {
   // A network that is gone for half a second delays a response by up to 0.7 s, because TCP doubles its pauses.
   // A client with a timeout of 1.5 s must find the new leaders in its first attempt, or it returns to the sick broker.
   stallMs: milliseconds(2000, 500, HOUR_MS, {
-    what: 'A broker is sick when it has been unreachable for this long. A process or a disk that hangs gets 1.5 times as long.',
+    what: 'A broker is sick when it has been unreachable for longer than this. A process or a disk that hangs gets 1.5 times as long.',
   }),
   endAfterMs: milliseconds(0, 0, YEAR_MS, {
     what: 'A broker that has hung for this long loses leaderships even without a lock-out, and its node ends it. 0: a session, and at least 30 s.',

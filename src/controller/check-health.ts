@@ -33,6 +33,7 @@ export function checkHealth(decision: Decision): Outcome {
   const uncheckedRestores = decision.kept.uncheckedRestores(decision.now);
   const failedStarts = decision.runs.failedStarts(decision.now.monotonicMs);
   const unsupervisedBrokerIds = decision.runs.unsupervised(decision.now.monotonicMs);
+  const { controllerRacks } = decision.machines;
   const unused = unusedFeatures(decision.state);
   return unit(
     'health check',
@@ -50,6 +51,7 @@ export function checkHealth(decision: Decision): Outcome {
       ...(failedStarts.length > 0 && { failedStarts }),
       ...(unused !== null && { unusedFeatures: unused }),
       ...(unsupervisedBrokerIds.length > 0 && { unsupervisedBrokerIds }),
+      ...(controllerRacks.length > 0 && { controllerRacks }),
     }),
   );
 }

@@ -10,6 +10,7 @@ import type { LogEndRequest } from './partitions/log-end-reports.ts';
 // The shell gets the types of the operations' effects, and of their results, only from here.
 export type { DiskResult } from './operations/moves/disk-reports.ts';
 export type { StopCheck } from './operations/restart/restart-turn.ts';
+export { HandOverLimit } from './operations/sickness/better-leader.ts';
 export type { SpaceResult } from './operations/space/space-reports.ts';
 export type { BetterLeader, DiskRequest, SicknessNotice, StopRequest };
 

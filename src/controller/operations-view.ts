@@ -10,6 +10,7 @@ import type { Topic } from '../metadata/topics.ts';
 import type { DiskTotals } from '../planner/broker-space.ts';
 import type { ReportNodeCommand, Sickness } from '../schema/commands/commands.ts';
 import type { FailedStart, OutdatedNode } from '../schema/commands/node-run.ts';
+import type { ControllerRack } from '../schema/commands/rack-risk.ts';
 import type { LimitUse } from '../schema/machine-limits.ts';
 import type { Now } from './outcome.ts';
 
@@ -51,7 +52,7 @@ export interface SpaceView {
   statusOf(broker: BrokerRegistration, nowMs: number): SpaceStatus;
 }
 
-export type MachineReport = Pick<ReportNodeCommand, 'strayPartitions' | 'savedTails' | 'nearLimits'>;
+export type MachineReport = Pick<ReportNodeCommand, 'strayPartitions' | 'savedTails' | 'nearLimits' | 'setup'>;
 
 export interface MeasuredFiles extends LimitUse {
   /** The number of the broker's replicas when the measurement arrived. */
@@ -60,6 +61,7 @@ export interface MeasuredFiles extends LimitUse {
 
 /** What the node of each broker has reported about its machine. null: nothing since the broker registered. */
 export interface MachinesView {
+  readonly controllerRacks: readonly ControllerRack[];
   of(broker: BrokerRegistration): MachineReport | null;
   /** The open files of the broker, which limit its partitions. */
   filesOf(broker: BrokerRegistration): MeasuredFiles | null;

@@ -22,6 +22,8 @@ import { runHandBack } from './rolling-migration/run-hand-back.ts';
 import { runMigration } from './rolling-migration/run-migration.ts';
 import { drawPlan as drawSickness, type Plan } from './sickness/plan.ts';
 import { runSickness } from './sickness/run-sickness.ts';
+import { describePlan as describeZones, drawPlan as drawZones } from './zones/plan.ts';
+import { runZones } from './zones/run-zones.ts';
 
 export interface SeparateRun {
   readonly world: { readonly counters: Counters; readonly timeline: MigrationWorld['timeline'] };
@@ -49,6 +51,13 @@ export const SEPARATE_WORLDS: Readonly<Record<SeparateProfile, SeparateWorld>> =
     tracing?.write(JSON.stringify(plan));
     const { on, violations } = runComparison(plan, tracing?.write);
     return runOf(seed, plan.incidents.map(({ kind }) => kind).join(', '), on.world, violations[0] ?? null);
+  },
+  async zones(seed, keep, tracing) {
+    const drawn = drawZones(seed);
+    const plan = { ...drawn, topics: drawn.topics.filter((topic, at) => at === 0 || keep(topic)) };
+    tracing?.write(JSON.stringify(plan));
+    const { on, violations } = runZones(plan, tracing?.write);
+    return runOf(seed, describeZones(plan), on.world, violations[0] ?? null);
   },
   async restart(seed, keep, tracing) {
     const plan = reduced(drawRestart(seed), keep);

@@ -71,7 +71,8 @@ function healthData(
 ): unknown {
   const isCommitted = proposal !== null && !('failed' in proposal);
   const counts: Partial<CheckHealthReply> = isCommitted ? proposal.counts : {};
-  const { kind: _, outdatedNodes, failedStarts, unusedFeatures, unsupervisedBrokerIds, ...partitions } = counts;
+  const { kind: _, outdatedNodes, failedStarts, unusedFeatures, unsupervisedBrokerIds, ...rest } = counts;
+  const { controllerRacks, ...partitions } = rest;
   return {
     healthy: report.healthy,
     problems: report.problems,
@@ -91,6 +92,7 @@ function healthData(
     ...(failedStarts && { failedStarts }),
     ...(unusedFeatures && { unusedFeatures }),
     ...(unsupervisedBrokerIds && { unsupervisedBrokerIds }),
+    ...(controllerRacks && { controllerRacks }),
   };
 }
 

@@ -3,8 +3,8 @@ import { assertNever } from '../../base/assert.ts';
 import { counted, firstNames } from '../../base/text/sentences.ts';
 import { brokerKindOf } from '../../metadata/brokers.ts';
 import { majorityOf } from '../../raft/majority.ts';
-import type { BrokerDescription } from '../../schema/commands/commands.ts';
-import type { RackRisk } from '../../schema/commands/rack-risk.ts';
+import type { BrokerDescription, CheckHealthReply } from '../../schema/commands/commands.ts';
+import type { ControllerRack, RackRisk } from '../../schema/commands/rack-risk.ts';
 
 const MAX_NAMED = 5;
 const MAX_EXAMPLES = 3;
@@ -13,20 +13,32 @@ const REBALANCE = 'quorate partitions rebalance';
 export function rackRemarks(
   brokers: readonly BrokerDescription[],
   voterIds: readonly number[],
-  risks: readonly RackRisk[],
+  { rackRisks = [], controllerRacks = [] }: Pick<CheckHealthReply, 'rackRisks' | 'controllerRacks'>,
 ): string[] {
   if (new Set(brokers.map(({ rack }) => rack)).size < 2) return [];
   const rackless = brokers.flatMap(({ brokerId, rack }) => (rack === null ? String(brokerId) : []));
-  if (rackless.length === 0) return [...quorumRemarks(brokers, voterIds), ...risks.map(riskText)];
+  if (rackless.length === 0) return [...quorumRemarks(brokers, controllerRacks, voterIds), ...rackRisks.map(riskText)];
   const cause = `broker ${firstNames(rackless, MAX_NAMED)} has no rack, but others do`;
   return [`what would survive the loss of a rack is not known: ${cause}; set broker.rack`];
 }
 
-/** A voter is in the rack of the Kafka broker with its id. The ids of native brokers say nothing about their nodes. */
-function quorumRemarks(brokers: readonly BrokerDescription[], voterIds: readonly number[]): string[] {
-  const voters = brokers.filter((broker) => brokerKindOf(broker) === 'kafka' && voterIds.includes(broker.brokerId));
+/**
+ * A voter is in the rack that it names, or in that of the Kafka broker with its id. The ids of native brokers say
+ * nothing about their nodes.
+ */
+function quorumRemarks(
+  brokers: readonly BrokerDescription[],
+  named: readonly ControllerRack[],
+  voterIds: readonly number[],
+): string[] {
+  const voters = voterIds.flatMap((id) => {
+    const node =
+      named.find(({ nodeId }) => nodeId === id) ??
+      brokers.find((broker) => broker.brokerId === id && brokerKindOf(broker) === 'kafka');
+    return node === undefined ? [] : { id, rack: node.rack };
+  });
   return [...new Set(voters.map(({ rack }) => rack))].flatMap((rack) => {
-    const lost = voters.flatMap((voter) => (voter.rack === rack ? voter.brokerId : []));
+    const lost = voters.flatMap((voter) => (voter.rack === rack ? voter.id : []));
     if (voterIds.length - lost.length >= majorityOf(voterIds.length)) return [];
     const cause = `it has ${lost.length} of ${counted(voterIds.length, 'voter')} (${lost.join(', ')})`;
     const remedy =

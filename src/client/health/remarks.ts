@@ -62,7 +62,6 @@ export function remarksOn(findings: HealthFindings): string[] {
       );
   }
   const voterIds = states.map(({ id }) => id);
-  const rackRisks = proposal !== null && 'counts' in proposal ? proposal.counts.rackRisks : undefined;
   const canRepair = typeof quorum !== 'string' && !quorum.ledByKafka && proposal !== null && 'counts' in proposal;
   const outsideTurn = known.filter(({ brokerId }) => !findings.turn?.nodeIds.includes(brokerId));
   return [
@@ -75,7 +74,7 @@ export function remarksOn(findings: HealthFindings): string[] {
     ...uncheckedRemarks(knownListeners(findings.listeners)),
     ...spaceRemarks(known),
     ...machineRemarks(controllers, known),
-    ...rackRemarks(known, voterIds, rackRisks ?? []),
+    ...rackRemarks(known, voterIds, proposal !== null && 'counts' in proposal ? proposal.counts : {}),
     ...tailRemarks(known),
     ...strayRemarks(known),
     ...minimumRemarks(known),

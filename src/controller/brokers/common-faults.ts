@@ -3,6 +3,10 @@
  * broker is never too many.
  */
 
+interface InRack {
+  readonly rack: string | null;
+}
+
 /** The fault is then probably at the controller, so the absence of a broker is no reason to fence it. */
 export function areMostAway(away: number, all: number): boolean {
   return away > 1 && 2 * away > all;
@@ -13,7 +17,12 @@ export function isLargeOutage(away: number, all: number): boolean {
   return away > 1 && 3 * away >= all;
 }
 
-/** Sidelining moves no replicas, so one whole rack in three may be sidelined, but no more. */
-export function maxSidelined(all: number): number {
-  return Math.max(1, Math.floor(all / 3));
+/**
+ * Sidelining moves no replicas. So it may take a third of the brokers, or one whole rack of at least three, whatever
+ * its size. `serving` includes the `affected` brokers.
+ */
+export function maySidelineAll(affected: readonly InRack[], serving: readonly InRack[]): boolean {
+  if (affected.length <= Math.max(1, Math.floor(serving.length / 3))) return true;
+  const racks = new Set(serving.map(({ rack }) => rack));
+  return racks.size >= 3 && !racks.has(null) && new Set(affected.map(({ rack }) => rack)).size === 1;
 }

@@ -1,12 +1,15 @@
 /** Carries out the effects of the active controller, and passes their results back. */
 import { assertNever } from '../../base/assert.ts';
 import type { ControllerWithoutHandlers } from '../../controller/access/guarded-controller.ts';
-import type { BetterLeader, ControllerEffect, SicknessNotice, StopRequest } from '../../controller/effects.ts';
+import {
+  type BetterLeader,
+  type ControllerEffect,
+  HandOverLimit,
+  type SicknessNotice,
+  type StopRequest,
+} from '../../controller/effects.ts';
 import type { Raft } from '../../raft/raft.ts';
 import type { DriverContext } from './context.ts';
-
-/** If several links are broken, no controller may reach all nodes. The leadership must not circle between them. */
-const TRANSFER_PAUSE_MS = 10_000;
 
 interface Dependencies
   extends Pick<DriverContext, 'clock' | 'guard' | 'replicaLogs' | 'report' | 'runEffects' | 'wake'> {
@@ -15,7 +18,7 @@ interface Dependencies
 
 export class ControllerEffects {
   readonly #context: Dependencies;
-  #transferNotBeforeMs = Number.NEGATIVE_INFINITY;
+  readonly #handOvers = new HandOverLimit();
   #stopRequest: StopRequest | null = null;
 
   constructor(context: Dependencies) {
@@ -86,14 +89,14 @@ export class ControllerEffects {
     else report('warn', 'broker-sick', { brokerId, ...sickness });
   }
 
-  #transferLeadership({ nodeId, cutOffId }: BetterLeader): void {
+  #transferLeadership({ nodeId, cutOffIds }: BetterLeader): void {
     const { clock, raft, report, runEffects } = this.#context;
     const nowMs = clock.monotonicMs();
-    if (nowMs < this.#transferNotBeforeMs) return;
+    if (!this.#handOvers.permits(nowMs)) return;
     // A voter that is behind for a moment is asked again at the next effect.
     if (raft.transferLeadership(nodeId, false, nowMs).kind === 'transfer') {
-      this.#transferNotBeforeMs = nowMs + TRANSFER_PAUSE_MS;
-      report('warn', 'broker-cut-off', { brokerId: cutOffId, nextLeaderId: nodeId });
+      this.#handOvers.noteHandOver(nowMs);
+      report('warn', 'broker-cut-off', { brokerId: cutOffIds[0], brokerIds: cutOffIds, nextLeaderId: nodeId });
     }
     runEffects();
   }

@@ -12,12 +12,14 @@
 
 import type { SecureContext } from 'node:tls';
 import type { Log } from '../../base/log.ts';
+import { type Address, parseAddress } from '../../config/address.ts';
 import type {
   BrokerSighting,
   ReportNodeCommand,
   ReportNodeReply,
   WatchedBroker,
 } from '../../schema/commands/node-reports.ts';
+import type { NodeSetup } from '../../schema/commands/reports/node-setup.ts';
 import { onTick, TICK_MS } from '../../server/runtime/loop/shared-tick.ts';
 import { TopicKeeper } from '../broker-data/kept/topic-keeper.ts';
 import { LogEndReader } from '../broker-data/logs/log-ends.ts';
@@ -62,6 +64,10 @@ export interface NodeWatchOptions {
   clusterId(): string | undefined;
   /** null: the node has only a controller. */
   readonly broker: OwnBroker | null;
+  /** `broker.rack` of a node with only a controller. */
+  readonly rack?: string | undefined;
+  /** Of a node with only a broker. */
+  readonly setup?: Omit<NodeSetup, 'maxOpenFiles'> | undefined;
   /** The name of the listener that replicas use; null: it is not known. */
   readonly listenerName: string | null;
   /** The certificate to show to brokers; null: none. */
@@ -124,7 +130,10 @@ export class NodeWatch {
     this.#clientPorts = new BrokerProbes(choice, this.#context, 'clients');
     this.#listeners = options.openListenerChecks?.(() => clock.nowMs()) ?? null;
     this.#traffic = new TopicTraffic(broker?.dirs ?? [], log, (names) => options.onBusyTopics?.(names));
-    this.#reporter = new Reporter({ controllers, log, nowMs: () => clock.nowMs(), compose: () => this.#compose() });
+    this.#reporter = new Reporter({
+      ...{ controllers, log, nowMs: () => clock.nowMs(), compose: () => this.#compose() },
+      leave: (silent) => this.#leaveControllers(silent),
+    });
     this.#delayLog = new DelayLog(log);
     this.#strays = new StrayScan(broker?.dirs ?? [], log);
     this.#logEnds = new LogEndReader(broker?.dirs ?? [], log);
@@ -199,6 +208,15 @@ export class NodeWatch {
     this.#earlyStep = setTimeout(() => this.#afterReading(step), isHurried ? intervalMs : TICK_MS / 4).unref();
   }
 
+  /** Controllers may share an address, as behind a proxy. The connections that may lead to another one stay. */
+  #leaveControllers(silent: readonly string[]): void {
+    const { broker, controllers } = this.#options;
+    if (this.#removal?.mayAct !== true) return;
+    const others = controllers.addresses().filter((address) => !silent.includes(address));
+    const parsed = (addresses: readonly string[]): Address[] => addresses.flatMap((text) => parseAddress(text) ?? []);
+    broker?.disconnectFrom(parsed(silent), parsed(others));
+  }
+
   #publishStall(stall: string | null): void {
     if (stall === this.#stall) return;
     this.#stall = stall;
@@ -219,17 +237,21 @@ export class NodeWatch {
 
   #observe(): ReportNodeCommand {
     const nowMs = this.#clock.nowMs();
+    const { setup, limits } = this.#options;
+    const brokerFiles = limits.measured.find(({ name }) => name === 'broker-files');
     return {
       kind: 'ReportNode',
       nodeId: this.#options.nodeId,
       clusterId: this.#options.clusterId(),
       hasBroker: this.#options.broker !== null,
+      rack: this.#options.rack,
       isOverloaded: this.#isEnabled && this.#overload.isOverloaded,
       ...(this.#busyDisk?.isBusy && this.#options.broker?.runningEpoch() !== null && { hasBusyDisk: true }),
       ...(this.#strays.found && { strayPartitions: this.#strays.found }),
       ...(this.#tails.found && { savedTails: this.#tails.found }),
       ...(this.#options.limits.near && { nearLimits: this.#options.limits.near }),
-      brokerFiles: this.#options.limits.measured.find(({ name }) => name === 'broker-files'),
+      brokerFiles,
+      ...(setup && { setup: { ...setup, maxOpenFiles: brokerFiles?.limit ?? null } }),
       disks: this.#disks
         .map((disk) => disk.sighting(nowMs))
         .map((one) => (one.path === this.#options.broker?.metadataOnlyDir ? { ...one, hasOnlyMetadata: true } : one)),

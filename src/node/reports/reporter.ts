@@ -8,6 +8,8 @@
  *    the old active controller nor the node's own.
  * 3. A leader of a newer epoch gets a report at once.
  * 4. A controller that rejects reports, or does not know them, is tried more and more rarely.
+ * 5. When the node has found the active controller, its broker must not go on waiting for one that is silent. Kafka
+ *    asks a random controller after each timeout, which may be the silent one again.
  */
 
 import type { Failure } from '../../base/error.ts';
@@ -33,6 +35,8 @@ const LONG_SEARCH = { afterMs: 10_000, slowdown: 5 };
 const GIVE_UP_MS = 4_000;
 /** Connections to the other controllers are closed after this time without a search. */
 const IDLE_MS = 10_000;
+/** A standby controller refuses a report well within this time. */
+const SILENT_MS = 300;
 const BACKOFF_MS = { first: 500, max: 60_000 };
 /** Failures that an election or a restart ends. */
 const PASSING: ReadonlySet<string> = new Set([
@@ -57,6 +61,8 @@ export interface ReporterOptions {
   readonly controllers: KnownControllers;
   readonly log: Log;
   nowMs(): number;
+  /** Ends the connections of the node's broker to these controllers (invariant 5). */
+  leave(silent: readonly string[]): void;
   /** The report for this moment, and what to do with the reply to it. */
   compose(): { readonly report: ReportNodeCommand; onReply(reply: ReportNodeReply): void };
 }
@@ -112,7 +118,10 @@ export class Reporter {
     if (this.#searchedSinceMs !== null) {
       const isLong = nowMs - this.#searchedSinceMs > LONG_SEARCH.afterMs;
       this.#search(nowMs, searchIntervalMs * (isLong ? LONG_SEARCH.slowdown : 1));
-    } else if (!active?.isWaiting && silentMs >= Math.min(this.#intervalMs, maxIntervalMs)) this.reportNow();
+      return;
+    }
+    if (!active?.isWaiting && silentMs >= Math.min(this.#intervalMs, maxIntervalMs)) this.reportNow();
+    this.#leaveSilent(nowMs);
   }
 
   /** Closes all connections. A later `step` begins again. */
@@ -129,6 +138,14 @@ export class Reporter {
       const sentMs = this.#controllers.get(address)?.sentMs ?? Number.NEGATIVE_INFINITY;
       if (nowMs - sentMs >= intervalMs) this.#send(address);
     }
+  }
+
+  /** Invariant 5. This is repeated until the report to such a controller is given up. */
+  #leaveSilent(nowMs: number): void {
+    const silent = [...this.#controllers].flatMap(([address, { isWaiting, sentMs }]) =>
+      address !== this.#active && isWaiting && nowMs - sentMs >= SILENT_MS ? address : [],
+    );
+    if (silent.length > 0) this.#options.leave(silent);
   }
 
   #closeUnused(nowMs: number): void {

@@ -47,7 +47,8 @@ export function watchBesideController(
   const onBusyTopics = (names: readonly string[]): void => own()?.noteBusyTopics(names);
   const options = { nodeId: config.nodeId, broker, controllers, mayReport: () => own() !== null, limits, log };
   const clusterId = (): string | undefined => own()?.clusterId;
-  return start({ ...options, clusterId, isWithKafka: () => own() === null, onBusyTopics, run }, listener, {
+  const rack = config.kafkaConfigs?.['broker.rack']?.trim() || undefined;
+  return start({ ...options, clusterId, rack, isWithKafka: () => own() === null, onBusyTopics, run }, listener, {
     dir: broker?.dirs[0] ?? config.dir,
     controllerListeners: advertisedBy(config),
     controllerCertificate: () => own()?.tls.context ?? null,
@@ -67,7 +68,7 @@ export function watchBroker(
   broker: OwnBroker,
   { clusterId, areQuorate, areKafka }: ClusterControllers,
   log: Log,
-  run?: ReportedRun,
+  own: Pick<NodeWatchOptions, 'run' | 'setup'> = {},
 ): StopWatch {
   const security = caught(() => {
     const { tls, sasl } = node.controllerLogin();
@@ -84,7 +85,7 @@ export function watchBroker(
     openLink: (address) => new RemoteLink(address, security.channels),
   };
   const limits = LimitWatch.withoutController();
-  const options = { nodeId: node.nodeId, broker, controllers, mayReport: areQuorate, limits, log, run };
+  const options = { nodeId: node.nodeId, broker, controllers, mayReport: areQuorate, limits, log, ...own };
   const stop = start({ ...options, clusterId: () => clusterId, isWithKafka: areKafka }, node.replicaListener, {
     dir: must(broker.dirs[0], 'a broker has a directory'),
     controllerListeners: [],

@@ -39,6 +39,7 @@ import { RegistrationWatch } from './broker/registration-watch.ts';
 import { RelayProcess } from './broker/relay/relay-process.ts';
 import { chooseSocketShutdown } from './broker/socket-shutdown.ts';
 import { rescueStart } from './broker/start-rescue.ts';
+import { brokerNodeSetup } from './description/describe-node.ts';
 import { BrokerAgent } from './monitoring/broker-agent.ts';
 import { type FirstStartOptions, prepareNode } from './prepare-node.ts';
 import type { OwnRun } from './restart/own-run.ts';
@@ -265,7 +266,7 @@ async function runBroker(
     areQuorate: () => watch.registration.kind !== 'unknown',
     areKafka: () => watch.areKafkas,
   };
-  const stopWatch = watchBroker(broker, supervisor, controllers, log, run);
+  const stopWatch = watchBroker(broker, supervisor, controllers, log, { run, setup: brokerNodeSetup(program.sockets) });
   const stopRequested = interrupted.aborted
     ? Promise.resolve()
     : Promise.race([

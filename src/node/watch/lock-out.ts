@@ -6,6 +6,7 @@
  * 2. It ends when the broker has applied the change.
  * 3. Without replies, it ends when the broker has worked for the time of a lease.
  * 4. It holds for one registration of the broker.
+ * 5. One that the node has begun by itself has a fixed time instead of a lease, until a controller orders it too.
  */
 import type { LetInOrder, ReportNodeReply } from '../../schema/commands/node-reports.ts';
 import { LOCK_OUT_LEASE_MS } from '../../schema/stalls.ts';
@@ -40,6 +41,8 @@ interface Running {
   /** When the controller last asked for it, or the broker last hung. */
   neededMs: number;
   repliedMs: number;
+  /** Invariant 5; null: a controller has ordered it. */
+  untilMs: number | null;
   query: { readonly kind: 'sent' | 'due'; readonly atMs: number };
   readonly offset: AppliedOffset;
 }
@@ -79,10 +82,19 @@ export class LockOut {
     if (isOrdered) {
       running.neededMs = nowMs;
       running.letIn = null;
+      running.untilMs = null;
     } else if (letIn !== undefined) {
       // Each reply covers all changes that relied on the lock-out, so the lowest offset is enough.
       running.letIn = { ...letIn, offset: Math.min(letIn.offset, running.letIn?.offset ?? letIn.offset) };
     } else if (reportedId === undefined) this.end();
+  }
+
+  /** Begins a lock-out without an order, or prolongs the one that runs (invariant 5). */
+  beginFor(durationMs: number): void {
+    const [brokerEpoch, nowMs] = [this.#means.runningEpoch(), this.#means.nowMs()];
+    if (brokerEpoch === null) return;
+    this.#running ??= newRunning(brokerEpoch, nowMs);
+    this.#running.untilMs = nowMs + durationMs;
   }
 
   /** Call this after each reply, and often while it runs. `areDisksHung`: the broker can write no message. */
@@ -144,13 +156,15 @@ function newRunning(brokerEpoch: number, nowMs: number): Running {
     letIn: null,
     neededMs: nowMs,
     repliedMs: nowMs,
+    untilMs: null,
     query: { kind: 'due', atMs: nowMs },
     offset: new AppliedOffset(),
   };
 }
 
-function isOver({ letIn, offset, neededMs, repliedMs }: Running, nowMs: number): boolean {
+function isOver({ letIn, offset, neededMs, repliedMs, untilMs }: Running, nowMs: number): boolean {
   if (letIn !== null && offset.applied >= letIn.offset) return true; // invariant 2
+  if (untilMs !== null) return nowMs >= untilMs; // invariant 5
   const timeoutMs = nowMs - repliedMs < LOCK_OUT_LEASE_MS ? (letIn?.timeoutMs ?? 0) : 0;
   return nowMs - neededMs >= Math.max(LOCK_OUT_LEASE_MS, timeoutMs); // invariant 3
 }

@@ -6,6 +6,7 @@ import type { BrokerListener } from '../../metadata/records.ts';
 import type { WatchedBroker } from '../../schema/commands/node-reports.ts';
 import type { LogEndReader } from '../broker-data/logs/log-ends.ts';
 import type { TailStore } from '../broker-data/tails/tail-store.ts';
+import { CUT_OFF_LOCK_OUT_MS } from './cut-off.ts';
 import type { RemovalMeans } from './removal-orders.ts';
 import { type ListenerChoice, replicaListeners } from './replica-listeners.ts';
 
@@ -63,6 +64,7 @@ export function removalMeansOf(parts: RemovalParts): RemovalMeans {
       const others = parts.watched().filter(({ brokerId }) => !lost.some((one) => one.brokerId === brokerId));
       broker.disconnectFrom(addressesOf(lost), addressesOf(others));
     },
+    noteCutOff: () => parts.log('warn', 'node-cut-off', { lockOutMs: CUT_OFF_LOCK_OUT_MS }),
     reportNow,
     nowMs,
   };

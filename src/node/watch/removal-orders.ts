@@ -16,6 +16,7 @@ import type {
   WatchedBroker,
 } from '../../schema/commands/node-reports.ts';
 import type { ComparedLog, ComparedLogEnd, LogTail } from '../../schema/commands/reports/log-comparison.ts';
+import { CUT_OFF_LOCK_OUT_MS, CutOff } from './cut-off.ts';
 import { LockOut, type LockOutMeans } from './lock-out.ts';
 import { areDisksHung } from './own-stall.ts';
 
@@ -26,6 +27,7 @@ export interface RemovalMeans extends LockOutMeans {
   readEnds(logs: readonly ComparedLog[], done: (ends: readonly ComparedLogEnd[]) => void): void;
   saveTails(tails: readonly LogTail[], done: (areAllSaved: boolean) => void): void;
   disconnectFrom(brokers: readonly WatchedBroker[]): void;
+  noteCutOff(): void;
 }
 
 interface Job<Result> {
@@ -36,13 +38,20 @@ interface Job<Result> {
 export class RemovalOrders {
   readonly lockOut: LockOut;
   readonly #means: RemovalMeans;
+  readonly #cutOff = new CutOff();
   #reading: Job<readonly ComparedLogEnd[]> | null = null;
   #saving: Job<boolean> | null = null;
   #disconnectDueMs = 0;
+  #mayAct = false;
 
   constructor(means: RemovalMeans) {
     this.#means = means;
     this.lockOut = new LockOut(means);
+  }
+
+  /** Whether the settings of the last active controller let the node end connections without an order. */
+  get mayAct(): boolean {
+    return this.#mayAct;
   }
 
   /** Adds the results to what the probes have seen. */
@@ -67,6 +76,8 @@ export class RemovalOrders {
   follow(reply: ReportNodeReply, report: ReportNodeCommand): void {
     const means = this.#means;
     const { readEnds, saveTails, disconnectFrom } = reply;
+    this.#mayAct = reply.cutOffAfterMs !== undefined;
+    this.#cutOff.noteReply(reply, means.nowMs());
     this.lockOut.noteReply(reply, report.lockOutId);
     this.step(report);
     this.#reading = this.#keepOrStart(this.#reading, readEnds, (order, done) => this.#read(order, done));
@@ -78,6 +89,11 @@ export class RemovalOrders {
 
   /** Call this at each tick. */
   step(report: ReportNodeCommand): void {
+    const means = this.#means;
+    if (means.canLockOut && this.#cutOff.hasJustBegun(report, means.nowMs())) {
+      means.noteCutOff();
+      this.lockOut.beginFor(CUT_OFF_LOCK_OUT_MS);
+    }
     if (this.lockOut.isRunning) this.lockOut.step(areDisksHung(report));
   }
 

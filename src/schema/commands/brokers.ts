@@ -31,7 +31,8 @@ import { type UnusedFeatures, unusedFeatures } from './features.ts';
 import { onCluster } from './needs.ts';
 import { type FailedStart, failedStart, type OutdatedNode, outdatedNode } from './node-run.ts';
 import { consistency, type Query, type QueryReply, readFrom } from './query.ts';
-import { type RackRisk, rackRisk } from './rack-risk.ts';
+import { type ControllerRack, controllerRack, type RackRisk, rackRisk } from './rack-risk.ts';
+import { type NodeSetup, nodeSetup } from './reports/node-setup.ts';
 import { type SavedTails, savedTails } from './reports/saved-tails.ts';
 import { type StrayPartitions, strayPartitions } from './reports/stray-partitions.ts';
 import { type Sickness, sickness } from './sickness.ts';
@@ -235,6 +236,8 @@ export interface CheckHealthReply {
   readonly unusedFeatures?: UnusedFeatures;
   /** The unfenced Kafka brokers for which no `quorate server` has reported for some seconds. Left out: none. */
   readonly unsupervisedBrokerIds?: readonly number[];
+  /** Of the controllers without a broker that have reported one. Left out: none has. */
+  readonly controllerRacks?: readonly ControllerRack[];
 }
 
 export const checkHealth = change<CheckHealthCommand, CheckHealthReply>('CheckHealth', {
@@ -252,6 +255,7 @@ export const checkHealth = change<CheckHealthCommand, CheckHealthReply>('CheckHe
     failedStarts: [12, absentAs(undefined, wrappedList(failedStart))],
     unusedFeatures: [13, absentAs(undefined, unusedFeatures)],
     unsupervisedBrokerIds: [14, absentAs(undefined, wrappedList(nodeId))],
+    controllerRacks: [15, absentAs(undefined, wrappedList(controllerRack))],
   },
   needs: () => [onCluster('ALTER')],
   // Another no-op record does no harm.
@@ -309,6 +313,8 @@ export interface BrokerDescription extends RegisteredBroker {
   readonly savedTails?: SavedTails;
   /** The limits of its machine that the node is near. Left out: none is known. */
   readonly nearLimits?: readonly LimitUse[];
+  /** Left out: its node has a controller, or has reported none. */
+  readonly setup?: NodeSetup;
   /**
    * Whether the process of a fenced broker has lately sent a heartbeat or fetched the metadata. Left out for a broker
    * that is not fenced, by a controller that is not the active one, and by release 0.3.0 and earlier.
@@ -345,6 +351,7 @@ const brokerDescription = message<BrokerDescription>({
   strayPartitions: [21, absentAs(undefined, strayPartitions)],
   savedTails: [23, absentAs(undefined, savedTails)],
   nearLimits: [22, limitUses],
+  setup: [55, absentAs(undefined, nodeSetup)],
   runsWhileFenced: [19, absentAs(undefined, bool)],
   configCheck: [24, absentAs(undefined, configCheck)],
   lacks: [25, absentAs(undefined, wrappedList(brokerLack))],

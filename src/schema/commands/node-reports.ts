@@ -18,6 +18,7 @@ import {
   type SaveTailsOrder,
   saveTailsOrder,
 } from './reports/log-comparison.ts';
+import { type NodeSetup, nodeSetup } from './reports/node-setup.ts';
 import { type SavedTails, savedTails } from './reports/saved-tails.ts';
 import { type StrayPartitions, strayPartitions } from './reports/stray-partitions.ts';
 
@@ -90,6 +91,10 @@ export interface ReportNodeCommand {
   readonly clusterId?: string | undefined;
   /** Whether the node runs the broker with its id. */
   readonly hasBroker: boolean;
+  /** `broker.rack` of a node with only a controller. Left out: it names none. */
+  readonly rack?: string | undefined;
+  /** Left out: the node has a controller, or runs release 0.7 or older. */
+  readonly setup?: NodeSetup;
   /** Whether far more work waits for the node's processors than they can do. */
   readonly isOverloaded: boolean;
   /** True: its broker runs, and the device with that broker's copy of the metadata is moving data. */
@@ -181,6 +186,8 @@ export interface ReportNodeReply {
   readonly lockOutEpoch?: number | undefined;
   /** For a node that has reported a lock-out which is no longer needed. */
   readonly letIn?: LetInOrder | undefined;
+  /** A node that is cut off for this long must send its broker's clients away, once. Left out: it must not. */
+  readonly cutOffAfterMs?: number | undefined;
   /** The node must report `logEnds`. */
   readonly readEnds?: ReadEndsOrder | undefined;
   /** The node must report `savedOrderId`. */
@@ -242,6 +249,8 @@ export const reportNode = change<ReportNodeCommand, ReportNodeReply>('ReportNode
     nodeId: [1, nodeId],
     clusterId: [53, absentAs(undefined, string)],
     hasBroker: [2, bool],
+    rack: [54, absentAs(undefined, string)],
+    setup: [55, absentAs(undefined, nodeSetup)],
     isOverloaded: [3, bool],
     hasBusyDisk: [52, absentAs(undefined, bool)],
     disks: [4, repeated(diskSighting)],
@@ -279,6 +288,7 @@ export const reportNode = change<ReportNodeCommand, ReportNodeReply>('ReportNode
     readEnds: [12, absentAs(undefined, readEndsOrder)],
     saveTails: [13, absentAs(undefined, saveTailsOrder)],
     disconnectFrom: [14, absentAs(undefined, wrappedList(watchedBroker))],
+    cutOffAfterMs: [15, absentAs(undefined, uint64)],
     kept: [40, absentAs(undefined, keptOrders)],
   },
   role: 'broker',

@@ -1,5 +1,5 @@
-/** The partitions that would not survive the loss of a rack. */
-import { enumOf, repeated, string, uint32, uint64 } from '../fields.ts';
+/** What health needs to say whether the cluster would survive the loss of a rack. */
+import { enumOf, nodeId, repeated, string, uint32, uint64 } from '../fields.ts';
 import { message } from '../message.ts';
 
 /** REBALANCE: an even spread is enough. MORE_REPLICAS: a higher factor is needed. MORE_RACKS: no factor is enough. */
@@ -28,3 +28,11 @@ export const rackRisk = message<RackRisk>({
   underMinIsrPartitions: [5, uint64],
   examples: [6, repeated(string)],
 });
+
+/** The `broker.rack` in the file of a node with only a controller. */
+export interface ControllerRack {
+  readonly nodeId: number;
+  readonly rack: string;
+}
+
+export const controllerRack = message<ControllerRack>({ nodeId: [1, nodeId], rack: [2, string] });

@@ -95,5 +95,17 @@ test.each([
     ...broker,
     rack: racks.charAt(at),
   }));
-  expect(rackRemarks(brokers, voterIds, [])).toEqual(texts.map((text) => expect.stringContaining(text)));
+  expect(rackRemarks(brokers, voterIds, {})).toEqual(texts.map((text) => expect.stringContaining(text)));
+});
+
+test.each([
+  ['abc', []],
+  ['aab', ['rack a: it has 2 of 3 voters (7, 8)']],
+  ['a', []],
+])('checks a quorum whose controllers name the racks %s', (racks, texts) => {
+  const { reply } = new KafkaWorld().world.run({ kind: 'DescribeBrokers', brokerIds: null });
+  const brokers = (reply as { brokers: BrokerDescription[] }).brokers.map((one, at) => ({ ...one, rack: `${at}` }));
+  const controllerRacks = [...racks].map((rack, at) => ({ nodeId: 7 + at, rack }));
+  const remarks = rackRemarks(brokers, [7, 8, 9], { controllerRacks });
+  expect(remarks).toEqual(texts.map((text) => expect.stringContaining(text)));
 });

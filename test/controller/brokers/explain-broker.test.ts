@@ -151,7 +151,7 @@ test('only the active controller describes the machine of a broker, and the chec
   const view = {
     ...term.view({ of: () => SICK }),
     configChecks: { of: () => configCheck },
-    machines: { of: () => ({ nearLimits }), filesOf: () => null },
+    machines: { of: () => ({ nearLimits }), filesOf: () => null, controllerRacks: [] },
   };
   const command = { kind: 'DescribeBrokers', brokerIds: null } as const;
   expect(describeBrokers(view, command)).toMatchObject({

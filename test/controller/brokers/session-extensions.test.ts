@@ -1,6 +1,6 @@
 /** The exact limits within which a new or a slow active controller extends a session of 9 seconds. */
 import { expect, test } from 'vitest';
-import { areMostAway, isLargeOutage, maxSidelined } from '../../../src/controller/brokers/common-faults.ts';
+import { areMostAway, isLargeOutage, maySidelineAll } from '../../../src/controller/brokers/common-faults.ts';
 import { FailoverGrace } from '../../../src/controller/brokers/failover-grace.ts';
 import { SlowController } from '../../../src/controller/brokers/slow-controller.ts';
 import type { SicknessView } from '../../../src/controller/operations-view.ts';
@@ -31,8 +31,20 @@ test.each([
   },
 );
 
-test('a third of the brokers may be sidelined, and always one', () => {
-  expect([2, 5, 6, 9].map(maxSidelined)).toEqual([1, 1, 2, 3]);
+test.each([
+  ['a', 'a', true],
+  ['--', '-----', false],
+  ['--', '------', true],
+  ['ab', 'aabbcc', true],
+  ['ab', 'aabbc', false],
+  ['aa', 'aabc', true],
+  ['aaaa', 'aaaabc', true],
+  ['aa', 'aabb', false],
+  ['aa', 'aab-', false],
+  ['--', '--ab', false],
+])('whether the brokers in the racks %s of %s may all be sidelined: %s', (affected, serving, expected) => {
+  const inRacks = (racks: string) => [...racks].map((rack) => ({ rack: rack === '-' ? null : rack }));
+  expect(maySidelineAll(inRacks(affected), inRacks(serving))).toBe(expected);
 });
 
 test('a new controller awaits no broker that was fenced, and has no deadline without combined nodes', () => {

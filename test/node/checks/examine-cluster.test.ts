@@ -172,7 +172,9 @@ test.each<readonly [string, Change]>([
 });
 
 test('names the brokers whose machines it cannot see', async () => {
-  expect(notesOn(await factsWith({ node: { brokerSettings: [] } }))).toEqual([expect.stringMatching(/on node 2$/)]);
+  expect(notesOn(await factsWith({ node: { brokerSettings: [] } }))).toEqual([
+    expect.stringMatching(/of broker 2; run/),
+  ]);
 });
 
 test('names the settings of a cluster.yaml to a node that reads one', async () => {
@@ -191,4 +193,22 @@ defaults: { replicationFactor: 1, uncleanLeaderElection: true }`;
   ])
     expect(advice).toContain(name);
   expect(advice).not.toMatch(/SASL_SSL|default\.replication\.factor|unclean\.leader|quorate\.(backup|http)/);
+});
+
+test('checks the machines of nodes with only a broker, and names the brokers without quorate server', async () => {
+  const facts = await factsWith({});
+  const setup = { release: '9.9.9', runsAsRoot: true, maxOpenFiles: 1_024, disconnectProblem: 'no means' };
+  const [first] = facts.brokers;
+  const more = [{ brokerId: 4, setup }, { brokerId: 5 }].map((each) => brokerDescription({ ...first, ...each }));
+  const counts = { ...(declarationOf('CheckHealth').reply.decode(new Uint8Array()) as CheckHealthReply) };
+  const proposal = { tookMs: 1, counts: { ...counts, unsupervisedBrokerIds: [5] } };
+  const changed = { ...facts, brokers: [...facts.brokers, ...more], health: { ...facts.health, proposal } };
+  expect(examineCluster(changed).map(({ check, message }) => `${check} ${message}`)).toEqual([
+    expect.stringMatching(/^brokers no quorate server reports for broker 5:/),
+    expect.stringMatching(/^open-files node 4: 1024/),
+    expect.stringMatching(/^sockets node 4: .*no means$/),
+    expect.stringMatching(/^user node 4: /),
+    expect.stringMatching(/^releases .*9\.9\.9 \(node 4\)/),
+  ]);
+  expect(notesOn(changed)).toEqual([expect.stringContaining('of broker 5;')]);
 });

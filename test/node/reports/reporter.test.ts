@@ -13,11 +13,13 @@ const REPORT: ReportNodeCommand = {
 function reporting() {
   const controllers = new FakeControllers();
   const events: string[] = [];
+  const left: string[] = [];
   let nowMs = 0;
   const reporter = new Reporter({
     controllers,
     log: (_level, event) => events.push(event),
     nowMs: () => nowMs,
+    leave: (silent) => left.push(silent.map((address) => address.charAt(0)).join('')),
     compose: () => ({ report: REPORT, onReply: () => {} }),
   });
   const step = (afterMs: number, pace: Pace = 'calm', isNews = false): string => {
@@ -28,7 +30,7 @@ function reporting() {
   expect(step(0)).toBe('abc');
   controllers.fail('bc', 'NOT_CONTROLLER');
   controllers.reply('a');
-  return { controllers, events, step };
+  return { controllers, events, left, step };
 }
 
 test('reports only to the active controller: at its interval, and at each step while there is a delay', () => {
@@ -55,6 +57,17 @@ test('finds the next active controller while the old one is silent and its own n
   controllers.fail('b', 'NOT_CONTROLLER');
   controllers.reply('c');
   expect(step(100, 'urgent')).toBe('c');
+});
+
+test("ends the broker's connections to a silent controller only while it knows that another one is active", () => {
+  const { controllers, left, step } = reporting();
+  for (let tick = 0; tick < 3; tick++) step(200, 'urgent');
+  expect(left).toEqual([]);
+  controllers.fail('b', 'NOT_CONTROLLER');
+  controllers.reply('c');
+  for (let tick = 0; tick < 30; tick++) if (step(200) === 'c') controllers.reply('c');
+  // The report to it is given up after four seconds.
+  expect(left).toEqual(new Array(17).fill('a'));
 });
 
 test('without a delay it gives a busy controller time, and later replaces the connection', () => {

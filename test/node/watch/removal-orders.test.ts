@@ -25,6 +25,7 @@ function ordersWith(means: Partial<RemovalMeans> = {}): RemovalOrders {
     readEnds: () => {},
     saveTails: () => {},
     disconnectFrom: () => {},
+    noteCutOff: () => {},
     ...means,
   });
 }

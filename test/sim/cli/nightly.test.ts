@@ -24,6 +24,7 @@ test('a nightly run continues after the finished seeds and alternates between th
     'restart 5000-5004',
     'sickness 5000-5009',
     'comparison 5000-5004',
+    'zones 5000-5004',
     'rolling-migration 5000-5009',
     'hand-back 5000-5004',
     'formation 5000-5009',

@@ -23,6 +23,7 @@ const PARTS = [
   { profile: 'restart', seeds: 500, batch: 5 },
   { profile: 'sickness', seeds: 1_000, batch: 10 },
   { profile: 'comparison', seeds: 1_000, batch: 5 },
+  { profile: 'zones', seeds: 500, batch: 5 },
   { profile: 'rolling-migration', seeds: 1_000, batch: 10 },
   { profile: 'hand-back', seeds: 500, batch: 5 },
   { profile: 'formation', seeds: 1_000, batch: 50 },

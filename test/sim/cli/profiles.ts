@@ -4,6 +4,7 @@ import { PROFILES, type Profile } from '../scenario.ts';
 export const ALL_PROFILES = [
   ...PROFILES,
   'comparison',
+  'zones',
   'restart',
   'sickness',
   'rolling-migration',

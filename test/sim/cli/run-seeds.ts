@@ -26,6 +26,7 @@ const BATCH: Readonly<Record<AnyProfile, number>> = {
   restart: 5,
   sickness: 10,
   comparison: 5,
+  zones: 5,
   'rolling-migration': 10,
   'hand-back': 10,
   formation: 50,

@@ -1,5 +1,6 @@
 /** Runs a plan once, with the watch for sick brokers on or off, and notes what applications and operators would see. */
 import { describePartition } from '../sickness/committed.ts';
+import { HeldClients } from '../sickness/held-clients.ts';
 import { FIRST_FAULT_MS } from '../sickness/plan.ts';
 import { DESCRIBE_MS, describeSick, LOOK_MS, schedulePlan } from '../sickness/run-sickness.ts';
 import { serviceOf } from '../sickness/service.ts';
@@ -36,12 +37,13 @@ class Observations {
   readonly leaderless: Set<string> = new Set();
   readonly #present = new Map<string, Wait>();
   readonly #removed = new Set<number>();
+  readonly #clients = new HeldClients();
 
   look(world: SicknessWorld, nowMs: number): void {
     const { partitions, brokers } = world.committed.view;
     for (const [name, partition] of partitions) {
       if (partition.leader < 0) this.leaderless.add(name);
-      if (serviceOf(world, partition) !== 'none') {
+      if (!this.#clients.areHeld(world, partition) && serviceOf(world, partition) !== 'none') {
         this.#present.delete(name);
         continue;
       }

@@ -44,7 +44,7 @@ const OTHERS_WITHIN_MS = 25_000;
 
 /** One cause, and the faults that it consists of. They begin and end together. */
 export interface Incident {
-  readonly kind: (typeof NODE_INCIDENTS | typeof ZONE_INCIDENTS)[number];
+  readonly kind: string;
   readonly faults: readonly Fault[];
 }
 

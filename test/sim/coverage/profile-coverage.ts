@@ -20,6 +20,7 @@ export const CHECKED_FROM_SEEDS: Readonly<Record<AnyProfile, number | null>> = {
   restart: 100,
   sickness: 100,
   comparison: 100,
+  zones: 100,
   'rolling-migration': 100,
   'hand-back': 100,
   formation: 100,

@@ -5,6 +5,7 @@ import { NODE_INCIDENTS, ZONE_INCIDENTS } from '../comparison/plan.ts';
 import { FAULTS as KEPT_FAULTS } from '../kept/plan.ts';
 import { FAULTS } from '../restart/plan.ts';
 import { LOADS, SICKNESSES } from '../sickness/plan.ts';
+import { INCIDENTS } from '../zones/plan.ts';
 
 /** How often so many seeds together must reach each case. */
 export interface SeparateCoverage {
@@ -41,6 +42,7 @@ export const SEPARATE_COVERAGE: Readonly<Record<SeparateProfile, SeparateCoverag
     seeds: 100,
     counts: Object.fromEntries([...NODE_INCIDENTS, ...ZONE_INCIDENTS].map((kind) => [`incident.${kind}`, 3])),
   },
+  zones: { seeds: 100, counts: Object.fromEntries(INCIDENTS.map((kind) => [`incident.${kind}`, 1])) },
   restart: {
     seeds: 100,
     counts: {

@@ -9,13 +9,22 @@ import type { SicknessWorld } from './sickness-world.ts';
 const TIMEOUT_MS = SESSION_MS / 2;
 
 export class Channel {
-  isBusy = false;
   readonly #world: SicknessWorld;
   readonly #process: SimProcess;
+  #inFlight: { readonly to: number; fail(): void } | null = null;
 
   constructor(world: SicknessWorld, process: SimProcess) {
     this.#world = world;
     this.#process = process;
+  }
+
+  get isBusy(): boolean {
+    return this.#inFlight !== null;
+  }
+
+  /** The connection to this controller is reset. */
+  reset(to: number): void {
+    if (this.#inFlight?.to === to) this.#inFlight.fail();
   }
 
   /** Calls `done` once: with null if the command has failed or timed out. */
@@ -25,12 +34,12 @@ export class Channel {
     const end = (result: CommandResult | null): void => {
       if (timer.cancelled) return;
       timer.cancelled = true;
-      this.isBusy = false;
+      this.#inFlight = null;
       link.close();
       done(result?.kind === 'reply' ? (result.reply as Replies[C['kind']]) : null);
     };
     const timer = this.#world.timeline.after(TIMEOUT_MS, 'timeout', process.nodeId, () => process.run(() => end(null)));
-    this.isBusy = true;
+    this.#inFlight = { to, fail: () => process.run(() => end(null)) };
     if (!this.#world.truth.isCongested(process.nodeId, to)) link.send(() => command, end);
   }
 }

@@ -13,13 +13,13 @@ import { Violation } from '../oracles/oracle.ts';
 import { describePartition, type PartitionView, type View } from './committed.ts';
 import type { KafkaBroker } from './kafka-broker.ts';
 import type { Loss } from './messages.ts';
-import { FIRST_FAULT_MS, SESSION_MS, throttlesWrites } from './plan.ts';
+import { FIRST_FAULT_MS, rackOf, SESSION_MS, throttlesWrites } from './plan.ts';
 import { mustWork, serviceOf } from './service.ts';
 import type { SicknessWorld } from './sickness-world.ts';
 
 const INVARIANTS = {
   W1: 'no partition that works goes offline or below its minimum because a broker is sick',
-  W2: 'at most a third of the brokers are sidelined',
+  W2: 'at most a third of the brokers are sidelined, or one of at least three racks',
   W3: 'hiccups, and brokers, disks, links and followers that are busy or slow, sideline nobody',
   W4: 'only a broker that has hung for endAfterMs is ended, so a pause of 5 s ends none',
   W5: 'only a fenced broker is ended, and never the last complete replica',
@@ -31,7 +31,7 @@ const INVARIANTS = {
   W11: 'the leader epoch increases only with another leader or other replicas, or to drop a follower that is cut off',
   W12: 'what a move from a sick leader cuts off is in a saved tail, if its node can read and save that',
   W13: 'clients return only to a broker that knows which leaderships it has lost',
-  W14: 'a working broker has its clients back within 3 s of the last reply to its node',
+  W14: 'a working broker has its clients back within 3 s of the last reply to its node, or 10 s if that is cut off',
   W15: 'a fenced broker leads only until its session ends',
   W16: 'a single fault tears no transaction, unless it takes the only replica away for a session',
   W17: "no broker loses its session because the controllers' disks or their leader's link are slow, or that leader changes",
@@ -49,6 +49,8 @@ const CURE_MS = 6_000;
 /** If a hung device lets some writes through, its hang counts only after two slow probes, of up to a second each. */
 const THROTTLED_MS = 2_000;
 const LET_IN_MS = 3_000;
+/** A node that is cut off sends its clients away for this long. */
+const SENT_AWAY_MS = 10_000;
 /** The 30 s for which a broker must stay well, and the time in which the nodes notice that it is. */
 const RELEASE_MS = 35_000;
 /** For this long after its fault, a broker may still count as sick. */
@@ -74,6 +76,8 @@ export class Invariants {
   #fewSidelinedMs = 0;
   /** By node: the last reply to it, or the last moment at which its broker did not work. */
   readonly #mayLockOutMs = new Map<number, number>();
+  /** By node: when it has last found itself cut off. */
+  readonly #cutOffMs = new Map<number, number>();
   /** By broker: the last moment with a fault anywhere, or at which its process did not serve. */
   readonly #causeMs = new Map<number, number>();
 
@@ -167,6 +171,12 @@ export class Invariants {
     this.#noteAction(`node ${id} locks clients out`);
   }
 
+  noteCutOff(id: number): void {
+    this.#cutOffMs.set(id, this.#nowMs);
+    this.#world.trace(`node ${id} is cut off`);
+    this.#world.counters.add('cutOff');
+  }
+
   checkLetIn({ id, view }: KafkaBroker): void {
     const { committed, plan, trace } = this.#world;
     trace(`node ${id} lets clients in`);
@@ -190,8 +200,10 @@ export class Invariants {
   #checkLockOut({ id, isLockedOut, canAppend }: KafkaBroker): void {
     const { truth, plan } = this.#world;
     // A slow link delays the last reply.
-    const isSlow = plan.nodes.some((other) => truth.isLinkSlow(id, other));
-    if (!isLockedOut || !canAppend || isSlow) this.#mayLockOutMs.set(id, this.#nowMs);
+    const isSlow = isLockedOut && plan.nodes.some((other) => truth.isLinkSlow(id, other));
+    const cutOffForMs = this.#nowMs - (this.#cutOffMs.get(id) ?? Number.NEGATIVE_INFINITY);
+    const isSendingAway = cutOffForMs < SENT_AWAY_MS + CHANGE_MS - LET_IN_MS;
+    if (!isLockedOut || !canAppend || isSlow || isSendingAway) this.#mayLockOutMs.set(id, this.#nowMs);
     else if (this.#nowMs - (this.#mayLockOutMs.get(id) ?? 0) > LET_IN_MS) this.fail('W14', `broker ${id}`);
   }
 
@@ -222,7 +234,10 @@ export class Invariants {
     if (new Set(faults.map(({ atMs }) => atMs)).size !== 1) return;
     const canReport = (id: number): boolean =>
       !plan.silentNodes.includes(id) &&
-      !faults.some(({ kind, node, peer }) => node === id || (kind === 'cutLink' && peer === id));
+      !faults.some(
+        ({ kind, node, peer, sides }) =>
+          node === id || (kind === 'cutLink' && peer === id) || sides?.flat().includes(id),
+      );
     counters.add('check.W10');
     const holder = holders.find((id) => isr.includes(id) && canReport(id));
     if (holder !== undefined) this.fail('W10', `${what}, although broker ${holder} had more`);
@@ -307,7 +322,9 @@ export class Invariants {
     // Those that are gone would not serve anyway.
     const kept = ids.filter((id) => !this.#isGone(id, committed.view));
     if (kept.length > 1) counters.add('sidelined.several');
-    if (kept.length <= plan.nodes.length / 3) this.#fewSidelinedMs = this.#nowMs;
+    const racksOf = (brokerIds: readonly number[]): number => new Set(brokerIds.map((id) => rackOf(plan, id))).size;
+    const isOneRack = racksOf(kept) === 1 && racksOf(plan.nodes) >= 3;
+    if (kept.length <= plan.nodes.length / 3 || isOneRack) this.#fewSidelinedMs = this.#nowMs;
     else if (this.#nowMs - this.#fewSidelinedMs > STALE_MS) this.fail('W2', `brokers ${kept} of ${plan.nodes.length}`);
   }
 

@@ -10,7 +10,8 @@ import type { SimProcess } from '../world/process.ts';
 import { RandomStreams, shuffled } from '../world/random-streams.ts';
 import { Channel } from './channel.ts';
 import { EMPTY_VIEW, type PartitionView, type View } from './committed.ts';
-import { type Plan, zoneOf } from './plan.ts';
+import { LeaderSearch } from './leader-search.ts';
+import { rackOf } from './plan.ts';
 import type { SicknessWorld } from './sickness-world.ts';
 
 const TICK_MS = 100;
@@ -45,6 +46,8 @@ export class KafkaBroker {
   readonly #world: SicknessWorld;
   readonly #lifecycle: Channel;
   readonly #isrChanges: Channel;
+  /** null: it finds the active controller at once, as the broker of a combined node does. */
+  readonly #search: LeaderSearch | null;
   readonly #recoveredAtMs: number;
   readonly #identity: Pick<
     ReturnType<typeof registerCommand>,
@@ -68,6 +71,7 @@ export class KafkaBroker {
     this.#world = world;
     this.#lifecycle = new Channel(world, process);
     this.#isrChanges = new Channel(world, process);
+    this.#search = world.plan.separateVoters === undefined ? null : new LeaderSearch(world, this.id);
     this.#recoveredAtMs = world.timeline.nowMs + recoveryMs;
     const logDirs = [randomUuid(new RandomStreams(this.id).stream('directory'))];
     const incarnationId = randomUuid(world.streams.stream('incarnations'));
@@ -117,6 +121,12 @@ export class KafkaBroker {
   letIn(): void {
     if (this.isLockedOut) this.#world.invariants.checkLetIn(this);
     this.isLockedOut = false;
+  }
+
+  /** Its node has ended its connections to this controller. */
+  leave(controllerId: number): void {
+    this.#search?.noteReset(controllerId);
+    for (const channel of [this.#lifecycle, this.#isrChanges]) channel.reset(controllerId);
   }
 
   /** Asks for a controlled shutdown. */
@@ -171,7 +181,8 @@ export class KafkaBroker {
 
   #fetchMetadata(nowMs: number): void {
     const { truth, committed, active } = this.#world;
-    if (active === null || !truth.areLinked(this.id, active.id)) return;
+    if (this.#search?.step() === false || active === null) return;
+    if (!truth.areLinked(this.id, active.id)) return;
     if (truth.has(this.id, 'hungDisks') || truth.isDeviceHung(this.id)) return;
     // Kafka flushes its quorum-state before it turns to another leader.
     if (this.#controller !== active.id && truth.has(this.id, 'writeback')) return;
@@ -248,9 +259,4 @@ export class KafkaBroker {
     }));
     return { partition, leaderEpoch, partitionEpoch, newIsr, leaderRecoveryState: 'RECOVERED' };
   }
-}
-
-function rackOf({ site, racks }: Plan, id: number): string | null {
-  if (site !== undefined) return `zone-${zoneOf(site, id)}`;
-  return racks === 0 ? null : `rack-${id % racks}`;
 }

@@ -5,7 +5,7 @@ import { startJobCommand } from '../move-ops.ts';
 import { SimProcess } from '../world/process.ts';
 import { between } from '../world/random-streams.ts';
 import { KafkaBroker } from './kafka-broker.ts';
-import { type Fault, FIRST_FAULT_MS, zoneOf } from './plan.ts';
+import { type Fault, FIRST_FAULT_MS, hostsOf, votersOf, zoneOf } from './plan.ts';
 import type { SicknessWorld } from './sickness-world.ts';
 import { Watch } from './watch.ts';
 
@@ -38,7 +38,7 @@ export class Machines {
     this.#nodes.set(id, process);
     world.controllers.get(id)?.start();
     if (!world.plan.silentNodes.includes(id)) new Watch(world, process);
-    this.#startBrokerLater(id, process, 0);
+    if (world.plan.nodes.includes(id)) this.#startBrokerLater(id, process, 0);
   }
 
   isStopping(id: number): boolean {
@@ -97,9 +97,9 @@ export class Machines {
   }
 
   /** Does what the truth alone does not cover. Returns what ends that. */
-  #begin({ kind, node, peer, atMs, durationMs }: Fault): (() => void) | null {
+  #begin({ kind, node, peer, sides, atMs, durationMs }: Fault): (() => void) | null {
     const world = this.#world;
-    const others = world.plan.nodes.filter((id) => id !== node);
+    const others = hostsOf(world.plan).filter((id) => id !== node);
     const controller = world.controllers.get(node);
     const broker = world.brokers.get(node);
     switch (kind) {
@@ -107,6 +107,7 @@ export class Machines {
       case 'slowDisk':
       case 'blockedPort':
       case 'blockedClientPort':
+      case 'blockedProbes':
       case 'overload':
       case 'longQueue':
       case 'slowFollowers':
@@ -126,6 +127,13 @@ export class Machines {
         return null;
       case 'cutLink':
         return this.#cut(node, [peer]);
+      case 'cutSides': {
+        const [near, far] = must(sides, 'such a cut has sides');
+        const mends = near.map((id) => this.#cut(id, far));
+        return () => {
+          for (const mend of mends) mend();
+        };
+      }
       case 'noNetwork':
         return this.#cut(node, others);
       case 'resetNetwork':
@@ -210,11 +218,17 @@ export class Machines {
 
   #cut(node: number, peers: readonly number[]): () => void {
     const { links } = this.#world;
-    const wires = peers.flatMap((peer) => [[node, peer] as const, [peer, node] as const]);
+    const wires = this.#wired(node, peers).flatMap((peer) => [[node, peer] as const, [peer, node] as const]);
     for (const wire of wires) links.cut(...wire);
     return () => {
       for (const wire of wires) links.heal(...wire);
     };
+  }
+
+  /** Only messages from or to a controller travel on wires. The truth alone decides what two brokers get. */
+  #wired(node: number, peers: readonly number[]): readonly number[] {
+    const voters = votersOf(this.#world.plan);
+    return voters.includes(node) ? peers : peers.filter((peer) => voters.includes(peer));
   }
 
   setSpeeds(): void {
@@ -222,8 +236,8 @@ export class Machines {
     const { site } = plan;
     const usualFactor = (from: number, to: number): number =>
       site === undefined || zoneOf(site, from) === zoneOf(site, to) ? 1 : site.distanceFactor;
-    for (const from of plan.nodes)
-      for (const to of plan.nodes)
+    for (const from of hostsOf(plan))
+      for (const to of this.#wired(from, hostsOf(plan)))
         links.slow(from, to, truth.isLinkSlow(from, to) ? SLOW_LINK_FACTOR : usualFactor(from, to));
   }
 

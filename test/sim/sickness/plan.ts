@@ -48,6 +48,10 @@ export type FaultKind =
   | 'writeback'
   /** The queue of the active controller's link grows, until the other brokers' requests time out while they connect. */
   | 'congestion'
+  /** No packet passes between the two `sides`. */
+  | 'cutSides'
+  /** A firewall keeps the controllers without a broker from the ports of all brokers. */
+  | 'blockedProbes'
   /** In order, as by SIGTERM. */
   | 'stoppedNode'
   /** Of all nodes. */
@@ -58,6 +62,8 @@ export interface Fault {
   readonly node: number;
   /** Another node: the other end of a cut link. */
   readonly peer: number;
+  /** Only for `cutSides`. */
+  readonly sides?: readonly [readonly number[], readonly number[]];
   readonly atMs: number;
   readonly durationMs: number;
 }
@@ -81,6 +87,8 @@ export type Story = 'hiccups' | 'overload' | 'load' | 'pause' | 'oneSick' | 'cha
 export interface Site {
   /** The nodes of each zone. A zone is a rack to the brokers. */
   readonly zones: readonly (readonly number[])[];
+  /** True: each broker has a rack of its own instead. */
+  readonly hasOwnRacks?: boolean;
   /** A message between two zones takes so many times as long as one within a zone. */
   readonly distanceFactor: number;
   /** Which ports of each broker the others reach only through a load balancer. */
@@ -99,8 +107,10 @@ export interface Site {
 export interface Plan {
   readonly seed: number;
   readonly story: Story;
-  /** Each has a broker. The first three also have a controller. */
+  /** Each has a broker. Without `separateVoters`, the first three also have a controller. */
   readonly nodes: readonly number[];
+  /** More nodes, which have only a controller. Their ids begin with 1. */
+  readonly separateVoters?: readonly number[];
   /** The nodes are spread over this many racks; 0: they have none. */
   readonly racks: number;
   readonly mode: 'on' | 'reportOnly' | 'off';
@@ -198,6 +208,21 @@ export function topicOf(
 /** In some runs, Linux lets a few writes through to a hung device with XFS. */
 export function throttlesWrites({ seed }: Plan): boolean {
   return seed % 8 === 5;
+}
+
+export function votersOf({ separateVoters }: Pick<Plan, 'separateVoters'>): readonly number[] {
+  return separateVoters ?? VOTERS;
+}
+
+/** All nodes, with or without a broker. */
+export function hostsOf({ separateVoters = [], nodes }: Plan): readonly number[] {
+  return [...separateVoters, ...nodes];
+}
+
+export function rackOf({ site, racks }: Plan, id: number): string | null {
+  if (racks === 0) return null;
+  if (site === undefined) return `rack-${id % racks}`;
+  return site.hasOwnRacks === true ? `rack-${id}` : `zone-${zoneOf(site, id)}`;
 }
 
 /** The index of the node's zone. */

@@ -24,7 +24,7 @@ export function simulatedMeans(
   };
   return {
     ...watch,
-    canLockOut: true,
+    canLockOut: plan.nodes.includes(nodeId),
     runningEpoch: () => broker()?.epoch ?? null,
     isLockedOut: () => broker()?.isLockedOut === true,
     lockOut(done) {
@@ -50,5 +50,6 @@ export function simulatedMeans(
         done(isSaved);
       }),
     disconnectFrom: () => counters.add('disconnectFrom'),
+    noteCutOff: () => world.invariants.noteCutOff(nodeId),
   };
 }

@@ -4,7 +4,7 @@ import { LOSSLESS_TOPICS } from '../../../src/base/lossless-topics.ts';
 import { isDemoted } from '../../../src/metadata/demotions.ts';
 import type { NewTopic } from '../../../src/schema/commands/commands.ts';
 import { describePartition } from './committed.ts';
-import { FIRST_FAULT_MS, type Plan } from './plan.ts';
+import { FIRST_FAULT_MS, hostsOf, type Plan } from './plan.ts';
 import { serviceOf } from './service.ts';
 import { SicknessWorld } from './sickness-world.ts';
 
@@ -46,7 +46,7 @@ export function runSickness(plan: Plan, print: (line: string) => void = () => {}
 /** Starts the nodes, and schedules the topics and the faults. Returns the time of the last mend. */
 export function schedulePlan(world: SicknessWorld): number {
   const { plan, timeline, machines } = world;
-  for (const id of plan.nodes) machines.startNode(id);
+  for (const id of hostsOf(plan)) machines.startNode(id);
   timeline.at(TOPICS_MS, 'topics', 0, () => createTopics(world));
   for (const fault of plan.faults)
     timeline.at(fault.atMs, 'fault', fault.node, () => {

@@ -1,6 +1,6 @@
 /**
- * Nodes with a Kafka broker each, three of them with a controller. The controllers run the production driver on
- * simulated disks, clocks and network, with the default timers.
+ * Nodes with a Kafka broker each, and controllers on three of them or on nodes of their own. The controllers run the
+ * production driver on simulated disks, clocks and network, with the default timers.
  */
 
 import { failure } from '../../../src/base/error.ts';
@@ -21,7 +21,7 @@ import type { KafkaBroker } from './kafka-broker.ts';
 import { LoadBalancers } from './load-balancers.ts';
 import { Machines } from './machines.ts';
 import { Messages } from './messages.ts';
-import { type Plan, SESSION_MS, VOTERS } from './plan.ts';
+import { type Plan, SESSION_MS, votersOf } from './plan.ts';
 import { simulatedReplicaLogs } from './replica-logs.ts';
 import { Transactions } from './transactions.ts';
 import { Truth } from './truth.ts';
@@ -54,7 +54,10 @@ export class SicknessWorld extends SmallWorld {
     this.committed = new Committed(plan.topics, (before, after) => this.invariants.checkChange(before, after));
     const replicaLogs = (process: SimProcess): ReplicaLogs => simulatedReplicaLogs(this, process);
     this.controllers = new Map(
-      VOTERS.map((id) => [id, this.newController(id, { options: () => optionsOf(plan, scenario, id), replicaLogs })]),
+      votersOf(plan).map((id) => [
+        id,
+        this.newController(id, { options: () => optionsOf(plan, scenario, id), replicaLogs }),
+      ]),
     );
     this.formatAll(this.controllers.values());
   }
@@ -125,12 +128,17 @@ export class SicknessWorld extends SmallWorld {
   }
 }
 
-function scenarioOf({ story, site, seed, hasElr }: Plan): Scenario {
+function scenarioOf(plan: Plan): Scenario {
+  const { story, site, seed, hasElr } = plan;
   // With one sick broker, the regular election must not hide that its leaderships fail to return.
   // A site has the default of five minutes too.
   const leaderImbalanceMs = story === 'oneSick' || site !== undefined ? 300_000 : 20_000;
   const timers = { noOpIntervalMs: 500, brokerSessionTimeoutMs: SESSION_MS, leaderImbalanceMs };
-  return scenarioSchema.parse({ profile: 'lite', seed, config: { elr: hasElr, timers } });
+  return scenarioSchema.parse({
+    profile: 'lite',
+    seed,
+    config: { voters: votersOf(plan).length, elr: hasElr, timers },
+  });
 }
 
 function optionsOf(

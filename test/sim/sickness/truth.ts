@@ -45,9 +45,7 @@ export class Truth {
 
   areLinked(one: number, other: number): boolean {
     if (one === other) return true;
-    const isCut = this.#present.some(
-      ({ kind, node, peer }) => kind === 'cutLink' && [one, other].includes(node) && [one, other].includes(peer),
-    );
+    const isCut = this.#present.some((fault) => cuts(fault, one, other) || cuts(fault, other, one));
     return !isCut && !this.isOffNetwork(one) && !this.isOffNetwork(other);
   }
 
@@ -87,4 +85,9 @@ export class Truth {
     }
     return longestMs;
   }
+}
+
+function cuts({ kind, node, peer, sides }: Fault, one: number, other: number): boolean {
+  if (sides !== undefined) return sides[0].includes(one) && sides[1].includes(other);
+  return kind === 'cutLink' && node === one && peer === other;
 }

@@ -21,7 +21,7 @@ import type { SimProcess } from '../world/process.ts';
 import { uniform } from '../world/random-streams.ts';
 import { Link } from './link.ts';
 import type { Port } from './load-balancers.ts';
-import { throttlesWrites, VOTERS } from './plan.ts';
+import { throttlesWrites, votersOf } from './plan.ts';
 import { simulatedMeans } from './removal-means.ts';
 import type { SicknessWorld } from './sickness-world.ts';
 
@@ -84,13 +84,19 @@ export class Watch {
     this.#clock = new RunningClock(() => world.timeline.nowMs);
     const watch = { nowMs: () => this.#clock.nowMs(), reportNow: () => this.#reporter.reportNow() };
     this.#removal = new RemovalOrders(simulatedMeans(world, process, watch));
+    const voters = votersOf(world.plan);
+    const voterAt = (address: string): number => voters.find((id) => addressOf(id) === address) ?? 0;
     this.#reporter = new Reporter({
       controllers: {
-        addresses: () => VOTERS.map(addressOf),
+        addresses: () => voters.map(addressOf),
         leader: () => world.controllers.get(process.nodeId)?.driver?.status().leader ?? null,
-        openLink: (address) => new Link(world, process, VOTERS.find((id) => addressOf(id) === address) ?? 0),
+        openLink: (address) => new Link(world, process, voterAt(address)),
       },
       log: () => {},
+      leave: (silent) => {
+        if (!this.#removal.mayAct) return;
+        for (const address of silent) world.brokers.get(process.nodeId)?.leave(voterAt(address));
+      },
       nowMs: () => this.#clock.nowMs(),
       compose: () => {
         const report = this.#report();
@@ -105,6 +111,10 @@ export class Watch {
       },
     });
     world.repeat(process, TICK_MS, () => this.#tick());
+  }
+
+  get #hasBroker(): boolean {
+    return this.#world.plan.nodes.includes(this.#process.nodeId);
   }
 
   #tick(): void {
@@ -162,7 +172,7 @@ export class Watch {
     return this.#removal.complete({
       kind: 'ReportNode',
       nodeId: this.#process.nodeId,
-      hasBroker: true,
+      hasBroker: this.#hasBroker,
       isOverloaded: this.#world.truth.isPresent('overload'),
       ...(this.#world.truth.has(this.#process.nodeId, 'busyDisk', 'writeback') && { hasBusyDisk: true }),
       disks: this.#disks.map(({ operation, probe }) => ({
@@ -179,7 +189,7 @@ export class Watch {
 
   #follow({ isEnabled, watched, end }: ReportNodeReply): void {
     const { nodeId } = this.#process;
-    if (isEnabled && this.#disks.length === 0)
+    if (isEnabled && this.#hasBroker && this.#disks.length === 0)
       this.#disks = (['APPEND', 'FLUSH'] as const).map((operation) => {
         return { operation, probe: newProbe(operation, () => this.#diskCondition(operation)) };
       });
@@ -225,6 +235,7 @@ export class Watch {
     const { truth, brokers, plan } = this.#world;
     const { nodeId } = this.#process;
     if (brokerId !== nodeId && plan.firewalledNodes.includes(nodeId)) return 'unreachable';
+    if (!this.#hasBroker && truth.isPresent('blockedProbes')) return 'unreachable';
     const listens = brokers.get(brokerId)?.hasOpened === true && !truth.has(brokerId, 'pausedMachine');
     if (!listens || !this.#reaches(brokerId, port)) return 'unreachable';
     if (brokers.get(brokerId)?.responds !== true || brokers.get(brokerId)?.isLockedOut === true) return 'blocked';

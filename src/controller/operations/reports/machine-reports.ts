@@ -1,7 +1,9 @@
-/** The stray partitions, saved tails and limits that each broker's node has last reported. This is soft state. */
+/** What each node has last reported of its machine: stray partitions, saved tails, limits and setup. Soft state. */
 
 import type { BrokerRegistration } from '../../../metadata/brokers.ts';
 import type { ReportNodeCommand } from '../../../schema/commands/node-reports.ts';
+import type { ControllerRack } from '../../../schema/commands/rack-risk.ts';
+import type { NodeSetup } from '../../../schema/commands/reports/node-setup.ts';
 import { MAX_TAIL_NAMES, type SavedTails } from '../../../schema/commands/reports/saved-tails.ts';
 import { MAX_STRAY_NAMES, type StrayPartitions } from '../../../schema/commands/reports/stray-partitions.ts';
 import { nearLimitsOf } from '../../../schema/machine-limits.ts';
@@ -10,18 +12,29 @@ import type { MachineReport, MachinesView, MeasuredFiles } from '../../operation
 
 /** The limit of file systems for the name of a folder. */
 const MAX_NAME_LENGTH = 255;
-const MAX_TAIL_TEXT_LENGTH = 1_024;
+const MAX_TEXT_LENGTH = 1_024;
 
 export class MachineReports implements MachinesView {
   readonly #entries = new ByRegistration<MachineReport>();
   readonly #files = new ByRegistration<MeasuredFiles | null>();
+  readonly #racks = new Map<number, string>();
+
+  get controllerRacks(): readonly ControllerRack[] {
+    return [...this.#racks].map(([nodeId, rack]) => ({ nodeId, rack })).sort((a, b) => a.nodeId - b.nodeId);
+  }
+
+  noteController({ nodeId, rack }: Pick<ReportNodeCommand, 'nodeId' | 'rack'>): void {
+    if (rack === undefined) this.#racks.delete(nodeId);
+    else this.#racks.set(nodeId, rack.slice(0, MAX_NAME_LENGTH));
+  }
 
   /** `replicas`: how many the broker has now. */
   note(
     broker: BrokerRegistration,
     replicas: number,
-    { strayPartitions, savedTails, nearLimits, brokerFiles }: MachineReport & Pick<ReportNodeCommand, 'brokerFiles'>,
+    given: MachineReport & Pick<ReportNodeCommand, 'brokerFiles'>,
   ): void {
+    const { strayPartitions, savedTails, nearLimits, brokerFiles, setup } = given;
     // Every report repeats the last measurement.
     if (brokerFiles?.used !== this.filesOf(broker)?.used || brokerFiles?.limit !== this.filesOf(broker)?.limit)
       this.#files.set(broker, brokerFiles === undefined ? null : { ...brokerFiles, replicas });
@@ -29,6 +42,7 @@ export class MachineReports implements MachinesView {
       ...(strayPartitions && { strayPartitions: shortened(strayPartitions) }),
       ...(savedTails && { savedTails: shortenedTails(savedTails) }),
       ...(nearLimits && { nearLimits: nearLimitsOf(nearLimits) }),
+      ...(setup && { setup: shortenedSetup(setup) }),
     };
     this.#entries.set(broker, report);
   }
@@ -46,10 +60,15 @@ export class MachineReports implements MachinesView {
 
 function shortenedTails({ fileCount, files, unsavedCount, unsaved }: SavedTails): SavedTails {
   const first = (texts: readonly string[]): readonly string[] =>
-    texts.slice(0, MAX_TAIL_NAMES).map((text) => text.slice(0, MAX_TAIL_TEXT_LENGTH));
+    texts.slice(0, MAX_TAIL_NAMES).map((text) => text.slice(0, MAX_TEXT_LENGTH));
   return { fileCount, files: first(files), unsavedCount, unsaved: first(unsaved) };
 }
 
 function shortened({ count, names }: StrayPartitions): StrayPartitions {
   return { count, names: names.slice(0, MAX_STRAY_NAMES).map((name) => name.slice(0, MAX_NAME_LENGTH)) };
+}
+
+function shortenedSetup(setup: NodeSetup): NodeSetup {
+  const disconnectProblem = setup.disconnectProblem?.slice(0, MAX_TEXT_LENGTH) ?? null;
+  return { ...setup, release: setup.release.slice(0, MAX_NAME_LENGTH), disconnectProblem };
 }

@@ -8,7 +8,9 @@
  * 4. While most nodes are overloaded, every limit is several times as long. But an overload does not keep a kernel
  *    from accepting connections, and each second at a blocked port costs messages.
  * 5. Silence is no sign of a frozen broker until the broker has had time to find a new active controller.
- * 6. An overload does not end the hang of a broker that is fenced for it. The fail-over itself may be that overload.
+ * 6. An overload does not end the hang of a broker that is fenced for it, or the failure of connections to one that is
+ *    sidelined. The fail-over itself may be that overload.
+ * 7. A link may fail for all of `stallMs`, although the probes can make that seem longer.
  */
 
 import { FETCH_OVERDUE_MS } from '../../../base/broker-silence.ts';
@@ -24,6 +26,8 @@ import type { Circumstances } from './views.ts';
 import type { WatchReport } from './watch-report.ts';
 
 const OVERLOAD_FACTOR = 5;
+/** Invariant 7. The probes see neither the start nor the end of a failure at once. */
+const PROBE_ERROR_MS = 600;
 const FIND_CONTROLLER_MS = 3_000;
 
 /** The part of the controller's context that says which brokers run. */
@@ -112,7 +116,9 @@ export function circumstancesOf(
   };
   return {
     stallMs: limitFactor * options.sickBrokers.stallMs,
-    blockedPortMs: options.sickBrokers.stallMs,
+    // Invariant 6.
+    unreachableMs: (id) => (memory.isSidelined(id) ? 1 : limitFactor) * options.sickBrokers.stallMs + PROBE_ERROR_MS,
+    blockedPortMs: options.sickBrokers.stallMs + PROBE_ERROR_MS,
     ownStallMs: (brokerId) => (isTakenOut(brokerId) ? 1 : limitFactor) * options.sickBrokers.stallMs, // invariant 6
     weigh,
     checksDisks: ({ nodeId, brokers }) =>
@@ -128,5 +134,6 @@ export function circumstancesOf(
     mayHavePaused: (brokerId) => memory.past.mayHavePaused(brokerId, nowMs),
     isSidelined: (brokerId) => memory.isSidelined(brokerId),
     leadsOf: (brokerId) => state.partitions.leadsOf(brokerId),
+    rackOf: (brokerId) => state.brokers.get(brokerId)?.rack ?? null,
   };
 }

@@ -7,11 +7,22 @@
  *    would only make the next broker slow.
  * 3. Leaderships move only if connections fail, and if the machine is lost or no broker at the ends may have paused.
  * 4. If only two nodes are left, nothing shows which end of their slow link is at fault.
+ * 5. An overload explains neither a port that no node can connect to, nor a link whose connections fail both ways.
+ * 6. A broker at a broken link that cannot reach the controller keeps its leaderships, as on Kafka. It would not learn
+ *    of a move, and would go on acknowledging messages. `better-leader.ts` finds a controller that it reaches.
  */
 import type { BrokerSighting } from '../../../schema/commands/commands.ts';
 import { NOTABLE } from './severity.ts';
 import { type Finding, observation, type Symptom } from './symptoms.ts';
-import { type Circumstances, collectViews, type Link, linkText, MAX_SEEN, type Views } from './views.ts';
+import {
+  type Circumstances,
+  collectViews,
+  isCutOffFromController,
+  type Link,
+  linkText,
+  MAX_SEEN,
+  type Views,
+} from './views.ts';
 import type { WatchReport } from './watch-report.ts';
 
 export function isCredible(
@@ -47,14 +58,16 @@ export function findOnLinks(views: Views, around: Circumstances): Finding {
   // A slow link is slow for both ends. A node that lacks processor time is slow only for the others.
   const isSlowBothWays = incoming.length > 0 && outgoing.length > 0 && peers.length + defenders.length > 1; // invariant 4
   const isProven = worst.isStall ? isBlocked || symptom === 'LOST' : isSlowBothWays;
-  const failing = incoming.filter(({ sighting }) => sighting.isUnreachable === true);
-  const isPortBlocked = symptom === 'UNREACHABLE' && !mayPass && failing.length > 1;
+  const failuresIn = (some: readonly Link[]): number => some.filter((one) => one.sighting.isUnreachable).length;
+  const isPortBlocked = symptom === 'UNREACHABLE' && failuresIn(incoming) > 1;
+  const isCutBothWays = symptom === 'LINK_BROKEN' && failuresIn(incoming) > 0 && failuresIn(outgoing) > 0;
+  const isBeyondLoad = (isPortBlocked || isCutBothWays) && !mayPass; // invariant 5
   const isDown = symptom === 'LOST' && isBlocked;
   const mandateAtStall = isDown || (isBlocked && !mayPass) ? 'MOVES' : 'AFTER_LOCK_OUT'; // invariant 3
   return {
     ...observation(brokerId, symptom, worst.forMs, seen),
-    isCertain: (worst.value >= 1 && isProven) || (isPortBlocked && worst.forMs >= around.blockedPortMs),
-    mandate: worst.isStall ? mandateAtStall : 'NOTHING',
+    isCertain: (worst.value >= 1 && isProven) || (isBeyondLoad && worst.forMs >= around.blockedPortMs),
+    mandate: worst.isStall && !isCutOffFromController(views, around) ? mandateAtStall : 'NOTHING', // invariant 6
     blocked: isBlocked ? 'REPLICAS' : null,
     peers,
     isDown,

@@ -8,13 +8,15 @@
  *    change names all of its log.
  * 3. The other brokers' connections are ended only when their requests have another broker to go to.
  * 4. When a cut link is mended, the fenced broker's old connections are ended. TCP would retry them only much later.
+ * 5. No order reaches a node that is cut off, so each reply says in advance what the node must do then.
  */
 import type { LetInOrder, ReportNodeReply } from '../../../schema/commands/commands.ts';
 import { LASTING_MS } from '../../../schema/stalls.ts';
 import type { Decision } from '../context.ts';
 import { LATE_LOCK_OUT_MS } from './next-step.ts';
 import type { Removal } from './removal.ts';
-import type { SickCase } from './sick-case.ts';
+import { HANG_FACTOR } from './severity.ts';
+import { type SickCase, settingRestraintOf } from './sick-case.ts';
 import { isHang } from './symptoms.ts';
 import type { WatchReport } from './watch-report.ts';
 
@@ -23,12 +25,12 @@ const DISCONNECT_FOR_MS = 5_000;
 
 export type NodeOrders = Pick<
   ReportNodeReply,
-  'end' | 'lockOutEpoch' | 'letIn' | 'readEnds' | 'saveTails' | 'disconnectFrom'
+  'end' | 'lockOutEpoch' | 'letIn' | 'cutOffAfterMs' | 'readEnds' | 'saveTails' | 'disconnectFrom'
 >;
 
 /** For a node with a broker. */
 export function nodeOrders(decision: Decision, { nodeId, lockOutId }: WatchReport): NodeOrders {
-  const { state, sickness } = decision;
+  const { state, options, sickness } = decision;
   const own = sickness.caseOf(nodeId);
   const cases = sickness.sidelinedIds.flatMap((brokerId) => sickness.caseOf(brokerId) ?? []);
   const disconnectFrom = cases
@@ -37,10 +39,12 @@ export function nodeOrders(decision: Decision, { nodeId, lockOutId }: WatchRepor
     .map(({ brokerId, brokerEpoch, listeners }) => ({ brokerId, brokerEpoch, listeners }));
   const locksOut = own !== null && mustLockOut(decision, own);
   const comparisons = cases.map(({ removal }) => removal.comparison?.ordersFor(nodeId));
+  const mayAct = settingRestraintOf(options) === null;
   return {
     end: own?.endOrder ?? null,
     ...(locksOut && { lockOutEpoch: own.brokerEpoch }),
     ...(!locksOut && lockOutId !== undefined && { letIn: letInOrder(decision, nodeId, own) }),
+    ...(mayAct && { cutOffAfterMs: Math.round(HANG_FACTOR * options.sickBrokers.stallMs) }), // invariant 5
     ...comparisons.find((orders) => orders?.readEnds !== undefined || orders?.saveTails !== undefined),
     ...(disconnectFrom.length > 0 && { disconnectFrom }),
   };

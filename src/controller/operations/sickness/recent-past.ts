@@ -9,6 +9,8 @@ const BUSY_MS = 5_000;
 const WAKE_UP_MS = 1_500;
 /** For so long from the start of a symptom, nodes expect orders. */
 const ORDERS_FOR_MS = 5_000;
+/** Until a node's next report, a new active controller does not know that this node reaches a broker. */
+const FIRST_REPORTS_MS = 1_000;
 const LONG_AGO = Number.NEGATIVE_INFINITY;
 
 export class RecentPast {
@@ -71,7 +73,8 @@ export class RecentPast {
   noteFindings(findings: readonly Finding[], nowMs: number): void {
     for (const finding of findings) {
       const { brokerId, symptom, mandate, blocked, forMs } = finding;
-      if (symptom === 'LOST' || symptom === 'FROZEN') this.#pausedMs.set(brokerId, nowMs);
+      const isLost = symptom === 'LOST' && nowMs - this.sinceMs >= FIRST_REPORTS_MS;
+      if (isLost || symptom === 'FROZEN') this.#pausedMs.set(brokerId, nowMs);
       if (mandate === 'NOTHING') continue;
       if ((isHang(finding) || blocked !== null) && forMs < ORDERS_FOR_MS) this.#stalledMs = nowMs;
     }

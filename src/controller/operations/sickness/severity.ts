@@ -6,7 +6,7 @@ export const NOTABLE = 1 / 3;
 /** Slowness must last this many times as long as a stall. */
 const SLOW_FACTOR = 2.5;
 /** So must the stall of a process or a disk. A change of leaders costs clients more than a short pause. */
-const HANG_FACTOR = 1.5;
+export const HANG_FACTOR = 1.5;
 
 export interface Severity {
   readonly value: number;
@@ -25,9 +25,15 @@ export function severityOfHang(delay: Delay, stallMs: number): Severity {
  * For a broker on another node. If its machine accepts connections, the probe may only wait in a queue. Such a wait
  * counts for as long as the broker has shown no life either: `lifelessMs`.
  */
-export function severityOfLink(sighting: BrokerSighting, lifelessMs: number, stallMs: number): Severity {
+export function severityOfLink(
+  sighting: BrokerSighting,
+  lifelessMs: number,
+  stallMs: number,
+  unreachableMs: number,
+): Severity {
+  if (sighting.isUnreachable === true)
+    return stallOrSlowness(sighting, Math.max(sighting.waitingMs / unreachableMs, NOTABLE), stallMs);
   const stall = sighting.waitingMs / stallMs;
-  if (sighting.isUnreachable === true) return stallOrSlowness(sighting, Math.max(stall, NOTABLE), stallMs);
   const hang = Math.min(sighting.waitingMs, lifelessMs) / (HANG_FACTOR * stallMs);
   return stallOrSlowness(sighting, Math.max(hang, Math.min(stall, NOTABLE)), stallMs);
 }

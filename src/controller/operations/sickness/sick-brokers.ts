@@ -3,7 +3,7 @@
  * records. This is soft state: a new active controller learns the symptoms from the nodes' next reports.
  *
  * Invariants:
- * 1. At most a third of the brokers are sidelined, or one. If more show symptoms, none is added.
+ * 1. At most a third of the brokers are sidelined, or one, or one rack. If more show symptoms, none is added.
  * 2. A broker returns only when it has stayed well, and later after each relapse.
  * 3. A case ends with the broker's registration. It also ends with its process, unless a disk is the cause.
  * 4. No broker is sidelined for being slow.
@@ -15,7 +15,7 @@
 import type { BrokerRegistration } from '../../../metadata/brokers.ts';
 import type { Sickness } from '../../../schema/commands/commands.ts';
 import type { BrokerReturns } from '../../brokers/broker-returns.ts';
-import { maxSidelined } from '../../brokers/common-faults.ts';
+import { maySidelineAll } from '../../brokers/common-faults.ts';
 import type { SicknessView } from '../../operations-view.ts';
 import type { Now } from '../../outcome.ts';
 import {
@@ -32,7 +32,7 @@ import { hasDelay, NodeReports } from './node-reports.ts';
 import { OutsideSigns } from './outside-signs.ts';
 import { RecentPast } from './recent-past.ts';
 import { Relapses } from './relapses.ts';
-import { endAfterMs, type Restraint, SickCase, type Treatment } from './sick-case.ts';
+import { endAfterMs, type Restraint, SickCase, settingRestraintOf, type Treatment } from './sick-case.ts';
 import { storyOf } from './story.ts';
 import { type Finding, isHang, isOnLinks, isSlow, MANDATES, RECOVERY_SPREAD_MS } from './symptoms.ts';
 import { reportIntervalMs } from './watch-plan.ts';
@@ -59,7 +59,7 @@ export class SickBrokers implements SicknessView {
   /** Until then, a fault of too many brokers may not be over. */
   #commonFaultUntilMs = 0;
   #notBeforeMs: number;
-  #hasExamined = false;
+  #examinations = 0;
   #dueMs = NEVER;
 
   constructor(context: Context, nowMs: number) {
@@ -72,6 +72,11 @@ export class SickBrokers implements SicknessView {
   /** When to call {@link examine}. */
   get dueMs(): number {
     return this.#dueMs;
+  }
+
+  /** How often {@link examine} has run. A report can start it too. */
+  get examinations(): number {
+    return this.#examinations;
   }
 
   get cases(): ReadonlyMap<number, SickCase> {
@@ -107,7 +112,7 @@ export class SickBrokers implements SicknessView {
   /** Whether a heartbeat must not unfence the broker. */
   isHeldFenced(brokerId: number): boolean {
     // An earlier controller has fenced it, and this one does not know yet whether it still hangs.
-    if (!this.#hasExamined && this.reports.isLockedOut(brokerId)) return true;
+    if (this.#examinations === 0 && this.reports.isLockedOut(brokerId)) return true;
     return this.caseOf(brokerId)?.mustStayFenced === true;
   }
 
@@ -165,7 +170,7 @@ export class SickBrokers implements SicknessView {
   /** Weighs all reports and signs, and updates the cases. */
   examine(now: Now): void {
     const nowMs = now.monotonicMs;
-    this.#hasExamined = true;
+    this.#examinations++;
     this.#dropEndedCases(nowMs);
     this.reports.dropExpired(nowMs);
     const reports = this.reports.current(nowMs);
@@ -262,26 +267,28 @@ export class SickBrokers implements SicknessView {
       .all()
       .filter((broker) => wouldServe(this.#context, broker, nowMs) || isUnheard(broker.brokerId));
     const servingIds = new Set(serving.map(({ brokerId }) => brokerId));
-    const countOf = (ids: readonly number[]): number => new Set(ids.filter((id) => servingIds.has(id))).size;
+    const exceedLimit = (ids: readonly number[]): boolean => {
+      const affected = [...new Set(ids)].flatMap((id) => (servingIds.has(id) && state.brokers.get(id)) || []);
+      return !maySidelineAll(affected, serving);
+    };
     const unwell = [...this.#cases.values()].filter(({ isSidelined, hasSymptom }) => isSidelined && hasSymptom);
-    const limit = maxSidelined(serving.length);
-    const affected = countOf([...findings, ...unwell].map(({ brokerId }) => brokerId));
+    const affectedIds = [...findings, ...unwell].map(({ brokerId }) => brokerId);
     const certainIds = findings.flatMap(({ brokerId, isCertain }) => (isCertain ? [brokerId] : []));
-    if (countOf(certainIds) > limit) this.#commonFaultUntilMs = nowMs + RECOVERY_SPREAD_MS; // invariant 6
-    const areTooMany = affected > limit || nowMs < this.#commonFaultUntilMs;
+    if (exceedLimit(certainIds)) this.#commonFaultUntilMs = nowMs + RECOVERY_SPREAD_MS; // invariant 6
+    const areTooMany = exceedLimit(affectedIds) || nowMs < this.#commonFaultUntilMs;
     for (const finding of waiting) {
       const isAlone = serving.length === 1 && servingIds.has(finding.brokerId);
       this.#treat(finding, this.#restraintOf(finding, { isAlone, areTooMany }), now);
     }
     for (const sick of this.#cases.values())
-      if (sick.isSidelined && !sick.hasSymptom && countOf(this.sidelinedIds) > limit) this.#release(sick, nowMs);
+      if (sick.isSidelined && !sick.hasSymptom && exceedLimit(this.sidelinedIds)) this.#release(sick, nowMs);
   }
 
   #restraintOf(finding: Finding, others: { isAlone: boolean; areTooMany: boolean }): Restraint | null {
     const bySetting = settingRestraintOf(this.#context.options);
     if (bySetting !== null) return bySetting;
     if (isSlow(finding)) return 'ONLY_SLOW'; // invariant 4
-    if (finding.mandate === 'NOTHING') return 'SHOWS_LIFE';
+    if (finding.mandate === 'NOTHING') return finding.symptom === 'LINK_BROKEN' ? 'CUT_OFF' : 'SHOWS_LIFE';
     if (others.isAlone) return 'ONLY_BROKER';
     return others.areTooMany ? 'TOO_MANY' : null;
   }
@@ -298,9 +305,4 @@ export class SickBrokers implements SicknessView {
     else if (broker !== undefined)
       this.#cases.set(brokerId, new SickCase(this.#context, broker.brokerEpoch, finding, treatment, now));
   }
-}
-
-function settingRestraintOf({ sickBrokers, fastFencing }: Context['options']): Restraint | null {
-  if (sickBrokers.reportOnly) return 'REPORT_ONLY';
-  return fastFencing ? null : 'NO_FAST_FENCING';
 }

@@ -32,7 +32,14 @@ import {
 const MAX_FENCED_WHILE_WELL_MS = 30_000;
 
 /** Why the controller does not act. */
-export type Restraint = 'REPORT_ONLY' | 'NO_FAST_FENCING' | 'SHOWS_LIFE' | 'ONLY_SLOW' | 'TOO_MANY' | 'ONLY_BROKER';
+export type Restraint =
+  | 'REPORT_ONLY'
+  | 'NO_FAST_FENCING'
+  | 'SHOWS_LIFE'
+  | 'CUT_OFF'
+  | 'ONLY_SLOW'
+  | 'TOO_MANY'
+  | 'ONLY_BROKER';
 
 /** `stayWellMs`: how long it must stay well before it returns. */
 export type Treatment =
@@ -234,4 +241,10 @@ export class SickCase {
 /** How long a broker may hang before it loses leaderships without a lock-out, and its node ends it. */
 export function endAfterMs({ sickBrokers, brokerSessionTimeoutMs }: ControllerOptions): number {
   return sickBrokers.endAfterMs > 0 ? sickBrokers.endAfterMs : Math.max(brokerSessionTimeoutMs, LASTING_MS);
+}
+
+/** null: the settings let the controller act. */
+export function settingRestraintOf({ sickBrokers, fastFencing }: ControllerOptions): Restraint | null {
+  if (sickBrokers.reportOnly) return 'REPORT_ONLY';
+  return fastFencing ? null : 'NO_FAST_FENCING';
 }

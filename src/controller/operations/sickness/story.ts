@@ -29,6 +29,7 @@ const REMEDIES: Readonly<Record<Finding['symptom'], (finding: Finding) => string
 const RESTRAINTS: Readonly<Record<Restraint, string>> = {
   REPORT_ONLY: 'The controller does not act, because quorate.sickBrokers.reportOnly is true.',
   NO_FAST_FENCING: 'The controller does not act, because quorate.timers.fastFencing is false.',
+  CUT_OFF: 'The broker cannot reach the controller, and would not learn of new leaders. So its session decides.',
   TOO_MANY: 'The controller does not act, because too many brokers have problems at once. Look for a common cause.',
   SHOWS_LIFE:
     'The controller does not act, because the broker may only be busy. Other leaders could lose its last messages.',

@@ -1,4 +1,5 @@
 /** Sorts the sightings in the nodes' reports by the broker that they are about. */
+import { HEARTBEAT_OVERDUE_MS } from '../../../base/broker-silence.ts';
 import type { BrokerSighting } from '../../../schema/commands/commands.ts';
 import { NOTABLE, type Severity, severityOfLink } from './severity.ts';
 import { secondsText } from './symptoms.ts';
@@ -11,7 +12,9 @@ export const MAX_SEEN = 8;
 export interface Circumstances {
   /** How long a stall must last. */
   readonly stallMs: number;
-  /** The same for a port that no other node can connect to. */
+  /** The same if new connections fail too. */
+  unreachableMs(brokerId: number): number;
+  /** The same for failures of connections that no overload explains. */
   readonly blockedPortMs: number;
   /** The same for what a node sees of its own broker and disks. */
   ownStallMs(brokerId: number): number;
@@ -35,6 +38,7 @@ export interface Circumstances {
   mayHavePaused(brokerId: number): boolean;
   isSidelined(brokerId: number): boolean;
   leadsOf(brokerId: number): number;
+  rackOf(brokerId: number): string | null;
 }
 
 /** What one node sees of a broker on another node. */
@@ -74,11 +78,8 @@ export function collectViews(reports: readonly WatchReport[], around: Circumstan
       const sighting = around.weigh(reported, isOwn);
       if (sighting === null) continue;
       const target = viewsOf(sighting.brokerId);
-      const link = {
-        witness,
-        sighting,
-        severity: severityOfLink(sighting, around.lifelessMs(sighting.brokerId), around.stallMs),
-      };
+      const [lifelessMs, unreachableMs] = [around.lifelessMs(target.brokerId), around.unreachableMs(target.brokerId)];
+      const link = { witness, sighting, severity: severityOfLink(sighting, lifelessMs, around.stallMs, unreachableMs) };
       if (isOwn) target.own = sighting;
       else if (link.severity.value >= NOTABLE) {
         target.incoming.push(link);
@@ -96,6 +97,11 @@ export function collectViews(reports: readonly WatchReport[], around: Circumstan
 /** Whether the controller hears nothing of the broker, and a node cannot connect to it. */
 export function isMissing({ brokerId, incoming }: Views, around: Circumstances): boolean {
   return incoming.some(({ sighting }) => sighting.isUnreachable === true) && around.isSilent(brokerId);
+}
+
+/** Whether the controller has long heard nothing of the broker, although other nodes get responses from it. */
+export function isCutOffFromController({ brokerId, defenders }: Views, around: Circumstances): boolean {
+  return defenders.length > 0 && around.lifelessMs(brokerId) >= HEARTBEAT_OVERDUE_MS;
 }
 
 export function linkText({ witness, sighting, severity }: Link): string {

@@ -6,19 +6,24 @@
  * 1. A node probes a limited number of brokers, so the probes grow no faster than the cluster.
  * 2. Two nodes with brokers probe each other, or neither probes the other.
  * 3. While all is well, the controller gets a limited number of reports per second.
+ * 4. Each node probes brokers in several racks, however their ids were chosen.
  */
 import type { BrokerRegistration, BrokersView } from '../../../metadata/brokers.ts';
 import type { WatchReport } from './watch-report.ts';
 
-/** The brokers form a ring in the order of their ids. A node probes this many on each side of its own. */
+/** The brokers form a ring. A node probes this many on each side of its own. */
 const NEIGHBOURS = 4;
-/** A controller without a broker probes all brokers of a cluster up to this size, and none of a larger one. */
+/** A controller without a broker probes this many brokers. */
 const MAX_WATCHED_BY_CONTROLLER = 16;
-const MIN_REPORT_INTERVAL_MS = 1_000;
+/** A controller without a broker keeps this pace in any cluster, because a hand-over needs a fresh report of it. */
+export const MIN_REPORT_INTERVAL_MS = 1_000;
 const QUIET_REPORTS_PER_SECOND = 25;
 const HURRY_FACTOR = 20;
 
 type Brokers = Pick<BrokersView, 'all' | 'clusterKind' | 'size'>;
+
+/** A cache. The list of brokers stays the same object until one of them changes. */
+const RINGS = new WeakMap<readonly BrokerRegistration[], readonly BrokerRegistration[]>();
 
 export function watchedBy(
   brokers: Brokers,
@@ -26,8 +31,8 @@ export function watchedBy(
 ): readonly BrokerRegistration[] {
   // The probes use Kafka's protocol.
   if (brokers.clusterKind() !== 'kafka') return [];
-  const all = brokers.all();
-  if (!hasBroker) return all.length <= MAX_WATCHED_BY_CONTROLLER ? all : [];
+  const all = ringOf(brokers.all());
+  if (!hasBroker) return all.slice(0, MAX_WATCHED_BY_CONTROLLER);
   const own = all.findIndex(({ brokerId }) => brokerId === nodeId);
   if (own < 0) return [];
   if (all.length <= 2 * NEIGHBOURS + 1) return all;
@@ -42,4 +47,16 @@ export function reportIntervalMs({ size }: Brokers): number {
 /** The same while a broker is being taken out. Each step of that waits for a report. */
 export function hurriedIntervalMs(brokers: Brokers): number {
   return Math.round(reportIntervalMs(brokers) / HURRY_FACTOR);
+}
+
+/** Invariant 4. The brokers of each rack are spread evenly around the ring, in the order of their ids. */
+function ringOf(all: readonly BrokerRegistration[]): readonly BrokerRegistration[] {
+  const known = RINGS.get(all);
+  if (known !== undefined) return known;
+  const racks = new Map<string | null, BrokerRegistration[]>(all.map(({ rack }) => [rack, []]));
+  for (const broker of all) racks.get(broker.rack)?.push(broker);
+  const placed = [...racks.values()].flatMap((rack) => rack.map((broker, at) => ({ broker, place: at / rack.length })));
+  const ring = placed.sort((a, b) => a.place - b.place).map(({ broker }) => broker);
+  RINGS.set(all, ring);
+  return ring;
 }

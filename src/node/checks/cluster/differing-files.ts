@@ -22,6 +22,7 @@ type NodeValues = readonly { readonly nodeId: number; readonly value: string | n
 
 export function* differingFiles({
   nodes,
+  brokers,
   brokerConfigs,
   health: { proposal, quorum },
 }: ClusterFacts): Iterable<Finding> {
@@ -29,7 +30,12 @@ export function* differingFiles({
   const outdated = proposal !== null && 'counts' in proposal ? proposal.counts.outdatedNodes : undefined;
   const voterIds = typeof quorum === 'string' ? [] : quorum.voters.map(({ id }) => id);
   for (const remark of outdatedRemarks(outdated ?? [], voterIds)) yield warning('files', remark);
-  const releases = difference(nodes.map(({ nodeId, release }) => ({ nodeId, value: release })));
+  const releases = difference([
+    ...nodes.map(({ nodeId, release }) => ({ nodeId, value: release })),
+    ...brokers.flatMap(({ brokerId, setup }) =>
+      setup === undefined ? [] : { nodeId: brokerId, value: setup.release },
+    ),
+  ]);
   if (releases !== null) yield warning('releases', `Quorate is ${releases}; finish the upgrade`);
   // The broker and the controller of a node may read the same key.
   const reported = new Set<string>();

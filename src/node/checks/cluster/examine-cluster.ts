@@ -4,6 +4,7 @@ import { evaluateHealth } from '../../../client/health/health-verdict.ts';
 import { knownListeners, uncheckedRemarks } from '../../../client/health/listener-health.ts';
 import { rackRemarks } from '../../../client/health/rack-remarks.ts';
 import { listenerWarnings } from '../../../client/health/remarks.ts';
+import { unsupervisedRemarks } from '../../../client/health/unused-remarks.ts';
 import { QUORATE } from '../../../config/config.ts';
 import { type Finding, problem, warning } from '../doctor-finding.ts';
 import { type ClusterFacts, groupedBy, listed } from './cluster-facts.ts';
@@ -27,6 +28,7 @@ export function examineCluster(facts: ClusterFacts): readonly Finding[] {
     ...facts.gaps.map((gap) => problem('unchecked', gap)),
     ...quorumFindings(facts),
     ...lackFindings(facts),
+    ...unsupervisedFindings(facts),
     ...replicaFindings(facts),
     ...loginFindings(facts),
     ...protectionFindings(facts),
@@ -40,12 +42,16 @@ export function examineCluster(facts: ClusterFacts): readonly Finding[] {
 export function notesOn({ brokers, nodes, gaps, health }: ClusterFacts): readonly string[] {
   const unchecked = uncheckedRemarks(knownListeners(health.listeners));
   const described = nodes.flatMap(({ nodeId, brokerSettings }) => (brokerSettings.length > 0 ? nodeId : []));
-  const others = brokers.flatMap(({ brokerId }) => (described.includes(brokerId) ? [] : brokerId));
+  const others = brokers.flatMap(({ brokerId, setup }) =>
+    setup !== undefined || described.includes(brokerId) ? [] : brokerId,
+  );
   if (others.length === 0 || gaps.length > 0) return unchecked;
-  return [
-    ...unchecked,
-    `only nodes with a controller describe their machines and logs; run quorate doctor on ${listed('node', others)}`,
-  ];
+  return [...unchecked, `nothing is known about the machine of ${listed('broker', others)}; run quorate doctor there`];
+}
+
+function unsupervisedFindings({ health: { proposal }, brokers }: ClusterFacts): readonly Finding[] {
+  if (proposal === null || !('counts' in proposal)) return [];
+  return unsupervisedRemarks(proposal.counts, brokers).map((remark) => warning('brokers', remark));
 }
 
 /** Brokers that run the same program lack the same, and share one finding. */
@@ -77,6 +83,6 @@ function* quorumFindings({ health: { quorum, proposal }, brokers }: ClusterFacts
     const what = `${listed('voter', sharing)} share the host ${group[0].host}, and fail with it`;
     yield problem('voters', `${what}; give each a machine (${ADD_NODE})`);
   }
-  const risks = proposal !== null && 'counts' in proposal ? proposal.counts.rackRisks : undefined;
-  for (const remark of rackRemarks(brokers, ids, risks ?? [])) yield warning('racks', remark);
+  const counts = proposal !== null && 'counts' in proposal ? proposal.counts : {};
+  for (const remark of rackRemarks(brokers, ids, counts)) yield warning('racks', remark);
 }

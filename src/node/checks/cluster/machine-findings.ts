@@ -1,6 +1,7 @@
 /** Checks how the nodes are set up on their machines: backups, directories, limits, users and metrics. */
 import { machineRemarks } from '../../../client/health/machine-remarks.ts';
 import { spaceRemarks } from '../../../client/health/space-remarks.ts';
+import type { NodeSetup } from '../../../schema/commands/reports/node-setup.ts';
 import type { NodeDescription } from '../../../schema/node-description.ts';
 import { misplacedBackups } from '../doctor-backups.ts';
 import { type Finding, problem, warning } from '../doctor-finding.ts';
@@ -11,7 +12,12 @@ const BACKUPS = 'docs/disaster.md, "Back up on a schedule"';
 const TEMPORARY = /^(\/tmp|\/var\/tmp|\/dev\/shm)(?=\/|$)/;
 
 export function* machineFindings({ nodes, brokers, brokerConfigs, health }: ClusterFacts): Iterable<Finding> {
-  yield* merged([...onEach(nodes, nodeFindings), ...onEach(brokerConfigs, (broker) => temporary(logDirsOf(broker)))]);
+  const alone = brokers.flatMap(({ brokerId, setup }) => (setup === undefined ? [] : { nodeId: brokerId, ...setup }));
+  yield* merged([
+    ...onEach(nodes, nodeFindings),
+    ...onEach(alone, (setup) => processFindings(setup, true)),
+    ...onEach(brokerConfigs, (broker) => temporary(logDirsOf(broker))),
+  ]);
   for (const { status } of health.controllers) {
     if (typeof status === 'string' || status.backupProblem === undefined) continue;
     yield problem(
@@ -26,7 +32,7 @@ export function* machineFindings({ nodes, brokers, brokerConfigs, health }: Clus
 }
 
 function* nodeFindings(node: NodeDescription): Iterable<Finding> {
-  const { settings, dataDirs, disconnectProblem } = node;
+  const { settings, dataDirs, brokerSettings } = node;
   const [backupKey, httpKey] = hasYaml(node)
     ? ['backup.dir', 'http in its entry of controllers']
     : ['quorate.backup.dir', 'quorate.http.listener'];
@@ -34,11 +40,7 @@ function* nodeFindings(node: NodeDescription): Iterable<Finding> {
   if (backupDir === null) yield warning('backups', `no backups are saved; set ${backupKey} (${BACKUPS})`);
   else yield* misplacedBackups(backupDir, dataDirs);
   yield* temporary(dataDirs);
-  yield* openFiles(node);
-  if (disconnectProblem !== null)
-    yield warning('sockets', `the clients of a hung broker may have to wait for their timeouts: ${disconnectProblem}`);
-  if (node.runsAsRoot)
-    yield warning('user', 'Quorate runs as root; give it a user of its own (docs/deploy.md, "systemd")');
+  yield* processFindings({ ...node, maxOpenFiles: maxOpenFilesOf(node) }, brokerSettings.length > 0);
   if (valueIn(settings, 'http.port') === null)
     yield warning(
       'metrics',
@@ -46,11 +48,19 @@ function* nodeFindings(node: NodeDescription): Iterable<Finding> {
     );
 }
 
+function* processFindings(setup: NodeSetup, hasBroker: boolean): Iterable<Finding> {
+  const { maxOpenFiles, disconnectProblem, runsAsRoot } = setup;
+  if (maxOpenFiles === null) yield warning('unchecked', 'the limits are not measured; run quorate doctor there');
+  else yield* [checkOpenFiles(maxOpenFiles, hasBroker)].filter(({ status }) => status !== 'ok');
+  if (disconnectProblem !== null)
+    yield warning('sockets', `the clients of a hung broker may have to wait for their timeouts: ${disconnectProblem}`);
+  if (runsAsRoot) yield warning('user', 'Quorate runs as root; give it a user of its own (docs/deploy.md, "systemd")');
+}
+
 /** A broker inherits the limit of its node, so that counts until the broker has been measured. */
-function openFiles({ limits, brokerSettings }: NodeDescription): readonly Finding[] {
+function maxOpenFilesOf({ limits }: NodeDescription): number | null {
   const [use] = ['broker-files', 'controller-files'].flatMap((wanted) => limits.filter(({ name }) => name === wanted));
-  if (use === undefined) return [warning('unchecked', 'the limits are not measured; run quorate doctor there')];
-  return [checkOpenFiles(use.limit, brokerSettings.length > 0)].filter(({ status }) => status !== 'ok');
+  return use?.limit ?? null;
 }
 
 function logDirsOf({ configs }: BrokerConfigs): readonly string[] {

@@ -4,6 +4,7 @@ import { bytesText } from '../../../base/text/amount-text.ts';
 import { type NodeConfig, type PortConfig, QUORATE } from '../../../config/config.ts';
 import { thisMachine } from '../../../config/host-environment.ts';
 import type { KafkaBroker } from '../../../config/kafka/kafka-broker.ts';
+import type { NodeSetup } from '../../../schema/commands/reports/node-setup.ts';
 import type { DescribeNode, PortProtection } from '../../../schema/node-description.ts';
 import type { NodeLogger } from '../../../server/runtime/logger.ts';
 import { ownVersion } from '../../../server/runtime/own-version.ts';
@@ -31,7 +32,7 @@ export function nodeDescriber({ config, logger, limits, broker, sockets }: Descr
     nodeId: config.nodeId,
     release: version,
     platform: platformText(),
-    runsAsRoot: process.geteuid?.() === 0,
+    runsAsRoot: isRoot(),
     settings: ofController.shown,
     brokerSettings: ofBroker.shown,
     ports: config.ports.map(protectionOf),
@@ -40,6 +41,15 @@ export function nodeDescriber({ config, logger, limits, broker, sockets }: Descr
     disconnectProblem: sockets === undefined ? null : disconnectProblemOf(sockets),
     logLines: includeLog ? await shareableLines(logger.recentLines?.() ?? [], secrets) : [],
   });
+}
+
+/** What a node with only a broker puts into its reports. */
+export function brokerNodeSetup(sockets: Pick<SocketShutdown, 'means' | 'limit'>): Omit<NodeSetup, 'maxOpenFiles'> {
+  return { release: ownVersion(), runsAsRoot: isRoot(), disconnectProblem: disconnectProblemOf(sockets) };
+}
+
+function isRoot(): boolean {
+  return process.geteuid?.() === 0;
 }
 
 function disconnectProblemOf({ means, limit }: Pick<SocketShutdown, 'means' | 'limit'>): string | null {

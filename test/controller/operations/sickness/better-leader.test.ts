@@ -1,57 +1,78 @@
 import { expect, test } from 'vitest';
 import type { OtherController } from '../../../../src/controller/context.ts';
-import { type BetterLeader, findBetterLeader } from '../../../../src/controller/operations/sickness/better-leader.ts';
-import { dependents, finding, report, sighting, unreachable } from './evidence.ts';
-import { Scene } from './scene.ts';
+import {
+  type BetterLeader,
+  findBetterLeader,
+  HandOverLimit,
+} from '../../../../src/controller/operations/sickness/better-leader.ts';
+import { report, sighting, unreachable } from './evidence.ts';
+import { Scene, type SceneOptions } from './scene.ts';
 
 function voter(id: number, msSinceLastFetch: number | null, isVoter = true): OtherController {
   return { id, isVoter, msSinceLastFetch, directoryId: null, newestMetadataVersion: null, newestQuorateVersion: null };
 }
 
-/** The link between node 1 and the active controller's node 2 is cut. Node 3 reaches both. */
+/** The link between zone a and the active controller 12 in zone b is cut. Controller 13 reaches both zones. */
 const CUT = {
-  found: finding('LINK_BROKEN'),
-  stage: 'SIDELINED' as 'SIDELINED' | 'RECOVERING',
-  isSurveyed: true,
-  ownId: 2,
+  options: { size: 4, racks: 'abca' } as SceneOptions,
+  others: [voter(11, 1_000), voter(13, 999)],
   silentForMs: 1_000,
-  others: [voter(1, 1_000), voter(3, 999), voter(4, 0)],
-  seen: sighting(1),
+  seenByOwn: [unreachable(1, 900), sighting(2), sighting(3), unreachable(4, 900)],
+  seenByThird: [1, 2, 3, 4].map((id) => sighting(id)),
+  /** The age of that report. */
+  ageMs: 0,
+  seenByBroker: [unreachable(1, 900), unreachable(4, 900)],
+  supervised: [1, 4],
 };
 
 function betterLeaderWith(changes: Partial<typeof CUT>): BetterLeader | null {
-  const { found, stage, isSurveyed, ownId, silentForMs, others, seen } = { ...CUT, ...changes };
-  const scene = new Scene();
-  const sick = scene.sideline(found);
-  sick.treat({ stage, stayWellMs: 5_000 });
-  if (isSurveyed) sick.noteSurvey(dependents(), true);
-  scene.nowMs += silentForMs;
-  scene.store(report(3, { brokers: [sighting(2), seen] }));
-  const isController = (id: number): boolean => id === ownId || others.some((other) => other.id === id);
+  const { options, others, silentForMs, seenByOwn, seenByThird, ageMs, seenByBroker, supervised } = {
+    ...CUT,
+    ...changes,
+  };
+  const scene = new Scene([], options);
+  for (const id of supervised) scene.context.machines.note(scene.broker(id), 0, {});
+  scene.silent.add(1).add(4);
+  scene.pass(silentForMs - ageMs);
+  scene.store(report(13, { hasBroker: false, brokers: seenByThird }));
+  scene.pass(ageMs);
+  scene.store(report(12, { hasBroker: false, brokers: seenByOwn }), report(2, { brokers: seenByBroker }));
+  const isController = (id: number): boolean => id === 12 || others.some((other) => other.id === id);
   return findBetterLeader({ ...scene.context, isController, otherControllers: () => others }, scene.nowMs);
 }
 
 test.each<[string, Partial<typeof CUT>]>([
-  ['that node is sidelined', {}],
-  ['its own node is sidelined', { found: finding('LINK_BROKEN', { brokerId: 2, peers: [1] }) }],
-  ['that node has no controller', { others: [voter(3, 0)] }],
-  ['the controller there has never fetched', { others: [voter(1, null), voter(3, 0)] }],
-])('hands over to a voter that reaches the node which is cut off, if %s', (_, changes) => {
-  expect(betterLeaderWith(changes)).toEqual({ nodeId: 3, cutOffId: 1 });
+  ['a whole rack is cut off', {}],
+  ['that voter misses fewer brokers', { seenByThird: [sighting(1), unreachable(2), sighting(4)] }],
+  ['too many are cut off, but all other brokers reach them', { options: { size: 4 }, seenByBroker: [sighting(1)] }],
+])('hands over to a voter that reaches more brokers, if %s', (_, changes) => {
+  expect(betterLeaderWith(changes)).toEqual({ nodeId: 13, cutOffIds: [1, 4] });
 });
 
+const REPORT_ONLY = { enabled: true, reportOnly: true, stallMs: 2_000, endAfterMs: 0 };
+
 test.each<[string, Partial<typeof CUT>]>([
-  ['the symptom is another one', { found: finding('UNREACHABLE', { peers: [2] }) }],
-  ['the link is mended', { stage: 'RECOVERING' }],
-  ['it has not looked at the partitions yet', { isSurveyed: false }],
-  ['it is at neither end', { ownId: 5 }],
-  ['it still hears the broker', { silentForMs: 999 }],
-  ['it still hears the controller there', { others: [voter(1, 999), voter(3, 0)] }],
-  ['the third node is out of contact', { others: [voter(3, 1_000), voter(4, 0)] }],
-  ['the third node is no voter', { others: [voter(3, 0, false), voter(4, 0)] }],
-  ['the third node is at a broken link too', { found: finding('LINK_BROKEN', { peers: [2, 3] }) }],
-  ['the third node waits for the broker', { seen: unreachable(1) }],
-  ['the third node has never reached the broker', { seen: sighting(1, { hasResponded: false }) }],
+  ['it still hears the brokers', { silentForMs: 999 }],
+  ['their sessions are about to end', { silentForMs: 6_000 }],
+  ['they accept its connections', { seenByOwn: [1, 4].map((id) => sighting(id, { waitingMs: 5_000 })) }],
+  ['the report of that voter is too old to show a lost machine', { ageMs: 1 }],
+  ['that voter is out of contact', { others: [voter(13, 1_000)] }],
+  ['that voter has never fetched', { others: [voter(13, null)] }],
+  ['that controller is no voter', { others: [voter(13, 0, false)] }],
+  ['that voter waits for the brokers too', { seenByThird: [1, 4].map((id) => sighting(id, { waitingMs: 400 })) }],
+  ['that voter has never reached them', { seenByThird: [1, 4].map((id) => sighting(id, { hasResponded: false })) }],
+  ['that voter misses as many', { seenByThird: [sighting(1), unreachable(2), unreachable(3), sighting(4)] }],
+  ["one of them runs under Kafka's script", { supervised: [1] }],
+  ['the next controller could not sideline them all', { options: { size: 4, racks: 'abba' } }],
+  ['it only reports', { options: { ...CUT.options, sickBrokers: REPORT_ONLY } }],
 ])('stays active if %s', (_, changes) => {
   expect(betterLeaderWith(changes)).toBeNull();
+});
+
+test('hands over again after one that has helped, but waits five minutes after one that has not', () => {
+  const limit = new HandOverLimit();
+  limit.noteHandOver(0);
+  expect(limit.permits(30_000)).toBe(true);
+  limit.noteHandOver(30_000);
+  expect([59_999, 60_000, 329_999, 330_000].map((nowMs) => limit.permits(nowMs))).toEqual([false, false, false, true]);
 });

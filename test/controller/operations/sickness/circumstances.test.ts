@@ -72,7 +72,8 @@ test('an overload lengthens the limit for a hang, unless the broker is fenced fo
   for (const id of [1, 3]) scene.fence(id);
   const overloaded = around(scene, { isSidelined: (id) => id < 3 }, 5);
   expect([1, 2, 3].map(overloaded.ownStallMs)).toEqual([2_000, 10_000, 10_000]);
-  expect(overloaded).toMatchObject({ stallMs: 10_000, blockedPortMs: 2_000 });
+  expect([2, 3].map(overloaded.unreachableMs)).toEqual([2_600, 10_600]);
+  expect(overloaded).toMatchObject({ stallMs: 10_000, blockedPortMs: 2_600 });
 });
 
 test.each([

@@ -13,6 +13,7 @@ type Row = [name: string, reports: WatchReport[], around: Around, findings: Part
 
 const USUAL: Circumstances = {
   stallMs: 1_200,
+  unreachableMs: () => 1_200,
   blockedPortMs: 1_200,
   ownStallMs: () => 1_200,
   weigh: (each) => each,
@@ -26,6 +27,7 @@ const USUAL: Circumstances = {
   mayHavePaused: () => false,
   isSidelined: () => false,
   leadsOf: () => 0,
+  rackOf: () => null,
 };
 /** The controller hears nothing of broker 1. */
 const SILENT: Around = {
@@ -33,7 +35,7 @@ const SILENT: Around = {
   wasSilent: (id) => id === 1,
   lifelessMs: (id) => (id === 1 ? 60_000 : 0),
 };
-const OVERLOAD: Around = { stallMs: 6_000 };
+const OVERLOAD: Around = { stallMs: 6_000, unreachableMs: () => 6_000 };
 
 const waiting = (brokerId: number, waitingMs: number): BrokerSighting => sighting(brokerId, { waitingMs });
 const slow = (brokerId: number, slowForMs = 3_000): BrokerSighting => sighting(brokerId, { slowForMs });
@@ -167,7 +169,7 @@ describe('between nodes', () => {
   const UNCERTAIN = { isCertain: false };
   const CUT = [sees(2, unreachable(1)), sees(3, sighting(1))];
   const SLOW_PAIR = [sees(1, sighting(1), slow(2)), sees(2, sighting(2), slow(1))];
-  const missedBy = (id: number): string => `Node ${id} has had no response from broker 1 at broker1:9092 for 2.0 s.`;
+  const missedBy = (id: number): string => `Node ${id} has had no response from broker 1 at broker1:9092 for 2.6 s.`;
 
   test.each<Row>([
     [
@@ -182,7 +184,7 @@ describe('between nodes', () => {
       'the longest delay counts',
       [sees(2, waiting(1, 500)), sees(3, unreachable(1)), sees(4, waiting(1, 500))],
       {},
-      [{ ...BLOCKED, forMs: 2_000 }],
+      [{ ...BLOCKED, forMs: 2_600 }],
     ],
     ['a short wait in a queue is nothing', bothSee(waiting(1, 399)), {}, []],
     ['a broker that need not respond is not missed', bothSee(unreachable(1)), { weigh: () => null }, []],
@@ -245,8 +247,14 @@ describe('between nodes', () => {
     [
       'only a link is broken if another node gets responses',
       CUT,
-      SILENT,
+      { ...SILENT, lifelessMs: () => 1_999 },
       [{ ...BLOCKED, symptom: 'LINK_BROKEN', peers: [2], seen: [missedBy(2), 'It responds promptly to node 3.'] }],
+    ],
+    [
+      'a broker that cannot reach the controller keeps its leaderships at a broken link',
+      CUT,
+      SILENT,
+      [{ brokerId: 1, symptom: 'LINK_BROKEN', isCertain: true, mandate: 'NOTHING' }],
     ],
     [
       'a node that reaches nobody has broken links',
@@ -261,7 +269,18 @@ describe('between nodes', () => {
       OVERLOAD,
       [UNCERTAIN],
     ],
-    ['an overload excuses broken links', [...bothSee(unreachable(1)), sees(4, sighting(1))], OVERLOAD, [UNCERTAIN]],
+    [
+      'an overload does not excuse a link that fails both ways',
+      [sees(1, unreachable(2)), sees(2, unreachable(1)), sees(3, sighting(1), sighting(2))],
+      OVERLOAD,
+      [{ symptom: 'LINK_BROKEN', isCertain: true }],
+    ],
+    [
+      'an overload excuses links that fail one way',
+      [...bothSee(unreachable(1)), sees(4, sighting(1))],
+      OVERLOAD,
+      [UNCERTAIN],
+    ],
     [
       'an overload excuses a broker that has just woken up',
       bothSee(unreachable(1)),
@@ -343,12 +362,34 @@ describe('between nodes', () => {
 describe('the blame', () => {
   const CUT = [sees(1, unreachable(2)), sees(2, unreachable(1))];
   const BOTH = [unreachable(1), unreachable(2)];
+  /** Each node probes only some brokers of the other rack. */
+  const CHAIN = [
+    sees(1, unreachable(2), unreachable(4)),
+    sees(3, unreachable(4)),
+    sees(6, unreachable(3), unreachable(5)),
+  ];
+  const RACKS: Around = { rackOf: (id) => (id % 2 === 0 ? 'even' : 'odd') };
   test.each<[string, WatchReport[], Around, number[]]>([
+    ['goes to the fewest brokers without racks', CHAIN, {}, [4, 6, 2]],
+    ['stays in the rack with a sidelined broker', CHAIN, { ...RACKS, isSidelined: (id) => id === 5 }, [3, 1, 5]],
+    ['stays in the rack that is blamed first', CHAIN, { ...RACKS, leadsOf: (id) => Number(id === 2) }, [4, 6, 2]],
+    [
+      'leaves a rack that does not explain all links',
+      [sees(2, unreachable(1), unreachable(4))],
+      { ...RACKS, isSidelined: (id) => id === 1 },
+      [2],
+    ],
     ['goes to one end of a link', CUT, {}, [2]],
     ['goes to the end with fewer leaderships', CUT, { leadsOf: (id) => id }, [1]],
     ['stays with the end that is sidelined', CUT, { isSidelined: (id) => id === 1 }, [1]],
     ['goes to a lost broker first', CUT, SILENT, [1]],
-    ['does not take a broker for lost that responds to a node', [...CUT, sees(3, sighting(1))], SILENT, [2]],
+    [
+      'does not take a broker for lost that responds to a node',
+      [...CUT, sees(3, sighting(1))],
+      { ...SILENT, lifelessMs: () => 1_999 },
+      [2],
+    ],
+    ['goes to the end that is cut off from the controller', [...CUT, sees(3, sighting(1))], SILENT, [1]],
     [
       'does not take a broker for lost that accepts connections',
       [sees(1, unreachable(2)), sees(2, waiting(1, 2_000))],

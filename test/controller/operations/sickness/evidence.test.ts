@@ -121,7 +121,7 @@ test('drops no follower of a leader that may only have paused', () => {
   const pause: Fault = { kind: 'lost', node: 3 };
   // After the pause, one node gets responses later than the other.
   nodes.inject(pause, { kind: 'cut', node: 2, other: 3 });
-  nodes.pass(900);
+  nodes.pass(1_500);
   nodes.mend(pause);
   nodes.pass(800);
   expect([nodes.sick, nodes.layout[0]]).toEqual([['3 LINK_BROKEN SIDELINED'], '3: 1,2,3']);

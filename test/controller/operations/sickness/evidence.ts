@@ -34,7 +34,7 @@ export function sighting(brokerId: number, fields: Partial<BrokerSighting> = {})
 }
 
 /** New connections to the broker fail. */
-export function unreachable(brokerId: number, waitingMs = 2_000): BrokerSighting {
+export function unreachable(brokerId: number, waitingMs = 2_600): BrokerSighting {
   return sighting(brokerId, { waitingMs, isUnreachable: true });
 }
 

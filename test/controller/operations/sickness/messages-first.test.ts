@@ -68,7 +68,7 @@ test('does not guess which end of a slow link is at fault while the third node i
 });
 
 test.each<[Fault['kind'], number]>([
-  ['port', 2_000],
+  ['port', 2_600],
   ['frozen', 2_400],
   ['hung-disk', 2_400],
 ])('%s: moves a partition within %i ms, but only when its tail is saved', (kind, ms) => {
@@ -86,7 +86,7 @@ test.each<[Fault['kind'], number]>([
 test('resets the connections at a blocked port for clients only when these can learn the new leaders', () => {
   const nodes = mixed();
   nodes.inject({ kind: 'client-port', node: 1 });
-  nodes.pass(1_400);
+  nodes.pass(2_000);
   expect([nodes.fenced, nodes.lockOuts]).toEqual([[1], []]);
   nodes.pass(5_000);
   expect([nodes.lockOuts, nodes.isLockedOut(1)]).toEqual([[1], false]);
@@ -152,9 +152,9 @@ test('does not take a machine that wakes up for a blocked port', () => {
   const pause: Fault = { kind: 'lost', node: 1 };
   // The probes succeed later than its requests arrive.
   nodes.inject(pause, { kind: 'port', node: 1 });
-  nodes.pass(900);
+  nodes.pass(1_200);
   nodes.mend(pause);
-  nodes.pass(800);
+  nodes.pass(1_100);
   expect([nodes.sick, nodes.partitions[0]?.leader]).toEqual([['1 UNREACHABLE SIDELINED'], 1]);
 });
 
@@ -214,7 +214,7 @@ test('does not wait longer at a blocked port while the nodes are overloaded', ()
   const nodes = mixed();
   nodes.isOverloaded = true;
   nodes.inject({ kind: 'port', node: 1 });
-  nodes.pass(2_000);
+  nodes.pass(2_600);
   expect(nodes.partitions[0]?.leader).toBe(2);
 });
 

@@ -21,8 +21,9 @@ const locksOut = (scene: Scene): boolean => nodeOrders(scene.decision, report(1)
 const disconnections = (scene: Scene): number[][] =>
   [1, 2, 3].map((id) => idsOf(nodeOrders(scene.decision, report(id)).disconnectFrom));
 
-test('a node gets no orders while all is well', () => {
-  expect(nodeOrders(new Scene().decision, report(1))).toEqual({ end: null });
+test('while all is well, a node only learns what to do when it is cut off, if the controller may act at all', () => {
+  expect(nodeOrders(new Scene().decision, report(1))).toEqual({ end: null, cutOffAfterMs: 3_000 });
+  expect(nodeOrders(new Scene([], { fastFencing: false }).decision, report(1))).toEqual({ end: null });
 });
 
 test.each<[Symptom, boolean]>([
@@ -48,6 +49,7 @@ test('passes on the orders of a comparison, beside another one that has none for
   removal.comparison.orderSaving([TAIL], 8, scene.nowMs);
   expect(nodeOrders(scene.decision, report(1, { lockOutId: 1 }))).toEqual({
     end: null,
+    cutOffAfterMs: 3_000,
     lockOutEpoch: 0,
     saveTails: { orderId: 8, tails: [TAIL] },
   });
@@ -120,10 +122,11 @@ test.each([
   expect(idsOf(watchedBy(new Scene([], { size }).state.brokers, report(nodeId)))).toEqual(ids);
 });
 
-test('a mere controller probes a cluster of up to 16 brokers', () => {
-  const countAt = (size: number): number =>
-    watchedBy(new Scene([], { size }).state.brokers, report(99, { hasBroker: false })).length;
-  expect([16, 17].map(countAt)).toEqual([16, 0]);
+test('each node probes brokers in all racks, also if they are numbered rack by rack', () => {
+  const { brokers } = new Scene([], { size: 60, racks: 'a'.repeat(25) + 'b'.repeat(20) + 'c'.repeat(15) }).state;
+  const reports = [report(99, { hasBroker: false }), ...brokers.all().map(({ brokerId }) => report(brokerId))];
+  const racksSeen = reports.map((one) => new Set(watchedBy(brokers, one).map(({ rack }) => rack)).size);
+  expect(new Set(racksSeen)).toEqual(new Set([3]));
 });
 
 test.each([

@@ -53,3 +53,12 @@ test('each relapse makes a broker wait longer, until it has been well for a quar
   });
   expect(waitsMs).toEqual([5_000, 30_000, 60_000, 120_000, 5_000, 30_000]);
 });
+
+test('a broker that looks lost in the first reports to a new controller has not paused', () => {
+  const past = new RecentPast(5_000);
+  const hasPaused = [5_999, 6_000].map((nowMs) => {
+    past.noteFindings([finding('LOST')], nowMs);
+    return past.mayHavePaused(1, nowMs);
+  });
+  expect(hasPaused).toEqual([false, true]);
+});

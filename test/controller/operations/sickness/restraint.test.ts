@@ -151,7 +151,7 @@ test('needs no report from a node of an earlier release', () => {
   nodes.pass(30_000);
   expectUntouched(nodes);
   nodes.inject({ kind: 'port', node: 1 });
-  nodes.pass(1_400);
+  nodes.pass(2_000);
   expect(nodes.layout).toEqual(WITHOUT_1);
 });
 
@@ -258,7 +258,7 @@ test('gives each node at most nine brokers to probe, and two nodes probe each ot
       expect(watched.every(({ brokerId }) => plan.get(brokerId)?.some((back) => back.brokerId === nodeId))).toBe(true);
     }
     expect(watchedBy(brokers, { nodeId: 100, hasBroker: true })).toEqual([]);
-    expect(watchedBy(brokers, { nodeId: 100, hasBroker: false })).toHaveLength(size <= 16 ? size : 0);
+    expect(watchedBy(brokers, { nodeId: 100, hasBroker: false })).toHaveLength(Math.min(size, 16));
   }
 });
 

@@ -33,6 +33,8 @@ export interface SceneOptions extends Partial<ControllerOptions> {
   readonly size?: number;
   /** The controller has just become active, and has heard from no broker. */
   readonly isNew?: boolean;
+  /** One letter for each broker. Left out: they have no racks. */
+  readonly racks?: string;
 }
 
 export class Scene {
@@ -47,7 +49,7 @@ export class Scene {
   /** `partitions`: of the topic t, by default on brokers 1, 2 and 3 and led by the first. The minimum is 2. */
   constructor(
     partitions: readonly Partial<PartitionRecord>[] = [],
-    { size = 3, isNew = false, ...given }: SceneOptions = {},
+    { size = 3, isNew = false, racks, ...given }: SceneOptions = {},
   ) {
     const { state } = this;
     const options = resolveControllerOptions({ clusterId: 'test', minInsyncReplicas: 2, ...given });
@@ -62,7 +64,7 @@ export class Scene {
     );
     this.sickness = this.context.sickness;
     this.write(...options.bootstrapRecords);
-    for (let brokerId = 1; brokerId <= size; brokerId++) this.register(brokerId, 0);
+    for (let brokerId = 1; brokerId <= size; brokerId++) this.register(brokerId, 0, racks?.[brokerId - 1]);
     this.addTopic('t', partitions);
     if (!isNew) this.pass(0);
   }
@@ -101,8 +103,8 @@ export class Scene {
     }
   }
 
-  register(brokerId: number, brokerEpoch: number): void {
-    this.write(registerRecord({ brokerId, brokerEpoch, fenced: false, features: kafkaFeatures() }));
+  register(brokerId: number, brokerEpoch: number, rack: string | null = null): void {
+    this.write(registerRecord({ brokerId, brokerEpoch, rack, fenced: false, features: kafkaFeatures() }));
   }
 
   addTopic(name: string, partitions: readonly Partial<PartitionRecord>[]): void {

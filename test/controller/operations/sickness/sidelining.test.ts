@@ -10,8 +10,8 @@ const promote = { kind: 'PromoteBrokers', brokerIds: [1], validateOnly: false } 
 test.each<[Fault['kind'], number, string, number[]]>([
   ['hung-disk', 2_200, 'DISK_HUNG', []],
   ['frozen', 2_200, 'FROZEN', []],
-  ['port', 1_600, 'UNREACHABLE', [1]],
-  ['lost', 1_600, 'LOST', []],
+  ['port', 2_200, 'UNREACHABLE', [1]],
+  ['lost', 2_200, 'LOST', []],
 ])('%s: takes the broker out within %i ms, and brings it back when it has stayed well', (kind, ms, symptom, fenced) => {
   const nodes = new ReportingNodes(SPREAD);
   nodes.inject({ kind, node: 1 } as Fault);
@@ -100,7 +100,7 @@ test('changes the partitions whose ISR a relapsing broker has not joined yet, so
 test('does not call a broker lost because of its own lock-out', () => {
   const nodes = new ReportingNodes(SPREAD);
   nodes.inject({ kind: 'cut', node: 2, other: 3 });
-  nodes.pass(1_600);
+  nodes.pass(2_200);
   // The third node's probes fail, and the broker looks for the active controller.
   nodes.inject({ kind: 'port', node: 3 });
   nodes.silent.add(3);
@@ -111,7 +111,7 @@ test('does not call a broker lost because of its own lock-out', () => {
 test('blames the node that reaches nobody, not those that it complains about', () => {
   const nodes = new ReportingNodes(SPREAD);
   nodes.inject({ kind: 'cut', node: 1, other: 2 }, { kind: 'cut', node: 1, other: 3 });
-  nodes.pass(1_800);
+  nodes.pass(2_400);
   expect([nodes.sick, nodes.layout]).toEqual([['1 UNREACHABLE SIDELINED'], WITHOUT_1]);
 });
 
@@ -256,7 +256,7 @@ test('forgets a lost broker when its session has expired, so that it does not us
   nodes.pass(10_000);
   expect([nodes.sick, nodes.fenced]).toEqual([[], [1]]);
   nodes.inject({ kind: 'port', node: 2 });
-  nodes.pass(1_800);
+  nodes.pass(2_400);
   expect(nodes.layout).toEqual(['3: 2,3', '3: 2,3', '3: 2,3']);
 });
 
@@ -268,45 +268,30 @@ test.each([0, 20, 40])('does not fence a broker that only partition %i of many n
   expect(nodes.sicknessOf(1)?.done).toContain(`needed by partition t${needed}-0`);
 });
 
-test('hands over to a controller that reaches the node which the active one has lost', () => {
+test('hands over to a controller that reaches the node which the active one has lost, before it sidelines', () => {
   const nodes = new ReportingNodes(SPREAD);
   const voter = { directoryId: null, isVoter: true, newestMetadataVersion: 30, newestQuorateVersion: 2 };
-  const contact = (msSinceLastFetch: number): void => {
-    nodes.world.otherControllers = [2, 3].map((id) => ({
-      ...voter,
-      id,
-      msSinceLastFetch: id === 2 ? msSinceLastFetch : 0,
-    }));
-  };
-  const betterLeader = (): unknown => {
-    nodes.world.take('transferLeadership');
-    nodes.world.controller.tick(nodes.world.now, nodes.world.endOffset);
-    return nodes.world.take('transferLeadership')[0]?.to ?? null;
-  };
+  nodes.world.otherControllers = [2, 3].map((id) => ({ ...voter, id, msSinceLastFetch: id === 2 ? 1_000 : 0 }));
   nodes.world.nodeId = 1;
+  nodes.pass(1_000);
   nodes.inject({ kind: 'cut', node: 1, other: 2 });
   nodes.mute.add(2);
   nodes.silent.add(2);
-  nodes.pass(1_400);
-  contact(0);
-  expect(betterLeader()).toBeNull();
-  contact(1_400);
-  expect(betterLeader()).toEqual({ nodeId: 3, cutOffId: 2 });
-  expect(nodes.sick).toEqual(['2 LINK_BROKEN SIDELINED']);
-  // The same for a node that has only a broker.
-  nodes.world.otherControllers = nodes.world.otherControllers.filter(({ id }) => id !== 2);
-  expect(betterLeader()).toEqual({ nodeId: 3, cutOffId: 2 });
+  nodes.pass(600);
+  expect(nodes.world.take('transferLeadership')).toEqual([]);
+  nodes.pass(1_000);
+  expect([nodes.world.take('transferLeadership')[0]?.to, nodes.sick]).toEqual([{ nodeId: 3, cutOffIds: [2] }, []]);
 });
 
 test('explains who saw what, what was done, and what to fix', () => {
   const nodes = new ReportingNodes(SPREAD);
   nodes.inject({ kind: 'port', node: 1 });
-  nodes.pass(2_000);
+  nodes.pass(2_600);
   const { brokers } = nodes.world.run({ kind: 'Explain', partitions: [], brokerIds: [1] }).reply as ExplainReply;
   expect(brokers[0]).toMatchInlineSnapshot(`
     {
       "brokerId": 1,
-      "reason": "Node 2 has had no response from broker 1 at broker1:9092 for 1.3 s. Node 3 has had no response from broker 1 at broker1:9092 for 1.2 s. The controller has taken it out of leaderships and ISRs, and keeps it fenced.",
+      "reason": "Node 2 has had no response from broker 1 at broker1:9092 for 1.9 s. Node 3 has had no response from broker 1 at broker1:9092 for 1.8 s. The controller has taken it out of leaderships and ISRs, and keeps it fenced.",
       "remedy": "Check the firewalls and routes on the way to that address of broker 1. The broker returns by itself when it is well.",
       "state": "fenced",
       "summary": "Broker 1 has been sick since 2023-11-14T22:13:22.000Z: other nodes cannot reach it. Broker 1 is fenced: it leads no partition, and clients are not sent to it.",
@@ -339,6 +324,6 @@ test('keeps the leader at one end of a broken link if the other end is not in sy
 test('logs the story of a broker with many leaderships when they have moved', () => {
   const nodes = new ReportingNodes(new Array<number[]>(35).fill([1, 2, 3]), { maxElectionsPerTick: 10 });
   nodes.inject({ kind: 'port', node: 1 });
-  nodes.pass(2_000);
+  nodes.pass(2_600);
   expect(nodes.notices.map(({ sickness }) => sickness?.done)).toEqual([expect.stringContaining('has taken it out')]);
 });
