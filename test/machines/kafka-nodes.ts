@@ -12,7 +12,17 @@ import { addressOf, NODE_IDS, type NodeId } from './addresses.ts';
 import type { Command } from './command.ts';
 import { startLoadBalancers } from './load-balancers.ts';
 import { Machines } from './machines.ts';
-import { brokersOf, type Layout, LISTENER_PORTS, LISTENERS, nodeProperties, votersOf } from './node-properties.ts';
+import {
+  brokersOf,
+  hasControllersInRacks,
+  hasPlainBrokers,
+  type Layout,
+  LISTENER_PORTS,
+  LISTENERS,
+  nodeProperties,
+  nodesOfLayout,
+  votersOf,
+} from './node-properties.ts';
 import { asOrdinaryUser, giveToOrdinaryUser, type OrdinaryUser } from './ordinary-user.ts';
 import { AS_BROKER, refuseProbes } from './probe-firewall.ts';
 import type { Hardware } from './site.ts';
@@ -26,7 +36,7 @@ const TAIL_LINES = 15;
 const TAIL_COLUMNS = 300;
 
 export interface NodeOptions extends Omit<Hardware, 'diskGiB'> {
-  /** `quorate`: the machines run `quorate server`, except the brokers beside separate controllers. */
+  /** `quorate`: the machines run `quorate server`, except the brokers of the plain layouts. */
   readonly controllers: 'quorate' | 'kafka';
   /** Default: combined. */
   readonly layout?: Layout;
@@ -89,7 +99,7 @@ export class KafkaNodes {
     this.#options = options;
     this.layout = options.layout ?? 'combined';
     this.voters = votersOf(this.layout);
-    this.ids = [...new Set([...brokersOf(this.layout), ...this.voters])];
+    this.ids = nodesOfLayout(this.layout);
     this.machines = Machines.create(this.ids, { ...options, diskGiB: options.largeDiskGiB });
     this.clientFile = join(this.machines.dir, 'client.properties');
     this.#home = join(this.machines.dir, 'kafka');
@@ -146,7 +156,12 @@ export class KafkaNodes {
     const kafkaTool = ['java', ...JVM, '-cp', join(this.#home, 'libs', '*'), 'kafka.tools.StorageTool'];
     const tool = this.#quorate(node, 'storage') ?? kafkaTool;
     const [program = '', ...args] = [...this.machines.wrapper(node), ...this.#asUser, ...tool];
-    await run(program, [...args, 'format', '-t', CLUSTER_ID, '-c', this.file(node), ...flags], { env: this.#env });
+    // Kafka's tool takes the levels of its own release. Quorate's controllers cannot know that of their brokers.
+    const release = (this.#options.release ?? KAFKA_VERSION).replace(/\.\d+$/, '');
+    const levels = hasControllersInRacks(this.layout) ? ['--release-version', release] : [];
+    await run(program, [...args, 'format', '-t', CLUSTER_ID, '-c', this.file(node), ...levels, ...flags], {
+      env: this.#env,
+    });
   }
 
   #startNode(node: NodeId): void {
@@ -157,7 +172,7 @@ export class KafkaNodes {
   /** null: the node runs Kafka alone. */
   #quorate(node: NodeId, command: string): Command | null {
     const { controllers, program = QUORATE } = this.#options;
-    const isPlain = this.layout === 'separate' && !this.voters.includes(node);
+    const isPlain = hasPlainBrokers(this.layout) && !this.voters.includes(node);
     return controllers === 'quorate' && !isPlain ? [program, command] : null;
   }
 

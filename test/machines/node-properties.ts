@@ -9,18 +9,42 @@ export const HTTP_PORT = 9190;
 /** Of the topic of the groups, and of that of the transactions. */
 export const COORDINATOR_PARTITIONS = 3;
 
-/** `combined`: each of three nodes is broker and controller. `separate`: the controllers have three more machines. */
-export const LAYOUTS = ['combined', 'separate'] as const;
+/** Three controllers have machines of their own, one in each of three racks. So many brokers are spread over those. */
+const BROKERS_BESIDE_CONTROLLERS = { 'six-brokers': 6, 'six-plain-brokers': 6, 'four-brokers': 4 } as const;
+const CONTROLLERS_IN_RACKS = [7, 8, 9] as const;
+type InRacks = keyof typeof BROKERS_BESIDE_CONTROLLERS;
+
 /** Each of three racks has a combined node, and further nodes with only a broker: three in `racks`, one in `zones`. */
-export type Layout = (typeof LAYOUTS)[number] | 'racks' | 'zones';
+export type Layout = 'combined' | 'separate' | InRacks | 'racks' | 'zones';
+/** `combined`: each of three nodes is broker and controller. `separate`: the controllers have three more machines. */
+export const LAYOUTS: readonly Layout[] = [
+  'combined',
+  'separate',
+  ...(Object.keys(BROKERS_BESIDE_CONTROLLERS) as InRacks[]),
+];
+
+export function hasControllersInRacks(layout: Layout): layout is InRacks {
+  return layout in BROKERS_BESIDE_CONTROLLERS;
+}
+
+/** Whether Kafka's own script starts the brokers, also beside Quorate's controllers. */
+export function hasPlainBrokers(layout: Layout): boolean {
+  return layout === 'separate' || layout === 'six-plain-brokers';
+}
 
 export function votersOf(layout: Layout): readonly NodeId[] {
+  if (hasControllersInRacks(layout)) return CONTROLLERS_IN_RACKS;
   return layout === 'separate' ? CONTROLLER_IDS : NODE_IDS;
 }
 
 export function brokersOf(layout: Layout): readonly NodeId[] {
+  if (hasControllersInRacks(layout)) return ALL_NODE_IDS.slice(0, BROKERS_BESIDE_CONTROLLERS[layout]);
   if (layout === 'zones') return ALL_NODE_IDS.slice(0, 2 * NODE_IDS.length);
   return layout === 'racks' ? ALL_NODE_IDS : NODE_IDS;
+}
+
+export function nodesOfLayout(layout: Layout): readonly NodeId[] {
+  return [...new Set([...brokersOf(layout), ...votersOf(layout)])];
 }
 
 export function rackOf(node: NodeId): string {
@@ -35,7 +59,8 @@ export function rackMatesOf(node: NodeId, layout: Layout = 'racks'): readonly No
 export function replicasFrom(leader: NodeId, layout: Layout): readonly NodeId[] {
   const brokers = brokersOf(layout);
   const distance = layout === 'racks' ? 5 : 1;
-  return [0, 1, 2].flatMap((at) => brokers[(brokers.indexOf(leader) + at * distance) % brokers.length] ?? []);
+  const ring = brokers.flatMap((_, at) => brokers[(brokers.indexOf(leader) + at * distance) % brokers.length] ?? []);
+  return ring.filter((node, at) => ring.findIndex((other) => rackOf(other) === rackOf(node)) === at);
 }
 
 /** `settings`: more lines, as `key=value`. Each replaces an earlier line with the same key. */
@@ -54,7 +79,7 @@ export function nodeProperties(
   const lines = [
     `process.roles=${[...(isBroker ? ['broker'] : []), ...(isController ? ['controller'] : [])].join()}`,
     `node.id=${node}`,
-    ...(layout === 'racks' || layout === 'zones' ? [`broker.rack=${rackOf(node)}`] : []),
+    ...(layout === 'combined' || layout === 'separate' ? [] : [`broker.rack=${rackOf(node)}`]),
     `log.dirs=${logDir}`,
     `controller.quorum.voters=${voters.map((id) => `${id}@${addressOf(id)}:${LISTENER_PORTS.CONTROLLER}`).join()}`,
     `listeners=${listeners.join()}`,

@@ -66,7 +66,9 @@ export interface Setup {
 export interface Goals {
   /** The wait of the slowest application, without the return of the leaderships. */
   readonly waitMs?: number;
-  /** By how much that wait may be longer than on Kafka. */
+  /** The same with that return. */
+  readonly wholeWaitMs?: number;
+  /** By how much the first wait may be longer than on Kafka. */
   readonly overKafkaMs?: number;
   readonly overKafkaPercent?: number;
   /** By how much the latency of the case's own load may exceed that on Kafka. */
@@ -79,6 +81,8 @@ export interface Goals {
   readonly lost?: number;
   /** Those that the failure has cost, and that are in no saved tail. */
   readonly unsaved?: number;
+  /** The same as a share of Kafka's. */
+  readonly unsavedPercent?: number;
 }
 
 export interface Case extends Partial<Setup> {
@@ -128,7 +132,7 @@ export const LASTING_MS = 12_000;
 const LASTING = { lengthMs: LASTING_MS, endsEarly: true } as const;
 const FATAL = { ...LASTING, keepsVictim: true } as const;
 /** What the manual advises for a lost machine. */
-const SHORT_TIMEOUTS = {
+export const SHORT_TIMEOUTS: Pick<Setup, 'javaSettings' | 'librdkafkaSettings'> = {
   javaSettings: ['request.timeout.ms=1500', 'socket.connection.setup.timeout.ms=2000'],
   librdkafkaSettings: ['socket.timeout.ms=1500', 'socket.connection.setup.timeout.ms=2000'],
 };

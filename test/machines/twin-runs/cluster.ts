@@ -6,7 +6,7 @@ import { NODE_IDS, type NodeId } from '../addresses.ts';
 import { finallyOrAtExit } from '../at-exit.ts';
 import { preventsStart } from '../failure.ts';
 import { HEAP_MIB, KafkaNodes, type NodeOptions } from '../kafka-nodes.ts';
-import { rackMatesOf, rackOf } from '../node-properties.ts';
+import { hasControllersInRacks, rackMatesOf, rackOf } from '../node-properties.ts';
 import { chooseLossless, operate } from '../operator-commands.ts';
 import { blamedIn } from './blame.ts';
 import type { Setup, Stage, Target } from './cases.ts';
@@ -94,7 +94,8 @@ export class Cluster {
     const mendedMs = Date.now();
     const toMs = mendedMs + AFTERMATH_MS;
     const ofOwnLoad = episode.load === undefined ? {} : await this.#finishLoad(episode.load, fromMs, toMs);
-    await this.#recovery.untilWhole(!restartsBroker(episode, target), toMs);
+    const isLeftToQuorate = hasControllersInRacks(target.layout) || !restartsBroker(episode, target);
+    await this.#recovery.untilWhole(isLeftToQuorate, toMs);
     await pause(Math.max(0, toMs - Date.now()));
     const figures = { ...(await this.#figures(loads, await this.#clients.take(loads), fromMs, toMs)), ...ofOwnLoad };
 
@@ -149,8 +150,8 @@ export class Cluster {
     }
     const target = this.#nextTarget(episode);
     const paused = earlierPausesMs > 0 ? NODE_IDS.filter((node) => node !== target.node) : [];
-    const hasPeer = episode.failures?.(target).some((failure) => 'peer' in failure);
-    await this.#recovery.beforeFailureOf([target.node, ...paused, ...(hasPeer ? [target.peer] : [])]);
+    const hit = (episode.failures?.(target) ?? []).flatMap((one) => ('peer' in one ? [one.node, one.peer] : one.node));
+    await this.#recovery.beforeFailureOf([target.node, ...paused, ...hit.filter((node) => node !== 'clients')]);
     for (const node of paused) {
       await this.#pauseJvm(node, earlierPausesMs);
       await this.#recovery.untilWhole(true);
@@ -166,8 +167,13 @@ export class Cluster {
   #nextTarget({ role, choice, keepsVictim = false }: Episode): Target {
     const { controllers, layout } = this.#options;
     const at = (offset: number): ReturnType<typeof nodesOf> =>
-      nodesOf({ role, choice: choice + offset }, this.#nodes.voters, this.#recovery.activeController);
-    const nodes = at(!keepsVictim && at(0).node === this.#lastVictim ? 1 : 0);
+      nodesOf(
+        { role, choice: choice + offset },
+        this.#nodes.voters,
+        this.#recovery.activeController,
+        hasControllersInRacks(layout),
+      );
+    const nodes = at((!keepsVictim || hasControllersInRacks(layout)) && at(0).node === this.#lastVictim ? 1 : 0);
     this.#lastVictim = nodes.node;
     return { controllers, layout, ...nodes };
   }

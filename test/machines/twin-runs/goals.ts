@@ -53,8 +53,15 @@ function latencyOfLoad(name: string, figure: keyof Figures): Rule {
   };
 }
 
+const UNSAVED = loss('messages that the failure has cost, and that are not saved', 'unsaved');
+
 const RULES: Readonly<Record<keyof Goals, Rule>> = {
   waitMs: WAIT,
+  wholeWaitMs: {
+    title: 'the wait of the slowest application, with the return (ms)',
+    run: 'median',
+    figureOf: (run, loads) => Math.max(...figuresIn(run, loads, 'longestMs')),
+  },
   overKafkaMs: { ...WAIT, limitOf: (goal, kafka) => kafka + goal },
   overKafkaPercent: { ...WAIT, limitOf: percentOver },
   loadMeanPercent: latencyOfLoad('mean latency', 'meanMs'),
@@ -66,7 +73,8 @@ const RULES: Readonly<Record<keyof Goals, Rule>> = {
   },
   fencings: { title: 'fencings', run: 'worst', figureOf: ({ fencings }) => fencings },
   lost: loss('lost messages', 'lost'),
-  unsaved: loss('messages that the failure has cost, and that are not saved', 'unsaved'),
+  unsaved: UNSAVED,
+  unsavedPercent: { ...UNSAVED, run: 'median', limitOf: (goal, kafka) => (kafka * goal) / 100 },
 };
 
 /** Leaves out a goal for which a side has no run. */

@@ -10,10 +10,11 @@ import { LARGE_CASES } from './large-cases.ts';
 import { FAST, type Load, STEADY_LOADS } from './loads.ts';
 import { RESTART_CASES } from './restart-cases.ts';
 import type { ScheduleOptions } from './schedule.ts';
+import { ZONE_CASES } from './zone-cases.ts';
 
 const USERS = ['ordinary', 'ptrace', 'root'] as const;
 const PROMOTIONS = ['rounds', 'always', 'never'] as const;
-const ALL_CASES = [...CASES, ...CLOUD_CASES, ...LARGE_CASES, ...RESTART_CASES];
+const ALL_CASES = [...CASES, ...CLOUD_CASES, ...ZONE_CASES, ...LARGE_CASES, ...RESTART_CASES];
 const PRODUCERS = [...STEADY_LOADS, FAST];
 
 export const USAGE: string = `usage: npm test -- twins [options] [CASE…]
@@ -27,7 +28,8 @@ ${PRODUCERS.map(({ name }) => `      ${name}`).join('\n')}
   --runs N             of each case (default: 1)
   --kafka-runs N       the same for Kafka's controllers (default: --runs, or 2)
   --once LIST          these of the cases run only once, last, and only on Quorate
-  --layout LAYOUT      combined nodes (the default), or plain brokers beside separate controllers
+  --layout LAYOUT      combined: three such nodes (the default); separate: three controllers and three plain brokers;
+                       six-brokers, four-brokers or six-plain-brokers: these and three controllers in three racks
   --partitions N       add so many idle partitions, with a replica on each broker
   --old-logs MIB       fill each log of a coordinator of groups or transactions to this size
   --tls                all listeners use SASL over TLS

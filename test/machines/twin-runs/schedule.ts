@@ -1,6 +1,7 @@
 /** Draws from a seed the order of the cases, and whom they hit. Both kinds of controllers get the same schedule. */
 import { Draw } from '../../../src/checker/faults/draw.ts';
 import { NODE_IDS, type NodeId } from '../addresses.ts';
+import { rackOf } from '../node-properties.ts';
 import { type Case, LASTING_MS, ROLES, type Role, type Setup, type Target } from './cases.ts';
 
 export interface Episode extends Case {
@@ -65,10 +66,12 @@ function setupOf(own: Partial<Setup>, chosen: Partial<Setup>): Setup {
   return { ...lists, ...ofCase, isSecured, idlePartitions, oldLogMiB, slower, moreLoads };
 }
 
+/** `hasRacks`: a broker has the role of the controller in its rack. */
 export function nodesOf(
   { role, choice }: Pick<Episode, 'role' | 'choice'>,
   voters: readonly NodeId[],
   activeController: number,
+  hasRacks = false,
 ): Pick<Target, 'node' | 'peer' | 'voter'> {
   const choose = (nodes: readonly NodeId[]): NodeId => {
     const chosen = nodes[choice % nodes.length];
@@ -76,6 +79,8 @@ export function nodesOf(
     return chosen;
   };
   const voter = choose(voters.filter((id) => (id === activeController) === (role === 'active')));
-  const node = NODE_IDS.find((id) => id === voter) ?? choose(NODE_IDS);
-  return { voter, node, peer: choose(NODE_IDS.filter((id) => id !== node && id !== activeController)) };
+  const isBeside = (id: NodeId, other: number): boolean =>
+    id === other || (hasRacks && voters.some((one) => one === other && rackOf(one) === rackOf(id)));
+  const node = NODE_IDS.find((id) => isBeside(id, voter)) ?? choose(NODE_IDS);
+  return { voter, node, peer: choose(NODE_IDS.filter((id) => id !== node && !isBeside(id, activeController))) };
 }

@@ -1,0 +1,71 @@
+/** Failures of zones and of the links between them. They work in each layout; a combined node is a zone of its own. */
+import type { NodeId } from '../addresses.ts';
+import type { Failure } from '../failure.ts';
+import { nodesOfLayout, rackOf } from '../node-properties.ts';
+import { type Case, SHORT_TIMEOUTS, type Target, variants } from './cases.ts';
+
+/** Longer than a session and the search for a new controller, so that Kafka's controllers act too. */
+const LASTING = { lengthMs: 20_000, endsEarly: true, role: 'follower', slower: 2 } as const;
+const THIRD = 100 / 3;
+
+function zoneOf(node: NodeId, { layout }: Target): readonly NodeId[] {
+  return nodesOfLayout(layout).filter((other) => rackOf(other) === rackOf(node));
+}
+
+function cuts(near: readonly NodeId[], far: readonly NodeId[]): readonly Failure[] {
+  return near.flatMap((node) => far.map((peer) => ({ kind: 'cut-link', node, peer })));
+}
+
+function isolation(target: Target): readonly Failure[] {
+  const zone = zoneOf(target.node, target);
+  const others = nodesOfLayout(target.layout).filter((node) => !zone.includes(node));
+  return cuts(zone, others);
+}
+
+const OF_ZONES: readonly Case[] = [
+  {
+    ...LASTING,
+    name: 'zone-link',
+    title: 'the link between two zones is cut',
+    failures: (target) => cuts(zoneOf(target.node, target), zoneOf(target.peer, target)),
+    tails: 'saved',
+    goals: { wholeWaitMs: 7_000, unsavedPercent: THIRD },
+  },
+  {
+    ...LASTING,
+    name: 'zone-cut-off',
+    title: 'a zone is cut off, and clients still reach it',
+    failures: isolation,
+    goals: { wholeWaitMs: 7_000, unsavedPercent: THIRD },
+  },
+  {
+    ...LASTING,
+    ...SHORT_TIMEOUTS,
+    name: 'zone-lost',
+    title: 'a zone is lost, and clients have short timeouts',
+    failures: (target) => zoneOf(target.node, target).map((node) => ({ kind: 'lost-machine', node })),
+    goals: { wholeWaitMs: 6_000, unsavedPercent: 100 },
+  },
+];
+
+export const ZONE_CASES: readonly Case[] = [
+  {
+    ...LASTING,
+    name: 'controller-link',
+    title: 'one broker cannot reach the active controller',
+    role: 'active',
+    failures: ({ peer, voter }) => cuts([peer], [voter]),
+    tails: 'saved',
+    goals: { wholeWaitMs: 5_000, unsavedPercent: THIRD },
+  },
+  {
+    name: 'zone-blip',
+    title: 'a zone is cut off for 2 s',
+    lengthMs: 2_000,
+    slower: LASTING.slower,
+    failures: isolation,
+    goals: { fencings: 0, lost: 0 },
+  },
+  ...OF_ZONES,
+  ...variants(OF_ZONES, 'active', 'with the active controller in it', { role: 'active' }),
+];
