@@ -85,6 +85,7 @@ export const USED_KEYS: readonly string[] = [
   'log.dir',
   'log.dirs',
   'metadata.log.dir',
+  'broker.rack',
   'auto.leader.rebalance.enable',
   TOKEN_SECRET_KEY,
   TOKEN_MASTER_KEY,

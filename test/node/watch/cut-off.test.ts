@@ -7,7 +7,7 @@ const REPLY: ReportNodeReply = {
   ...{ kind: 'ReportNode', isEnabled: true, intervalMs: 1_000, end: null, cutOffAfterMs: 3_000 },
   watched: [1, 2, 3, 4, 5].map((brokerId) => ({ brokerId, brokerEpoch: 0, listeners: [] })),
 };
-const MOST = [2, 3, 4].map((id) => unreachable(id, 3_000));
+const MISSING = [2, 3, 4].map((id) => unreachable(id, 3_000));
 
 /** Node 1, which has just had a reply. `lockedOutAt` says whether its clients are locked out at that time. */
 function nodeWith(brokers: readonly BrokerSighting[], first: ReportNodeReply = REPLY) {
@@ -40,12 +40,12 @@ function nodeWith(brokers: readonly BrokerSighting[], first: ReportNodeReply = R
 }
 
 test('a node that is cut off sends its clients away once, for ten seconds', () => {
-  const { lockedOutAt } = nodeWith(MOST);
+  const { lockedOutAt } = nodeWith(MISSING);
   expect([2_900, 3_000, 12_900, 13_000, 20_000].map(lockedOutAt)).toEqual([false, true, true, false, false]);
 });
 
 test('it does so again only after a reply', () => {
-  const { lockedOutAt, reply } = nodeWith(MOST);
+  const { lockedOutAt, reply } = nodeWith(MISSING);
   lockedOutAt(20_000);
   reply({});
   expect([22_900, 23_000].map(lockedOutAt)).toEqual([false, true]);
@@ -57,7 +57,7 @@ test.each([
 ])(
   'after a reply, clients return when the broker has offset $offset, or after the ten seconds',
   ({ offset, expected }) => {
-    const { lockedOutAt, reply } = nodeWith(MOST);
+    const { lockedOutAt, reply } = nodeWith(MISSING);
     lockedOutAt(8_000);
     reply({ letIn: { offset, timeoutMs: 9_000 }, cutOffAfterMs: undefined });
     expect([12_900, 13_000].map(lockedOutAt)).toEqual(expected);
@@ -66,12 +66,12 @@ test.each([
 
 test.each<[string, readonly BrokerSighting[], ReportNodeReply?]>([
   ['only the controllers are down', [2, 3, 4, 5].map((id) => sighting(id))],
-  ['it still reaches half of the others', [unreachable(1, 3_000), ...MOST.slice(1)]],
+  ['it still reaches half of the others', [unreachable(1, 3_000), ...MISSING.slice(1)]],
   ['the others have been missing for less than three seconds', [2, 3, 4, 5].map((id) => unreachable(id, 2_999))],
   ['the others accept connections', [2, 3, 4, 5].map((id) => sighting(id, { waitingMs: 9_000 }))],
-  ['the others have not started yet', MOST.map((one) => ({ ...one, hasResponded: false }))],
+  ['the others have not started yet', MISSING.map((one) => ({ ...one, hasResponded: false }))],
   ['a firewall has always hidden the others', []],
-  ['the controller has not permitted it', MOST, { ...REPLY, cutOffAfterMs: undefined }],
+  ['the controller has not permitted it', MISSING, { ...REPLY, cutOffAfterMs: undefined }],
 ])('it keeps its clients if %s', (_, brokers, reply = REPLY) => {
   expect(nodeWith(brokers, reply).lockedOutAt(5_000)).toBe(false);
 });

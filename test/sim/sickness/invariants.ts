@@ -53,6 +53,8 @@ const LET_IN_MS = 3_000;
 const SENT_AWAY_MS = 10_000;
 /** The 30 s for which a broker must stay well, and the time in which the nodes notice that it is. */
 const RELEASE_MS = 35_000;
+/** In a larger cluster, a node that sees no delay may report too late for a comparison. The manual names that limit. */
+const MAX_PROMPT_NODES = 50;
 /** For this long after its fault, a broker may still count as sick. */
 const AFTERMATH_MS = 10_000;
 
@@ -233,6 +235,7 @@ export class Invariants {
     // A second cause may keep any node from reading its logs in time.
     if (new Set(faults.map(({ atMs }) => atMs)).size !== 1) return;
     const canReport = (id: number): boolean =>
+      plan.nodes.length <= MAX_PROMPT_NODES &&
       !plan.silentNodes.includes(id) &&
       !faults.some(
         ({ kind, node, peer, sides }) =>

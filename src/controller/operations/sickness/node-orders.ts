@@ -13,6 +13,7 @@
 import type { LetInOrder, ReportNodeReply } from '../../../schema/commands/commands.ts';
 import { LASTING_MS } from '../../../schema/stalls.ts';
 import type { Decision } from '../context.ts';
+import { limitFactorOf } from './circumstances.ts';
 import { LATE_LOCK_OUT_MS } from './next-step.ts';
 import type { Removal } from './removal.ts';
 import { HANG_FACTOR } from './severity.ts';
@@ -39,15 +40,20 @@ export function nodeOrders(decision: Decision, { nodeId, lockOutId }: WatchRepor
     .map(({ brokerId, brokerEpoch, listeners }) => ({ brokerId, brokerEpoch, listeners }));
   const locksOut = own !== null && mustLockOut(decision, own);
   const comparisons = cases.map(({ removal }) => removal.comparison?.ordersFor(nodeId));
-  const mayAct = settingRestraintOf(options) === null;
   return {
     end: own?.endOrder ?? null,
     ...(locksOut && { lockOutEpoch: own.brokerEpoch }),
     ...(!locksOut && lockOutId !== undefined && { letIn: letInOrder(decision, nodeId, own) }),
-    ...(mayAct && { cutOffAfterMs: Math.round(HANG_FACTOR * options.sickBrokers.stallMs) }), // invariant 5
+    ...(settingRestraintOf(options) === null && { cutOffAfterMs: cutOffAfterMs(decision) }),
     ...comparisons.find((orders) => orders?.readEnds !== undefined || orders?.saveTails !== undefined),
     ...(disconnectFrom.length > 0 && { disconnectFrom }),
   };
+}
+
+/** Invariant 5. In an overload, the other machines may only have paused. */
+function cutOffAfterMs({ options, sickness, now }: Decision): number {
+  const limitFactor = limitFactorOf(sickness.reports.current(now.monotonicMs));
+  return Math.round(limitFactor * HANG_FACTOR * options.sickBrokers.stallMs);
 }
 
 /** Invariant 1. */

@@ -67,7 +67,7 @@ export async function prepareStrimziPod(io: NodeHost, api: KubernetesApi, pod: S
   }
 }
 
-/** A broker works with either controller, and under either program. So each start can choose anew. */
+/** A broker works with either controller, and under either program. So each start can choose again. */
 async function prepareBrokerPod(
   io: NodeHost,
   api: KubernetesApi,

@@ -185,3 +185,9 @@ test('native brokers are not probed', () => {
   startBroker(world, 1);
   expect(watchedBy(world.state.brokers, report(1))).toEqual([]);
 });
+
+test('a node must be cut off for five times as long if most nodes were overloaded before', () => {
+  const scene = new Scene();
+  scene.store(...[1, 2].map((id) => report(id, { isOverloaded: true })));
+  expect(nodeOrders(scene.decision, report(1)).cutOffAfterMs).toBe(15_000);
+});

@@ -91,7 +91,7 @@ test.each([
   ['', true, 'strimzi', ''],
   ['node.id=one', false, 'strimzi', "stays on Strimzi's script: .*node.id"],
 ])(
-  'runs a broker with the line "%s" under quorate server on request (hand-back: %s): %s',
+  'on request, a broker with the line "%s" and the hand-back %s starts %s',
   async (line, handsBack, expected, warning) => {
     useFakeRelease(dir);
     const [port, voterPort] = await freePorts(2);
