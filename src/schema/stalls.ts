@@ -10,6 +10,9 @@ export const LASTING_MS = 30_000;
  */
 export const URGENT_FOR_MS = 60_000;
 
+/** During an overload, the limits are so many times as long. */
+export const OVERLOAD_FACTOR = 5;
+
 /** A node without a controller lets the clients of a working broker in after this time. */
 export const LOCK_OUT_LEASE_MS = 2_500;
 

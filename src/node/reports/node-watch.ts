@@ -79,6 +79,8 @@ export interface NodeWatchOptions {
   isWithKafka?(): boolean;
   /** Gets the topics that have had messages lately, the busiest first. */
   onBusyTopics?(names: readonly string[]): void;
+  /** Gets the addresses of controllers that do not respond, while another one is active. */
+  onSilent?(addresses: readonly string[]): void;
   readonly limits: LimitWatch;
   /** Gets the watch's clock. Left out: the node checks no listeners. */
   openListenerChecks?(nowMs: () => number): ListenerChecks;
@@ -211,6 +213,7 @@ export class NodeWatch {
   /** Controllers may share an address, as behind a proxy. The connections that may lead to another one stay. */
   #leaveControllers(silent: readonly string[]): void {
     const { broker, controllers } = this.#options;
+    this.#options.onSilent?.(silent);
     if (this.#removal?.mayAct !== true) return;
     const others = controllers.addresses().filter((address) => !silent.includes(address));
     const parsed = (addresses: readonly string[]): Address[] => addresses.flatMap((text) => parseAddress(text) ?? []);

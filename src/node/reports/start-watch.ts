@@ -68,7 +68,7 @@ export function watchBroker(
   broker: OwnBroker,
   { clusterId, areQuorate, areKafka }: ClusterControllers,
   log: Log,
-  own: Pick<NodeWatchOptions, 'run' | 'setup'> = {},
+  own: Pick<NodeWatchOptions, 'run' | 'setup' | 'onSilent'> = {},
 ): StopWatch {
   const security = caught(() => {
     const { tls, sasl } = node.controllerLogin();

@@ -170,8 +170,10 @@ async function runBoth(
   }).finally(() => relay.stop());
 }
 
-async function openAdmin(io: NodeHost, broker: NodeBroker): Promise<Admin> {
-  const bootstrap = broker.controllers.map(addressText);
+async function openAdmin(io: NodeHost, broker: NodeBroker, silent: readonly string[] = []): Promise<Admin> {
+  const all = broker.controllers.map(addressText);
+  const others = all.filter((address) => !silent.includes(address));
+  const bootstrap = others.length > 0 ? others : all;
   return io.openAdmin({ bootstrap, timeoutMs: DESCRIBE_TIMEOUT_MS, ...broker.controllerLogin() });
 }
 
@@ -232,7 +234,7 @@ async function runBroker(
   sharedJvm().log = log;
   const programs = new ControllerPrograms(broker, log);
   const watch = new RegistrationWatch(nodeId, logger, {
-    open: () => openAdmin(io, broker),
+    open: (silent) => openAdmin(io, broker, silent),
     findPrograms: () => programs.find(),
   });
   const manager = new ServiceManager(log);
@@ -266,7 +268,11 @@ async function runBroker(
     areQuorate: () => watch.registration.kind !== 'unknown',
     areKafka: () => watch.areKafkas,
   };
-  const stopWatch = watchBroker(broker, supervisor, controllers, log, { run, setup: brokerNodeSetup(program.sockets) });
+  const stopWatch = watchBroker(broker, supervisor, controllers, log, {
+    run,
+    setup: brokerNodeSetup(program.sockets),
+    onSilent: (silent) => watch.leave(silent),
+  });
   const stopRequested = interrupted.aborted
     ? Promise.resolve()
     : Promise.race([

@@ -8,8 +8,10 @@
  * 2. A broker counts as missing only if it has responded before, and new connections to it fail now.
  * 3. It happens once, until an active controller has replied again. The node may only have outlived most of the others.
  * 4. The last reply of an active controller has permitted it.
+ * 5. While the node is overloaded, it waits several times as long. The other machines may only have paused.
  */
 import type { ReportNodeCommand, ReportNodeReply } from '../../schema/commands/node-reports.ts';
+import { OVERLOAD_FACTOR } from '../../schema/stalls.ts';
 
 /** By then, the clients that reach the other side have moved there. */
 export const CUT_OFF_LOCK_OUT_MS = 10_000;
@@ -24,9 +26,10 @@ export class CutOff {
   }
 
   /** Returns true once. */
-  hasJustBegun({ nodeId, brokers }: ReportNodeCommand, nowMs: number): boolean {
+  hasJustBegun({ nodeId, brokers, isOverloaded }: ReportNodeCommand, nowMs: number): boolean {
     if (this.#last === null) return false;
-    const { afterMs, repliedMs, watchedIds } = this.#last;
+    const { repliedMs, watchedIds } = this.#last;
+    const afterMs = this.#last.afterMs * (isOverloaded ? OVERLOAD_FACTOR : 1); // invariant 5
     if (nowMs - repliedMs < afterMs) return false;
     const otherIds = watchedIds.filter((id) => id !== nodeId);
     const missing = brokers.filter(

@@ -18,6 +18,7 @@ import type {
 import type { ComparedLog, ComparedLogEnd, LogTail } from '../../schema/commands/reports/log-comparison.ts';
 import { CUT_OFF_LOCK_OUT_MS, CutOff } from './cut-off.ts';
 import { LockOut, type LockOutMeans } from './lock-out.ts';
+import { MendedLinks } from './mended-links.ts';
 import { areDisksHung } from './own-stall.ts';
 
 const DISCONNECT_INTERVAL_MS = 300;
@@ -39,6 +40,8 @@ export class RemovalOrders {
   readonly lockOut: LockOut;
   readonly #means: RemovalMeans;
   readonly #cutOff = new CutOff();
+  readonly #mended = new MendedLinks();
+  #watched: readonly WatchedBroker[] = [];
   #reading: Job<readonly ComparedLogEnd[]> | null = null;
   #saving: Job<boolean> | null = null;
   #disconnectDueMs = 0;
@@ -76,6 +79,7 @@ export class RemovalOrders {
   follow(reply: ReportNodeReply, report: ReportNodeCommand): void {
     const means = this.#means;
     const { readEnds, saveTails, disconnectFrom } = reply;
+    this.#watched = reply.watched;
     this.#mayAct = reply.cutOffAfterMs !== undefined;
     this.#cutOff.noteReply(reply, means.nowMs());
     this.lockOut.noteReply(reply, report.lockOutId);
@@ -95,6 +99,9 @@ export class RemovalOrders {
       this.lockOut.beginFor(CUT_OFF_LOCK_OUT_MS);
     }
     if (this.lockOut.isRunning) this.lockOut.step(areDisksHung(report));
+    const mendedIds = this.#mended.take(report.brokers);
+    if (this.#mayAct && mendedIds.length > 0)
+      means.disconnectFrom(this.#watched.filter(({ brokerId }) => mendedIds.includes(brokerId)));
   }
 
   /** Invariant 3. */

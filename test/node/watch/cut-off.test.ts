@@ -10,7 +10,7 @@ const REPLY: ReportNodeReply = {
 const MISSING = [2, 3, 4].map((id) => unreachable(id, 3_000));
 
 /** Node 1, which has just had a reply. `lockedOutAt` says whether its clients are locked out at that time. */
-function nodeWith(brokers: readonly BrokerSighting[], first: ReportNodeReply = REPLY) {
+function nodeWith(brokers: readonly BrokerSighting[], first: ReportNodeReply = REPLY, isOverloaded = false) {
   const now = { ms: 0, isLockedOut: false, offset: 0 };
   const orders = new RemovalOrders({
     ...{ canLockOut: true, runningEpoch: () => 7, nowMs: () => now.ms, isLockedOut: () => now.isLockedOut },
@@ -24,7 +24,7 @@ function nodeWith(brokers: readonly BrokerSighting[], first: ReportNodeReply = R
     },
     queryOffset: (done) => done(now.offset++),
   });
-  const seen = { kind: 'ReportNode', nodeId: 1, hasBroker: true, isOverloaded: false, disks: [], brokers } as const;
+  const seen = { kind: 'ReportNode', nodeId: 1, hasBroker: true, isOverloaded, disks: [], brokers } as const;
   const report = (): ReportNodeCommand => orders.complete(seen);
   orders.follow(first, report());
   return {
@@ -42,6 +42,11 @@ function nodeWith(brokers: readonly BrokerSighting[], first: ReportNodeReply = R
 test('a node that is cut off sends its clients away once, for ten seconds', () => {
   const { lockedOutAt } = nodeWith(MISSING);
   expect([2_900, 3_000, 12_900, 13_000, 20_000].map(lockedOutAt)).toEqual([false, true, true, false, false]);
+});
+
+test('it waits five times as long while it is overloaded', () => {
+  const longMissing = MISSING.map((one) => ({ ...one, waitingMs: 15_000 }));
+  expect([14_900, 15_000].map(nodeWith(longMissing, REPLY, true).lockedOutAt)).toEqual([false, true]);
 });
 
 test('it does so again only after a reply', () => {

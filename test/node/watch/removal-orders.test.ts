@@ -1,6 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { type RemovalMeans, RemovalOrders } from '../../../src/node/watch/removal-orders.ts';
-import type { ReportNodeCommand, ReportNodeReply } from '../../../src/schema/commands/node-reports.ts';
+import type { BrokerSighting, ReportNodeCommand, ReportNodeReply } from '../../../src/schema/commands/node-reports.ts';
+import { sighting, unreachable } from '../../controller/operations/sickness/evidence.ts';
 
 const REPLY: ReportNodeReply = { kind: 'ReportNode', isEnabled: true, intervalMs: 0, watched: [], end: null };
 const REPORT: ReportNodeCommand = {
@@ -63,4 +64,19 @@ test('reads no log for an order that relies on a wait for the metadata', () => {
   orders.follow({ ...REPLY, readEnds: { orderId: 5, logs: [{ topic: 't', partition: 0 }], afterOffset: 10 } }, REPORT);
   expect(orders.complete(REPORT).logEnds).toEqual({ orderId: 5, ends: [] });
   expect(read).not.toHaveBeenCalled();
+});
+
+test.each<[string, number, Partial<BrokerSighting>, Partial<ReportNodeReply>, number[][]]>([
+  ['after a long cut', 1_500, {}, {}, [[2]]],
+  ['not after a short one', 1_499, {}, {}, []],
+  ['not after its restart', 1_500, { brokerEpoch: 1 }, {}, []],
+  ['not if the controller only reports', 1_500, {}, { cutOffAfterMs: undefined }, []],
+])("ends its broker's old connections to a broker that it reaches again: %s", (_, cutMs, later, reply, expected) => {
+  const ended: number[][] = [];
+  const orders = ordersWith({ disconnectFrom: (brokers) => ended.push(brokers.map(({ brokerId }) => brokerId)) });
+  const watched = [2, 3].map((brokerId) => ({ brokerId, brokerEpoch: 0, listeners: [] }));
+  orders.follow({ ...REPLY, watched, cutOffAfterMs: 3_000, ...reply }, REPORT);
+  for (const seen of [unreachable(2, cutMs), sighting(2, later), sighting(2, later)])
+    orders.step({ ...REPORT, brokers: [seen, sighting(3)] });
+  expect(ended).toEqual(expected);
 });

@@ -8,11 +8,11 @@ test.each([
   { seed: 71, kind: 'isolatedZone', handOvers: 0, cutOff: 2, what: 'a zone is cut off' },
   { seed: 81, kind: 'shortCut', handOvers: 0, cutOff: 0, what: 'a zone is cut off for 2 s' },
   { seed: 25, kind: 'anyCut', handOvers: 0, cutOff: 0, what: 'no voter reaches more brokers' },
-])('the rules keep all invariants when $what', ({ seed, kind, ...expected }) => {
+])('the rules keep all invariants when $what', ({ seed, kind, handOvers, cutOff }) => {
   const plan = drawPlan(seed);
   expect(plan.kind).toBe(kind);
   const { violations, on } = runZones(plan);
   expect(violations).toEqual([]);
   const { counters } = on.world;
-  expect({ handOvers: counters.get('log.broker-cut-off'), cutOff: counters.get('cutOff') }).toEqual(expected);
+  expect([counters.get('log.broker-cut-off'), counters.get('cutOff')]).toEqual([handOvers, cutOff]);
 });

@@ -17,6 +17,7 @@ import { FETCH_OVERDUE_MS } from '../../../base/broker-silence.ts';
 import type { BrokerRegistration } from '../../../metadata/brokers.ts';
 import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
 import type { BrokerSighting } from '../../../schema/commands/commands.ts';
+import { OVERLOAD_FACTOR } from '../../../schema/stalls.ts';
 import type { BrokerSessions } from '../../brokers/broker-sessions.ts';
 import type { CrashDetector } from '../../brokers/crash-detector.ts';
 import type { ControllerOptions } from '../../options.ts';
@@ -25,7 +26,6 @@ import type { RecentPast } from './recent-past.ts';
 import type { Circumstances } from './views.ts';
 import type { WatchReport } from './watch-report.ts';
 
-const OVERLOAD_FACTOR = 5;
 /** Invariant 7. The probes see neither the start nor the end of a failure at once. */
 const PROBE_ERROR_MS = 600;
 const FIND_CONTROLLER_MS = 3_000;

@@ -7,13 +7,11 @@
  * 2. Afterwards the node learns which metadata its broker must have applied first. A controller that does not know the
  *    change names all of its log.
  * 3. The other brokers' connections are ended only when their requests have another broker to go to.
- * 4. When a cut link is mended, the fenced broker's old connections are ended. TCP would retry them only much later.
- * 5. No order reaches a node that is cut off, so each reply says in advance what the node must do then.
+ * 4. No order reaches a node that is cut off, so each reply says in advance what the node must do then.
  */
 import type { LetInOrder, ReportNodeReply } from '../../../schema/commands/commands.ts';
 import { LASTING_MS } from '../../../schema/stalls.ts';
 import type { Decision } from '../context.ts';
-import { limitFactorOf } from './circumstances.ts';
 import { LATE_LOCK_OUT_MS } from './next-step.ts';
 import type { Removal } from './removal.ts';
 import { HANG_FACTOR } from './severity.ts';
@@ -40,20 +38,15 @@ export function nodeOrders(decision: Decision, { nodeId, lockOutId }: WatchRepor
     .map(({ brokerId, brokerEpoch, listeners }) => ({ brokerId, brokerEpoch, listeners }));
   const locksOut = own !== null && mustLockOut(decision, own);
   const comparisons = cases.map(({ removal }) => removal.comparison?.ordersFor(nodeId));
+  const mayAct = settingRestraintOf(options) === null;
   return {
     end: own?.endOrder ?? null,
     ...(locksOut && { lockOutEpoch: own.brokerEpoch }),
     ...(!locksOut && lockOutId !== undefined && { letIn: letInOrder(decision, nodeId, own) }),
-    ...(settingRestraintOf(options) === null && { cutOffAfterMs: cutOffAfterMs(decision) }),
+    ...(mayAct && { cutOffAfterMs: Math.round(HANG_FACTOR * options.sickBrokers.stallMs) }), // invariant 4
     ...comparisons.find((orders) => orders?.readEnds !== undefined || orders?.saveTails !== undefined),
     ...(disconnectFrom.length > 0 && { disconnectFrom }),
   };
-}
-
-/** Invariant 5. In an overload, the other machines may only have paused. */
-function cutOffAfterMs({ options, sickness, now }: Decision): number {
-  const limitFactor = limitFactorOf(sickness.reports.current(now.monotonicMs));
-  return Math.round(limitFactor * HANG_FACTOR * options.sickBrokers.stallMs);
 }
 
 /** Invariant 1. */
@@ -78,14 +71,11 @@ function letInOrder({ sessions, options, nextOffset }: Decision, brokerId: numbe
   return { offset: hasApplied ? 0 : offset, timeoutMs: options.brokerSessionTimeoutMs };
 }
 
-/** Invariants 3 and 4. A lock-out ends the connections that still reach the sick broker's machine. */
-function stuckPeersOf({ state, now }: Decision, sick: SickCase, nodeId: number): readonly number[] {
+/** Invariant 3. A lock-out ends the connections that still reach the sick broker's machine. */
+function stuckPeersOf({ now }: Decision, sick: SickCase, nodeId: number): readonly number[] {
   const { brokerId, finding, removal, mandate } = sick;
   const isLinkBroken = finding.symptom === 'LINK_BROKEN';
-  if (brokerId === nodeId) {
-    const isFenced = state.brokers.get(brokerId)?.fenced === true;
-    return isLinkBroken && isFenced && sick.isJustMended(now.monotonicMs) ? finding.peers : [];
-  }
+  if (brokerId === nodeId) return [];
   const isStuck = finding.blocked === 'REPLICAS' && (!isLinkBroken || finding.peers.includes(nodeId));
   const hasJustMoved = mandate !== 'NOTHING' && now.monotonicMs - removal.changedMs < DISCONNECT_FOR_MS;
   return isStuck && hasJustMoved ? [brokerId] : [];

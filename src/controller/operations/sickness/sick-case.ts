@@ -161,11 +161,6 @@ export class SickCase {
     return this.#end !== 'notOrdered';
   }
 
-  /** Whether the symptom has just gone. */
-  isJustMended(nowMs: number): boolean {
-    return this.#latest.kind === 'nothing' && nowMs - this.#latest.seenMs < RECOVERY_SPREAD_MS;
-  }
-
   /** Whether the broker has stayed well for long enough. */
   isOver(nowMs: number): boolean {
     const stayWellMs = this.#treatment.stage === 'REPORTED' ? 0 : this.#treatment.stayWellMs;

@@ -8,7 +8,8 @@ import type { Registration } from './broker-process-state.ts';
 const INTERVAL_MS = 1_000;
 
 export interface WatchedControllers {
-  open(): Promise<Admin>;
+  /** `silent`: the addresses to leave out. */
+  open(silent: readonly string[]): Promise<Admin>;
   /** What runs at each of their addresses that responds. */
   findPrograms(): Promise<readonly PeerProgram[]>;
 }
@@ -20,6 +21,8 @@ export class RegistrationWatch {
   #admin: Admin | null = null;
   #registration: Registration = { kind: 'unknown' };
   #areKafkas = false;
+  /** Until the next response or failure. */
+  #silent: readonly string[] = [];
   #hasWarned = false;
   #timer: NodeJS.Timeout | null = null;
   #isClosed = false;
@@ -40,22 +43,43 @@ export class RegistrationWatch {
     return this.#areKafkas;
   }
 
+  /** Another controller is active. A request that waits for these would make a sound node unready. */
+  leave(silent: readonly string[]): void {
+    if (this.#silent.length > 0) return;
+    this.#silent = silent;
+    void this.#closeAdmin();
+  }
+
   async close(): Promise<void> {
     this.#isClosed = true;
     if (this.#timer !== null) clearTimeout(this.#timer);
-    await this.#admin?.close();
+    await this.#closeAdmin();
+  }
+
+  async #closeAdmin(): Promise<void> {
+    const admin = this.#admin;
+    this.#admin = null;
+    await admin?.close();
   }
 
   async #poll(): Promise<void> {
+    const silent = this.#silent;
     try {
       await this.#update();
     } catch (thrown) {
       if (this.#isClosed) return;
-      if (this.#registration.kind !== 'unknown')
-        this.#registration = { kind: 'unavailable', why: 'no active controller responds' };
-      else this.#warnOnce(messageOf(thrown));
+      // Otherwise `leave` has ended the request.
+      if (silent === this.#silent) await this.#noteFailure(messageOf(thrown));
     }
+    if (silent === this.#silent) this.#silent = [];
     if (!this.#isClosed) this.#timer = setTimeout(() => void this.#poll(), INTERVAL_MS);
+  }
+
+  /** The next connection knows all controllers again. */
+  async #noteFailure(error: string): Promise<void> {
+    if (this.#registration.kind === 'unknown') this.#warnOnce(error);
+    else this.#registration = { kind: 'unavailable', why: 'no active controller responds' };
+    await this.#closeAdmin();
   }
 
   async #update(): Promise<void> {
@@ -69,8 +93,8 @@ export class RegistrationWatch {
       return;
     }
     if (this.#isClosed) return;
-    this.#admin ??= await this.#controllers.open();
-    if (this.#isClosed) return this.#admin.close();
+    this.#admin ??= await this.#controllers.open(this.#silent);
+    if (this.#isClosed) return this.#closeAdmin();
     this.#registration = await describe(this.#admin, this.#brokerId);
     this.#hasWarned = false;
   }

@@ -47,12 +47,10 @@ test('a reported case permits nothing, ignores a promotion, and is over after a 
 
 test('a broker recovers after a quiet second, and returns when it has stayed well', () => {
   const sick = newCase('UNREACHABLE');
-  expect(sick.isJustMended(10_000)).toBe(false);
   sick.update(null, 1, at(10_999));
   expect(sick).toMatchObject({ stage: 'SIDELINED', mandate: 'NOTHING', hasSymptom: true });
   sick.update(null, 1, at(11_000));
   expect(sick).toMatchObject({ stage: 'RECOVERING', hasSymptom: false, mustStayFenced: true });
-  expect([sick.isJustMended(11_999), sick.isJustMended(12_000)]).toEqual([true, false]);
   expect([sick.isOver(14_999), sick.isOver(15_000)]).toEqual([false, true]);
 });
 

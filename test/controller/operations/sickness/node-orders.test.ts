@@ -101,17 +101,6 @@ test.each<[string, Finding, number[][]]>([
   expect(disconnections(scene).flat()).toEqual([]);
 });
 
-test.each<[Symptom, number[]]>([
-  ['LINK_BROKEN', [2]],
-  ['UNREACHABLE', []],
-])('when %s is mended, a fenced broker drops its old connections to %j', (symptom, peers) => {
-  const scene = new Scene();
-  scene.sideline(finding(symptom)).update(null, 1, scene.now);
-  expect(disconnections(scene).flat()).toEqual([]);
-  scene.fence(1);
-  expect(disconnections(scene)).toEqual([peers, [], []]);
-});
-
 test.each([
   [8, 1, [1, 2, 3, 4, 5, 6, 7, 8]],
   [9, 1, [1, 2, 3, 4, 5, 6, 7, 8, 9]],
@@ -184,10 +173,4 @@ test('native brokers are not probed', () => {
   const world = activeWorld();
   startBroker(world, 1);
   expect(watchedBy(world.state.brokers, report(1))).toEqual([]);
-});
-
-test('a node must be cut off for five times as long if most nodes were overloaded before', () => {
-  const scene = new Scene();
-  scene.store(...[1, 2].map((id) => report(id, { isOverloaded: true })));
-  expect(nodeOrders(scene.decision, report(1)).cutOffAfterMs).toBe(15_000);
 });

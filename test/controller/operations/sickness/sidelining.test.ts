@@ -66,15 +66,6 @@ test('fences one end of a broken link, and has the other end disconnect from it'
   expect(nodes.notices).toHaveLength(1);
 });
 
-test('has a fenced broker drop its old connections when its link is mended', () => {
-  const nodes = new ReportingNodes(SPREAD);
-  nodes.inject({ kind: 'cut', node: 2, other: 3 });
-  nodes.pass(8_000);
-  nodes.mend();
-  nodes.pass(1_000);
-  expect([nodes.fenced, nodes.replies.get(3)?.disconnectFrom?.[0]?.brokerId]).toEqual([[3], 2]);
-});
-
 test('returns no leadership by itself if the balancing of leaders is off', () => {
   const nodes = new ReportingNodes(SPREAD, { autoLeaderRebalance: false });
   nodes.inject({ kind: 'frozen', node: 1 });

@@ -45,3 +45,29 @@ test.each<[readonly PeerProgram[]]>([[['quorate']], [['quorate', 'kafka']], [['s
   'takes %j without a leader for an outage',
   async (running) => expect(await kindWith(running, false)).toBe('unavailable'),
 );
+
+test('stays ready if it leaves a silent controller, and asks the others', async () => {
+  const opened: (readonly string[])[] = [];
+  let isSilent = false;
+  const open = async (silent: readonly string[]): Promise<Admin> => {
+    opened.push(silent);
+    let close = (): void => {};
+    const hang = (): Promise<never> =>
+      new Promise((_, reject) => {
+        close = () => reject(new QuorateError('SHUTTING_DOWN', 'closed'));
+      });
+    const execute = async () =>
+      isSilent && silent.length === 0 ? hang() : { brokers: [brokerDescription({ brokerId: 7, fenced: isSilent })] };
+    return { execute, close: async () => close() } as unknown as Admin;
+  };
+  await watch.close();
+  watch = new RegistrationWatch(7, SILENT, { open, findPrograms: async () => programs });
+  await vi.advanceTimersByTimeAsync(0);
+  isSilent = true;
+  await vi.advanceTimersByTimeAsync(1_000);
+  watch.leave(['a:1']);
+  await vi.advanceTimersByTimeAsync(0);
+  expect(watch.registration).toMatchObject({ kind: 'registered', fenced: false });
+  await vi.advanceTimersByTimeAsync(1_000);
+  expect([watch.registration, opened]).toMatchObject([{ fenced: true }, [[], ['a:1']]]);
+});
