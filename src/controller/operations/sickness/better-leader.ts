@@ -24,6 +24,8 @@ import type { WatchReport } from './watch-report.ts';
 
 /** By then, every node that has lost the broker too reports a delay. */
 const NOTICED_MS = 900;
+/** For this long after it has begun a hand-over, a controller may still be the active one. */
+const UNDER_WAY_MS = 1_000;
 /** A hand-over has not helped if this controller wants the next one within this time. */
 const NO_HELP_MS = 30_000;
 const PAUSE_MS = 300_000;
@@ -63,8 +65,10 @@ export class HandOverLimit {
 
   /** Call this whenever there is a better leader. */
   permits(nowMs: number): boolean {
-    if (nowMs - this.#lastMs < NO_HELP_MS) this.#hasHelped = false;
-    return this.#hasHelped || nowMs - this.#lastMs >= PAUSE_MS;
+    const sinceMs = nowMs - this.#lastMs;
+    if (sinceMs < UNDER_WAY_MS) return false;
+    if (sinceMs < NO_HELP_MS) this.#hasHelped = false;
+    return this.#hasHelped || sinceMs >= PAUSE_MS;
   }
 
   noteHandOver(nowMs: number): void {

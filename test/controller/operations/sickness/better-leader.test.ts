@@ -72,7 +72,7 @@ test.each<[string, Partial<typeof CUT>]>([
 test('hands over again after one that has helped, but waits five minutes after one that has not', () => {
   const limit = new HandOverLimit();
   limit.noteHandOver(0);
-  expect(limit.permits(30_000)).toBe(true);
+  expect([999, 30_000].map((nowMs) => limit.permits(nowMs))).toEqual([false, true]);
   limit.noteHandOver(30_000);
   expect([59_999, 60_000, 329_999, 330_000].map((nowMs) => limit.permits(nowMs))).toEqual([false, false, false, true]);
 });
