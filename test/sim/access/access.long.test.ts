@@ -5,8 +5,8 @@ import { ACCESS_COVERAGE } from './coverage.ts';
 import { drawPlan } from './plan.ts';
 import { runAccess } from './run-access.ts';
 
-/** Together they have every fault, five voters, and both values of allow.everyone.if.no.acl.found. */
-const SEEDS = [4, 5, 8, 15];
+/** Together they have every fault, five voters, a snapshot, and both values of allow.everyone.if.no.acl.found. */
+const SEEDS = [4, 5, 8, 10, 15];
 /** A few seeds need not make every command write, because that depends on the state. */
 const REACHED = Object.keys(ACCESS_COVERAGE).filter((name) => !name.startsWith('wrote.'));
 
