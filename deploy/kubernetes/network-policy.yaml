@@ -1,4 +1,4 @@
-# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: 8d4b73787932e541
+# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: 2898474c1065da5f
 # Who reaches the pods: each other, pods with the label quorate-client, and for metrics the namespace `monitoring`.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

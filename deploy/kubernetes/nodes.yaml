@@ -1,4 +1,4 @@
-# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: cf5cbbe2225fa0be
+# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: db0dce2115aca763
 # Three nodes that are broker and controller in one. Clients use quorate-node.NAMESPACE.svc:9092.
 # The cluster id is in a Secret that you create once, so that no upgrade can change it:
 #

@@ -1,4 +1,4 @@
-# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: 2b30201a1e127b50
+# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: d64e8425c10df4a6
 # Three controllers without brokers. Brokers and clients use quorate.NAMESPACE.svc:9093.
 # The cluster id is in a Secret that you create once, so that no upgrade can change it:
 #

@@ -1,4 +1,4 @@
-# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: c6a0d9252acdcb9e
+# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: 65c3f02a9e41493d
 # For clusters with the Prometheus operator.
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor

@@ -19,7 +19,10 @@ export const FORMAT = [
   NODE,
   option('-t, --cluster-id <id>', 'id of the cluster, the same for all its nodes'),
   option('-g, --ignore-formatted', 'do nothing if the directory is already formatted'),
-  option('-r, --release-version <release>', 'start with the feature levels of this Kafka release, such as 3.9'),
+  option(
+    '-r, --release-version <release>',
+    'start with the feature levels of this Kafka release, such as 3.9, or "installed" for the one in KAFKA_HOME',
+  ),
   option('-f, --feature <name=level>', 'start with this level of a feature; repeatable', gather),
   option(
     '-S, --add-scram <mechanism=[name=…,password=…]>',

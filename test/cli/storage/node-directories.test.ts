@@ -130,6 +130,12 @@ describe('storage format on a node with a broker', () => {
     expect(firstRecords()).toEqual([level('metadata.version', 21), NEWEST]);
   });
 
+  test('gives a controller alone the levels of the installed release if it is asked to', async () => {
+    installKafka('4.1.1');
+    expect(await format('controller', '--release-version', 'installed')).toMatchObject({ exitCode: 0, err: '' });
+    expect(firstRecords()).toEqual(expect.arrayContaining([level('metadata.version', 27), NEWEST]));
+  });
+
   test('begins at the newest quorate.version unless --feature names another', async () => {
     await format('broker,controller', '--release-version', '3.9', '--feature', 'quorate.version=0');
     expect(firstRecords()).toEqual([level('metadata.version', 21)]);
@@ -137,7 +143,7 @@ describe('storage format on a node with a broker', () => {
 
   test('formats nothing if KAFKA_HOME has no release', async () => {
     vi.stubEnv('KAFKA_HOME', dir);
-    expect((await format('broker,controller')).err).toContain('Correct KAFKA_HOME, or give --release-version');
+    expect((await format('broker,controller')).err).toContain('Correct KAFKA_HOME, or give a number with');
     expect(existsSync(join(dir, 'a'))).toBe(false);
   });
 

@@ -2,7 +2,7 @@
 
 {{- define "quorate.image" -}}
 {{- $ := first . }}{{ $image := $.Values.image -}}
-{{ ternary $image.server $image.controller (last .).hasBroker }}:{{ $image.tag | default $.Chart.AppVersion }}
+{{ ternary $image.server $image.controller (or (last .).hasBroker (has "kafka" .)) }}:{{ $image.tag | default $.Chart.AppVersion }}
 {{- end }}
 
 {{- define "quorate.podEnv" -}}
@@ -76,7 +76,7 @@ tolerations: {{ toJson . }}
 {{- end }}
 {{- end }}
 
-{{/* The container that runs a broker passes (list $ "broker" POOL). */}}
+{{/* The container that runs a broker passes (list $ "broker" POOL). One that only needs its image passes "kafka". */}}
 {{- define "quorate.container" -}}
 image: {{ include "quorate.image" . }}
 {{- with (first .).Values.image.pullPolicy }}
@@ -213,6 +213,11 @@ volumeMounts:
 - name: adopt
   args: [adopt, --{{ $.Values.existing.adopt }}, --yes]
   {{- include "quorate.nodeContainer" . | nindent 2 }}
+{{- else if and (not $pool.hasBroker) $.Values.brokers.replicas }}
+# A new cluster begins with the feature levels of its brokers, and only their image knows the release.
+- name: format
+  args: [storage, format, --ignore-formatted, --release-version=installed]
+  {{- include "quorate.nodeContainer" (list $ "kafka" $pool) | nindent 2 }}
 {{- end }}
 {{- end }}
 

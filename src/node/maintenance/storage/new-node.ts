@@ -20,6 +20,9 @@ import type { RecordOf } from '../../../metadata/records.ts';
 import { guardState } from '../../../migration/adoption/kafka-guard.ts';
 import { type KafkaBootstrap, readKafkaBootstrap } from '../../../migration/kafka-files/kafka-bootstrap.ts';
 
+/** As `--release-version`, it means the release in KAFKA_HOME. */
+const INSTALLED_RELEASE = 'installed';
+
 export interface NewNode {
   readonly plan: FormatPlan;
   /** The users that Kafka's storage tool has added on this node. Records that follow them take precedence. */
@@ -31,8 +34,8 @@ export interface NewNode {
  * directory, the node starts with the options that tool was given. Otherwise a node with a broker gets the feature
  * levels of that broker's release, as in Kafka. `broker` null: the node runs none.
  *
- * Kafka's brokers never see quorate.version, so a node with one begins at the newest level. A controller alone may get
- * native brokers that read only level 0.
+ * Kafka's brokers never see quorate.version, so a node with one begins at the newest level. So does a controller that
+ * takes the installed release. Any other controller may get native brokers that read only level 0.
  */
 export function planNewNode(
   options: FormatOptions,
@@ -40,9 +43,14 @@ export function planNewNode(
   broker: KafkaBroker | null,
   random: Random,
 ): NewNode {
-  if (broker === null) return { plan: planFormat(options, node, random), users: [] };
-  const { plan, users } = planWithBroker(options, node, broker, random);
-  if (readFeatures(options.feature ?? []).has(QUORATE_VERSION)) return { plan, users };
+  const takesInstalled = options.releaseVersion === INSTALLED_RELEASE;
+  const chosen = takesInstalled ? { ...options, releaseVersion: ownRelease() } : options;
+  const { plan, users } =
+    broker === null
+      ? { plan: planFormat(chosen, node, random), users: [] }
+      : planWithBroker(chosen, node, broker, random);
+  const hasKafkaBrokers = broker !== null || takesInstalled;
+  if (!hasKafkaBrokers || readFeatures(options.feature ?? []).has(QUORATE_VERSION)) return { plan, users };
   return { plan: { ...plan, features: new Map(plan.features).set(QUORATE_VERSION, NEWEST_QUORATE_VERSION) }, users };
 }
 
@@ -66,7 +74,7 @@ function ownRelease(): string {
   const release = brokerRelease();
   if (release === null) {
     const what = `KAFKA_HOME is ${process.env.KAFKA_HOME}, which has no Kafka release, so its feature levels are not known`;
-    throw usageError(`${what}. Correct KAFKA_HOME, or give --release-version`);
+    throw usageError(`${what}. Correct KAFKA_HOME, or give a number with --release-version`);
   }
   // Brokers of a later release support the newest levels that are known here.
   return findMetadataVersion(release)?.name ?? metadataVersionName(NEWEST_METADATA_VERSION);
