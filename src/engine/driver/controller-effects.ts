@@ -92,6 +92,7 @@ export class ControllerEffects {
   #transferLeadership({ nodeId, cutOffIds }: BetterLeader): void {
     const { clock, raft, report, runEffects } = this.#context;
     const nowMs = clock.monotonicMs();
+    this.#handOvers.noteNeed(nowMs);
     if (!this.#handOvers.permits(nowMs)) return;
     // A voter that is behind for a moment is asked again at the next effect.
     if (raft.transferLeadership(nodeId, false, nowMs).kind === 'transfer') {

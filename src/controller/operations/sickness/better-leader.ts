@@ -64,11 +64,13 @@ export class HandOverLimit {
   #hasHelped = true;
 
   /** Call this whenever there is a better leader. */
-  permits(nowMs: number): boolean {
+  noteNeed(nowMs: number): void {
     const sinceMs = nowMs - this.#lastMs;
-    if (sinceMs < UNDER_WAY_MS) return false;
-    if (sinceMs < NO_HELP_MS) this.#hasHelped = false;
-    return this.#hasHelped || sinceMs >= PAUSE_MS;
+    if (sinceMs >= UNDER_WAY_MS && sinceMs < NO_HELP_MS) this.#hasHelped = false;
+  }
+
+  permits(nowMs: number): boolean {
+    return nowMs - this.#lastMs >= (this.#hasHelped ? NO_HELP_MS : PAUSE_MS);
   }
 
   noteHandOver(nowMs: number): void {

@@ -69,10 +69,19 @@ test.each<[string, Partial<typeof CUT>]>([
   expect(betterLeaderWith(changes)).toBeNull();
 });
 
-test('hands over again after one that has helped, but waits five minutes after one that has not', () => {
+test('hands over again after one that has helped', () => {
   const limit = new HandOverLimit();
   limit.noteHandOver(0);
-  expect([999, 30_000].map((nowMs) => limit.permits(nowMs))).toEqual([false, true]);
-  limit.noteHandOver(30_000);
-  expect([59_999, 60_000, 329_999, 330_000].map((nowMs) => limit.permits(nowMs))).toEqual([false, false, false, true]);
+  limit.noteNeed(999);
+  expect(limit.permits(999), 'while the first is under way').toBe(false);
+  limit.noteNeed(30_000);
+  expect(limit.permits(30_000)).toBe(true);
+});
+
+test('waits five minutes after a hand-over that has not helped', () => {
+  const limit = new HandOverLimit();
+  limit.noteHandOver(0);
+  limit.noteNeed(29_999);
+  expect(limit.permits(299_999)).toBe(false);
+  expect(limit.permits(300_000)).toBe(true);
 });
