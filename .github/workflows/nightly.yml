@@ -93,12 +93,16 @@ jobs:
             command: npm test -- machines --seed "$GITHUB_RUN_NUMBER" --minutes 20
           - name: Transactions under random failures
             command: npm test -- machines transactions --seed "$GITHUB_RUN_NUMBER" --failures 60
+          - name: Transactions under failures of zones
+            command: npm test -- machines transactions --layout six-brokers --seed "$GITHUB_RUN_NUMBER" --failures 60
           - name: Twin runs
             command: npm test -- twins --runs 3 --kafka-runs 2
           - name: Twin runs of hung devices
             command: npm test -- twins --runs 3 --kafka-runs 2 hung-xfs hung-xfs-active hung-ext4 hung-ext4-active
           - name: Twin runs of networks
-            command: npm test -- twins --runs 3 --kafka-runs 2 balanced-pause lost-zone cut-zones lost-zone-active cut-zones-active distant distant-crash distant-pause
+            command: npm test -- twins --runs 3 --kafka-runs 2 balanced-pause distant distant-crash distant-pause
+          - name: Twin runs of zones
+            command: npm test -- twins --layout six-brokers --runs 3 --kafka-runs 2 controller-link zone-blip zone-link zone-link-active zone-cut-off zone-cut-off-active zone-lost zone-lost-active
           - name: Rolling restarts
             command: npm test -- restarts
     steps:

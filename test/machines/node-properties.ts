@@ -14,8 +14,8 @@ const BROKERS_BESIDE_CONTROLLERS = { 'six-brokers': 6, 'six-plain-brokers': 6, '
 const CONTROLLERS_IN_RACKS = [7, 8, 9] as const;
 type InRacks = keyof typeof BROKERS_BESIDE_CONTROLLERS;
 
-/** Each of three racks has a combined node, and further nodes with only a broker: three in `racks`, one in `zones`. */
-export type Layout = 'combined' | 'separate' | InRacks | 'racks' | 'zones';
+/** In `racks`, each of three racks has a combined node, and three nodes with only a broker. */
+export type Layout = 'combined' | 'separate' | InRacks | 'racks';
 /** `combined`: each of three nodes is broker and controller. `separate`: the controllers have three more machines. */
 export const LAYOUTS: readonly Layout[] = [
   'combined',
@@ -39,7 +39,6 @@ export function votersOf(layout: Layout): readonly NodeId[] {
 
 export function brokersOf(layout: Layout): readonly NodeId[] {
   if (hasControllersInRacks(layout)) return ALL_NODE_IDS.slice(0, BROKERS_BESIDE_CONTROLLERS[layout]);
-  if (layout === 'zones') return ALL_NODE_IDS.slice(0, 2 * NODE_IDS.length);
   return layout === 'racks' ? ALL_NODE_IDS : NODE_IDS;
 }
 
@@ -49,6 +48,11 @@ export function nodesOfLayout(layout: Layout): readonly NodeId[] {
 
 export function rackOf(node: NodeId): string {
   return `rack-${((node - 1) % NODE_IDS.length) + 1}`;
+}
+
+/** The brokers and controllers in the node's rack. A combined node is a zone of its own. */
+export function zoneOf(node: NodeId, layout: Layout): readonly NodeId[] {
+  return nodesOfLayout(layout).filter((other) => rackOf(other) === rackOf(node));
 }
 
 export function rackMatesOf(node: NodeId, layout: Layout = 'racks'): readonly NodeId[] {

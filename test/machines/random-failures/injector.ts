@@ -2,14 +2,14 @@
 import { pause } from '../../e2e/until.ts';
 import type { NodeId } from '../addresses.ts';
 import { type Machines, NoJvmError } from '../machines.ts';
-import { failuresOf, type NodesByRole } from './faults.ts';
-import { type Fault, type FaultKind, isOfCluster } from './schedule.ts';
+import { failuresOf, type NodesByRole, placeText, victimsOf } from './faults.ts';
+import type { Fault, FaultKind } from './schedule.ts';
 
 export interface Injected {
   readonly kind: FaultKind;
   /** The kind and the place, as in the output. */
   readonly text: string;
-  /** The nodes that it has hit. A cut link between two nodes hits both. */
+  /** The nodes that it has hit. */
   readonly nodes: readonly NodeId[];
   /** Wall times. */
   readonly fromMs: number;
@@ -30,11 +30,8 @@ export class Injector {
   /** Returns when the fault is mended. */
   async run(fault: Fault, roles: NodesByRole): Promise<void> {
     await pause(fault.afterMs);
-    const { kind, role, peer } = fault;
     const failures = failuresOf(fault, roles);
-    const peers = kind === 'cut-link' ? [roles[peer]] : [];
-    const place = [`of node ${roles[role]} (${role})`, ...peers.map((node) => `to node ${node}`)];
-    const text = [kind, ...(isOfCluster(kind) ? [] : place)].join(' ');
+    const text = placeText(fault, roles);
     const fromMs = Date.now();
     try {
       this.#machines.inject(...failures);
@@ -47,8 +44,7 @@ export class Injector {
     await pause(fault.lengthMs);
     // A node that stops may wait for a quorum, and so for the start of another node.
     await Promise.all(failures.map((failure) => this.#machines.mend(failure)));
-    const nodes = [...failures.map(({ node }) => node), ...peers];
-    this.faults.push({ kind, text, nodes, fromMs, mendedMs: Date.now() });
+    this.faults.push({ kind: fault.kind, text, nodes: victimsOf(fault, roles), fromMs, mendedMs: Date.now() });
     this.#report(`mended ${text}`);
   }
 }

@@ -45,9 +45,9 @@ async function main(args: string[]): Promise<number> {
 }
 
 async function tryRun(options: Options, controllers: Options['controllers'][number], plan: Plan): Promise<boolean> {
-  const { mode, seed, release, program, keeps } = options;
+  const { mode, seed, layout, release, program, keeps } = options;
   const dir = mkdtempSync(join(tmpdir(), `quorate-random-${mode}-${seed}-`));
-  const nodes = { controllers, release, program, refusesProbes: mode === 'harmless' };
+  const nodes = { controllers, layout, release, program, refusesProbes: mode === 'harmless' };
   const print = (line: string): void => {
     console.log(line);
     appendFileSync(join(dir, 'run.log'), `${line}\n`);
@@ -66,9 +66,9 @@ async function tryRun(options: Options, controllers: Options['controllers'][numb
 }
 
 function planOf(options: Options): Plan {
-  const { mode, seed, minutes, failures } = options;
+  const { mode, seed, minutes, failures, layout } = options;
   if (mode === 'transactions') {
-    const incidents = randomIncidents(seed, failures);
+    const incidents = randomIncidents(seed, failures, layout !== 'combined');
     return { lines: incidentLines(incidents), check: (bed) => TransactionRun.check(bed, incidents) };
   }
   const schedule =
@@ -76,11 +76,12 @@ function planOf(options: Options): Plan {
   return { lines: scheduleLines(schedule), check: (bed) => new Run(options, bed).check(schedule) };
 }
 
-function commandOf({ mode, seed, minutes, failures, controllers, checkout, release, loops }: Options): string {
+function commandOf({ mode, seed, minutes, failures, controllers, layout, checkout, release, loops }: Options): string {
   return [
     `npm test -- machines ${mode}`,
     mode === 'busy' ? `--loops ${loops}` : `--seed ${seed}`,
     mode === 'transactions' ? `--failures ${failures} --controllers ${controllers.join()}` : `--minutes ${minutes}`,
+    ...(layout === 'combined' ? [] : [`--layout ${layout}`]),
     `--release ${release}`,
     ...(checkout === '.' ? [] : [`--checkout ${checkout}`]),
   ].join(' ');

@@ -4,9 +4,11 @@ import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { positiveInteger } from '../../../bench/options.ts';
 import { KAFKA_VERSION } from '../../../src/jvm/kafka-release.ts';
+import type { Layout } from '../node-properties.ts';
 
 const MODES = ['failures', 'harmless', 'busy', 'transactions'] as const;
 const CONTROLLERS = ['quorate', 'kafka'] as const;
+const LAYOUTS = ['combined', 'six-brokers'] as const satisfies readonly Layout[];
 const DEFAULTS = { seed: '1', minutes: '5', loops: '20', failures: '25', controllers: 'quorate' };
 
 export const USAGE: string = `usage: npm test -- machines [${MODES.join('|')}] [options]
@@ -18,6 +20,7 @@ export const USAGE: string = `usage: npm test -- machines [${MODES.join('|')}] [
   --minutes M        how long the schedule lasts (default: ${DEFAULTS.minutes})
   --failures N       transactions: how many failures, in place of --minutes (default: ${DEFAULTS.failures})
   --controllers A,B  transactions: ${CONTROLLERS.join(', ')} or both, one after the other (default: ${DEFAULTS.controllers})
+  --layout LAYOUT    transactions: combined (the default), or six-brokers for failures of three zones
   --checkout DIR     run the nodes from another checkout of Quorate, which must be built
   --release VERSION  of Kafka on the nodes (default: ${KAFKA_VERSION})
   --loops N          how many busy loops (default: ${DEFAULTS.loops})
@@ -31,6 +34,7 @@ export interface Options {
   readonly minutes: number;
   readonly failures: number;
   readonly controllers: readonly (typeof CONTROLLERS)[number][];
+  readonly layout: (typeof LAYOUTS)[number];
   readonly checkout: string;
   /** The program `quorate` in that checkout. */
   readonly program: string;
@@ -51,6 +55,7 @@ export function parseOptions(args: string[]): Options {
       minutes: { type: 'string', default: DEFAULTS.minutes },
       failures: { type: 'string', default: DEFAULTS.failures },
       controllers: { type: 'string', default: DEFAULTS.controllers },
+      layout: { type: 'string', default: 'combined' },
       checkout: { type: 'string', default: '.' },
       release: { type: 'string', default: KAFKA_VERSION },
       loops: { type: 'string', default: DEFAULTS.loops },
@@ -75,6 +80,7 @@ export function parseOptions(args: string[]): Options {
     minutes,
     failures: positiveInteger('--failures', values.failures),
     controllers: values.controllers.split(',').map((one) => controllersOf(one, mode)),
+    layout: layoutOf(values.layout, mode),
     checkout: values.checkout,
     program,
     release: values.release,
@@ -83,6 +89,14 @@ export function parseOptions(args: string[]): Options {
     isDryRun: values['dry-run'],
     wantsHelp: values.help,
   };
+}
+
+function layoutOf(name: string, mode: Options['mode']): Options['layout'] {
+  const layout = LAYOUTS.find((one) => one === name);
+  if (layout === undefined) throw new TypeError(`--layout knows ${LAYOUTS.join(' and ')}, not "${name}"`);
+  if (layout !== 'combined' && mode !== 'transactions')
+    throw new TypeError('only the mode transactions runs with separate controllers');
+  return layout;
 }
 
 function controllersOf(name: string, mode: Options['mode']): Options['controllers'][number] {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { conflictOf } from '../failure.ts';
-import { failuresOf, nodesByRole } from './faults.ts';
+import { failuresOf, nodesByRole, victimsOf } from './faults.ts';
 import {
   BLIP_MS,
   endOf,
@@ -71,11 +71,24 @@ describe('random incidents', () => {
     expect(new Set(kinds).size).toBe(11);
   });
 
-  test('overlap only faults that the machines can have at once', () => {
-    const conflicts = randomIncidents(1, 2_000).flatMap((faults) => {
-      const [first = [], second = []] = faults.map((fault) => failuresOf(fault, nodesByRole(2)));
-      return second.map((failure) => conflictOf(failure, first));
-    });
-    expect(new Set(conflicts)).toEqual(new Set([null]));
+  test.each([nodesByRole(2), nodesByRole(8, 'six-brokers')])(
+    'overlap only faults that the machines of the layout $layout can have at once',
+    (nodes) => {
+      const conflicts = randomIncidents(1, 2_000, nodes.layout !== 'combined').flatMap((faults) => {
+        const [first = [], second = []] = faults.map((fault) => failuresOf(fault, nodes));
+        return second.map((failure) => conflictOf(failure, first));
+      });
+      expect(new Set(conflicts)).toEqual(new Set([null]));
+    },
+  );
+
+  test.each([
+    ['zone-lost', [2, 5, 8]],
+    ['zone-cut-off', [2, 5, 8]],
+    ['zone-link', [2, 3, 5, 6, 8, 9]],
+    ['controller-link', [2]],
+  ] as const)("with %s in the active controller's zone hit the nodes %j", (kind, victims) => {
+    const fault = { kind, role: 'active', peer: 'follower', afterMs: 0, lengthMs: 1 } as const;
+    expect(victimsOf(fault, nodesByRole(8, 'six-brokers')).toSorted()).toEqual(victims);
   });
 });

@@ -12,7 +12,9 @@ export type Role = (typeof ROLES)[number];
 /** `isolation` cuts the links to both other nodes, and `blackout` also that to the clients. */
 type OfNode = Exclude<Failure['kind'], OfTwinRuns> | 'isolation' | 'blackout';
 /** `controller-fail-over` blocks the port of the active controller. The other two end all nodes at once. */
-export type FaultKind = OfNode | 'controller-fail-over' | 'killed-cluster' | 'stopped-cluster';
+export type FaultKind = OfNode | OfZones | 'controller-fail-over' | 'killed-cluster' | 'stopped-cluster';
+/** These are the failures of the twin runs that have the same names. */
+type OfZones = 'controller-link' | 'zone-link' | 'zone-cut-off' | 'zone-lost';
 type OfTwinRuns =
   | 'hung-device'
   | 'capped-disk'
@@ -67,11 +69,13 @@ export const FAULT_KINDS: readonly FaultKind[] = Object.keys({
   'lost-machine': true,
 } satisfies Record<OfNode, true>) as FaultKind[];
 
+type Shares = Readonly<Partial<Record<FaultKind | 'restart', number>>>;
+
 /**
  * How often each kind comes among 20 faults of the mode `transactions`. Those that end a JVM are rare, because its
  * start takes long. The exception is a lost machine, where Quorate and Kafka's controllers differ most.
  */
-const SHARES = {
+const SHARES: Shares = {
   'lost-machine': 3,
   'frozen-jvm': 3,
   'hung-disk': 3,
@@ -83,7 +87,20 @@ const SHARES = {
   'killed-node': 1,
   'stopped-node': 1,
   restart: 1,
-} as const;
+};
+
+/** The same for separate controllers, and brokers in three zones. */
+const SHARES_IN_ZONES: Shares = {
+  'zone-link': 4,
+  'zone-cut-off': 4,
+  'controller-link': 3,
+  'zone-lost': 2,
+  'frozen-jvm': 2,
+  'hung-disk': 2,
+  'killed-jvm': 1,
+  isolation: 1,
+  'controller-fail-over': 1,
+};
 
 export const SESSION_MS = 9_000;
 export const BLIP_MS = 500;
@@ -144,9 +161,9 @@ export function harmlessSchedule(seed: number, lengthMs: number): Schedule {
  * The faults of each incident, `count` in all. Some incidents have two, on different nodes. An incident has no time,
  * because it begins when the cluster has recovered from the last one.
  */
-export function randomIncidents(seed: number, count: number): readonly (readonly Fault[])[] {
+export function randomIncidents(seed: number, count: number, hasZones = false): readonly (readonly Fault[])[] {
   const draw = new Draw(seed, 'incidents');
-  const shares = Object.entries(SHARES) as [keyof typeof SHARES, number][];
+  const shares = Object.entries(hasZones ? SHARES_IN_ZONES : SHARES) as [keyof Shares, number][];
   const nextShare = deal(
     draw,
     shares.flatMap(([kind, share]) => Array.from({ length: share }, () => kind)),
@@ -175,6 +192,11 @@ export function isOfCluster(kind: FaultKind): boolean {
   return kind === 'killed-cluster' || kind === 'stopped-cluster';
 }
 
+/** Whether the fault is that of a link, whose other end is `peer`. */
+export function hasPeer({ kind }: Fault): boolean {
+  return kind === 'cut-link' || kind === 'zone-link';
+}
+
 function canOverlap(first: Fault, second: Fault): boolean {
   return !isOfCluster(first.kind) && !isOfCluster(second.kind) && first.role !== second.role;
 }
@@ -195,8 +217,9 @@ export function incidentLines(incidents: readonly (readonly Fault[])[]): readonl
   return incidents.map((faults, at) => `${`${at + 1}`.padStart(4)}  ${faults.map(faultText).join('; beside it ')}`);
 }
 
-function faultText({ kind, role, peer, lengthMs }: Fault): string {
-  const where = kind === 'cut-link' ? `${role} to ${peer}` : role;
+function faultText(fault: Fault): string {
+  const { kind, role, peer, lengthMs } = fault;
+  const where = hasPeer(fault) ? `${role} to ${peer}` : role;
   return [kind, ...(isOfCluster(kind) ? [] : [where]), `for ${(lengthMs / 1000).toFixed(1)} s`].join(', ');
 }
 

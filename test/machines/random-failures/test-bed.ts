@@ -2,7 +2,6 @@
 import { copyFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { messageOf } from '../../../src/base/error.ts';
-import { NODE_IDS } from '../addresses.ts';
 import { tryCommand } from '../command.ts';
 import { KafkaNodes, type NodeOptions } from '../kafka-nodes.ts';
 import { clockText, timedLine } from './schedule.ts';
@@ -67,8 +66,8 @@ export class TestBed {
   };
 
   #keepFiles(): void {
-    const { machines } = this.nodes;
-    for (const node of NODE_IDS) {
+    const { machines, ids } = this.nodes;
+    for (const node of ids) {
       copyFileSync(machines.logFile(node), join(this.dir, basename(machines.logFile(node))));
       // The node still runs, so a file may vanish during the copy.
       const tar = ['tar', '--create', '--sparse', '--ignore-failed-read', '--file', join(this.dir, `data-${node}.tar`)];

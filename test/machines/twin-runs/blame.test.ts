@@ -17,9 +17,9 @@ test.each([
   ['log-recovery', [2, 3, 4]],
   ['cut-link', [3, 4]],
   ['cut-rack', [2, 3]],
-  ['cut-zones', [3]],
-  ['lost-zone', [2, 3]],
+  ['zone-link', [3]],
+  ['zone-lost', [2, 3]],
 ])('in the case %s of node 1, the brokers %j are sidelined without a cause', (name, ids) => {
-  const target = { controllers: 'quorate', layout: 'combined', node: 1, voter: 1, peer: 2 } as const;
+  const target = { controllers: 'quorate', layout: 'six-brokers', node: 1, voter: 1, peer: 2 } as const;
   expect(parseOptions(['--cases', name]).cases.flatMap((one) => blamedIn(LOG, one, target))).toEqual(ids);
 });

@@ -94,7 +94,7 @@ export interface Case extends Partial<Setup> {
   /** What an operator does. The case lasts until that is done. */
   readonly procedure?: Readonly<Record<Controllers, Procedure>>;
   /** The large cluster that it needs. */
-  readonly size?: 'racks' | 'zones' | 'much-data';
+  readonly size?: 'racks' | 'much-data';
   /** What happens to the stored data of the node until the mend. */
   readonly incident?: 'recovery' | 'replacement' | 'reading';
   /** It runs until the mend, beside the steady loads. */

@@ -1,6 +1,5 @@
-/** The cases that need what a cloud has: devices that hang, load balancers, zones, or distance. */
+/** The cases that need what a cloud has: devices that hang, load balancers, or distance. */
 import { FILE_SYSTEMS } from '../disk.ts';
-import { rackMatesOf } from '../node-properties.ts';
 import { type Case, frozenJvm, LASTING_MS, variants } from './cases.ts';
 import { FLOOD } from './loads.ts';
 
@@ -21,28 +20,6 @@ const HUNG_DEVICES = FILE_SYSTEMS.map(
   }),
 );
 
-/** Longer than a leader waits for a follower, and than the clients' request timeout. */
-const IN_ZONES = { size: 'zones', lengthMs: 40_000, endsEarly: true, role: 'follower', slower: 2 } as const;
-
-const ZONE_FAILURES: readonly Case[] = [
-  {
-    ...IN_ZONES,
-    name: 'lost-zone',
-    title: 'one of three zones of two brokers is lost',
-    failures: ({ node }) => rackMatesOf(node, 'zones').map((mate) => ({ kind: 'lost-machine', node: mate })),
-  },
-  {
-    ...IN_ZONES,
-    name: 'cut-zones',
-    title: 'the link between two of three zones of two brokers is cut',
-    failures: (target) =>
-      rackMatesOf(target.node, 'zones').flatMap((node) =>
-        rackMatesOf(target.peer, 'zones').map((peer) => ({ kind: 'cut-link', node, peer })),
-      ),
-    tails: 'saved',
-  },
-];
-
 /** At this distance, a transaction takes longer than its usual interval. */
 const DISTANT = { roundTripMs: 60, slower: 2, lengthMs: LASTING_MS } as const;
 
@@ -59,8 +36,6 @@ export const CLOUD_CASES: readonly Case[] = [
     tails: 'saved',
     goals: { inSyncMs: 30_000 },
   },
-  ...ZONE_FAILURES,
-  ...variants(ZONE_FAILURES, 'active', 'with the active controller', { role: 'active' }),
   {
     ...DISTANT,
     name: 'distant',

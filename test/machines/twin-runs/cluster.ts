@@ -4,7 +4,6 @@ import { basename, join } from 'node:path';
 import { pause } from '../../e2e/until.ts';
 import { NODE_IDS, type NodeId } from '../addresses.ts';
 import { finallyOrAtExit } from '../at-exit.ts';
-import { preventsStart } from '../failure.ts';
 import { HEAP_MIB, KafkaNodes, type NodeOptions } from '../kafka-nodes.ts';
 import { hasControllersInRacks, rackMatesOf, rackOf } from '../node-properties.ts';
 import { chooseLossless, operate } from '../operator-commands.ts';
@@ -94,8 +93,7 @@ export class Cluster {
     const mendedMs = Date.now();
     const toMs = mendedMs + AFTERMATH_MS;
     const ofOwnLoad = episode.load === undefined ? {} : await this.#finishLoad(episode.load, fromMs, toMs);
-    const isLeftToQuorate = hasControllersInRacks(target.layout) || !restartsBroker(episode, target);
-    await this.#recovery.untilWhole(isLeftToQuorate, toMs);
+    await this.#recovery.untilWhole(true, toMs);
     await pause(Math.max(0, toMs - Date.now()));
     const figures = { ...(await this.#figures(loads, await this.#clients.take(loads), fromMs, toMs)), ...ofOwnLoad };
 
@@ -266,11 +264,6 @@ export class Cluster {
   #logWaits(lines: readonly string[]): void {
     appendFileSync(join(this.#options.logDir, 'waits.log'), lines.map((line) => `${line}\n`).join(''));
   }
-}
-
-/** Leaderships then move on Kafka too. After repeated crashes, Quorate would take minutes to return them. */
-function restartsBroker({ failures, procedure, incident }: Episode, target: Target): boolean {
-  return procedure !== undefined || incident !== undefined || (failures?.(target) ?? []).some(preventsStart);
 }
 
 function keepLogs({ ids, machines }: KafkaNodes, logDir: string): void {

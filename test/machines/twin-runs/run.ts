@@ -27,7 +27,7 @@ export async function runSeries(
   const loads = steadyLoadsOf(options.loads, series.setup);
   const loadsOf = ({ load }: Episode): readonly Load[] => (load === undefined ? loads : [...loads, load]);
   const size = series.episodes[0]?.size;
-  const layout: Layout = size === 'racks' || size === 'zones' ? size : options.layout;
+  const layout: Layout = size === 'racks' ? size : options.layout;
   const hasMuchData = size === 'much-data';
   // A procedure restarts JVMs, so a case after it would need a warm-up.
   const single = series.episodes

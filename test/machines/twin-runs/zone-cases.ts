@@ -1,25 +1,14 @@
 /** Failures of zones and of the links between them. They work in each layout; a combined node is a zone of its own. */
-import type { NodeId } from '../addresses.ts';
 import type { Failure } from '../failure.ts';
-import { nodesOfLayout, rackOf } from '../node-properties.ts';
+import { cuts, cutZoneLink, isolateZone, loseZone } from '../zone-failures.ts';
 import { type Case, SHORT_TIMEOUTS, type Target, variants } from './cases.ts';
 
 /** Longer than a session and the search for a new controller, so that Kafka's controllers act too. */
 const LASTING = { lengthMs: 20_000, endsEarly: true, role: 'follower', slower: 2 } as const;
 const THIRD = 100 / 3;
 
-function zoneOf(node: NodeId, { layout }: Target): readonly NodeId[] {
-  return nodesOfLayout(layout).filter((other) => rackOf(other) === rackOf(node));
-}
-
-function cuts(near: readonly NodeId[], far: readonly NodeId[]): readonly Failure[] {
-  return near.flatMap((node) => far.map((peer) => ({ kind: 'cut-link', node, peer })));
-}
-
-function isolation(target: Target): readonly Failure[] {
-  const zone = zoneOf(target.node, target);
-  const others = nodesOfLayout(target.layout).filter((node) => !zone.includes(node));
-  return cuts(zone, others);
+function isolation({ node, layout }: Target): readonly Failure[] {
+  return isolateZone(node, layout);
 }
 
 const OF_ZONES: readonly Case[] = [
@@ -27,7 +16,7 @@ const OF_ZONES: readonly Case[] = [
     ...LASTING,
     name: 'zone-link',
     title: 'the link between two zones is cut',
-    failures: (target) => cuts(zoneOf(target.node, target), zoneOf(target.peer, target)),
+    failures: ({ node, peer, layout }) => cutZoneLink(node, peer, layout),
     tails: 'saved',
     goals: { wholeWaitMs: 7_000, unsavedPercent: THIRD },
   },
@@ -43,7 +32,7 @@ const OF_ZONES: readonly Case[] = [
     ...SHORT_TIMEOUTS,
     name: 'zone-lost',
     title: 'a zone is lost, and clients have short timeouts',
-    failures: (target) => zoneOf(target.node, target).map((node) => ({ kind: 'lost-machine', node })),
+    failures: ({ node, layout }) => loseZone(node, layout),
     goals: { wholeWaitMs: 6_000, unsavedPercent: 100 },
   },
 ];
@@ -54,6 +43,8 @@ export const ZONE_CASES: readonly Case[] = [
     name: 'controller-link',
     title: 'one broker cannot reach the active controller',
     role: 'active',
+    // On Kafka, applications notice nothing until the broker's session ends.
+    endsEarly: false,
     failures: ({ peer, voter }) => cuts([peer], [voter]),
     tails: 'saved',
     goals: { wholeWaitMs: 5_000, unsavedPercent: THIRD },

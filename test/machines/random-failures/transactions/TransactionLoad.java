@@ -86,7 +86,7 @@ public class TransactionLoad extends Workload {
       var partitions = topics.values().stream().flatMap(topic -> topic.partitions().stream()).toList();
       if (partitions.stream().anyMatch(one -> one.isr().size() < one.replicas().size())) return stateOf("replicas are out of sync", false, -1);
       // A lost machine stays in sync until its session ends, so each broker must also respond.
-      var brokerIds = partitions.get(0).replicas().stream().map(Node::id).toList();
+      var brokerIds = partitions.stream().flatMap(one -> one.replicas().stream()).map(Node::id).distinct().toList();
       admin.describeLogDirs(brokerIds, new DescribeLogDirsOptions().timeoutMs(TIMEOUT_MS)).allDescriptions().get();
       int active = admin.describeMetadataQuorum(new DescribeMetadataQuorumOptions().timeoutMs(TIMEOUT_MS)).quorumInfo().get().leaderId();
       return stateOf(null, partitions.stream().allMatch(one -> one.replicas().get(0).equals(one.leader())), active);

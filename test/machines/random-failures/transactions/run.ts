@@ -4,8 +4,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pause } from '../../../e2e/until.ts';
-import { NODE_IDS, type NodeId } from '../../addresses.ts';
+import type { NodeId } from '../../addresses.ts';
 import { readMetadataLog } from '../../metadata-log.ts';
+import { brokersOf } from '../../node-properties.ts';
 import { promotionProblem } from '../../operator-commands.ts';
 import { findAnomalies } from '../anomalies.ts';
 import { nodesByRole } from '../faults.ts';
@@ -48,7 +49,7 @@ export class TransactionRun {
     const { nodes, report } = this.#bed;
     const injector = new Injector(nodes.machines, report);
     const fromMs = Date.now();
-    await Promise.all(faults.map((fault) => injector.run(fault, nodesByRole(active))));
+    await Promise.all(faults.map((fault) => injector.run(fault, nodesByRole(active, nodes.layout))));
     const next = await this.#awaitRecovery();
     this.#incidents.push({ fromMs, toMs: Date.now(), faults: injector.faults });
     report('the cluster has recovered');
@@ -69,7 +70,7 @@ export class TransactionRun {
         promotedMs = performance.now();
       }
       wellSinceMs = problem === null ? (wellSinceMs ?? performance.now()) : null;
-      const active = NODE_IDS.find((node) => node === activeController);
+      const active = this.#bed.nodes.voters.find((node) => node === activeController);
       if (problem === null && isBalanced && active !== undefined) return active;
       // Kafka's controllers would hold this election only every five minutes.
       if (wellSinceMs !== null && (this.#bed.controllers === 'kafka' || performance.now() > wellSinceMs + RETURN_MS))
@@ -81,7 +82,8 @@ export class TransactionRun {
 
   /** Otherwise Quorate takes the next failure for a relapse, and waits for minutes. Returns the error, or null. */
   async #promoteAll(): Promise<string | null> {
-    return this.#bed.controllers === 'quorate' ? promotionProblem(this.#bed.nodes, NODE_IDS) : null;
+    const { controllers, nodes } = this.#bed;
+    return controllers === 'quorate' ? promotionProblem(nodes, brokersOf(nodes.layout)) : null;
   }
 
   async #checkHistory(): Promise<readonly string[]> {
@@ -89,7 +91,7 @@ export class TransactionRun {
     const incidents = this.#incidents;
     const minutes = (Date.now() - startMs) / 60_000;
     const { history, plainMessages } = await this.#clients.finish();
-    const log = readMetadataLog(NODE_IDS.flatMap((node) => nodes.logDirs(node)));
+    const log = readMetadataLog(brokersOf(nodes.layout).flatMap((node) => nodes.logDirs(node)));
     const outages = findOutages(log);
     writeFileSync(join(dir, 'outages.log'), outages.map((outage) => `${outageText(outage, incidents)}\n`).join(''));
     const evidence = { history, incidents, outages };
