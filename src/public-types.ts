@@ -16,7 +16,7 @@ export type { AdminCoreOptions } from './client/core/admin-options.ts';
 export type { IsrMember, LocalPartition } from './client/core/broker-events.ts';
 export type { BrokerOptions } from './client/core/broker-options.ts';
 export type { PartitionState } from './client/core/partition-state.ts';
-export type { FollowedRecord, FollowOptions } from './client/follow-records.ts';
+export type { FollowedRecord, FollowOptions } from './client/follow/follow-records.ts';
 export type { MetadataSnapshot } from './client/metadata-snapshot.ts';
 export type { BrokerRegistration } from './metadata/brokers.ts';
 export type { BrokerDemotionRecord } from './metadata/demotions.ts';

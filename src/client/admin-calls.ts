@@ -31,7 +31,7 @@ import type { AdminCoreOptions, ResolvedAdminCoreOptions } from './core/admin-op
 import { type LinkNumber, lostLink } from './core/controller-link.ts';
 import { CoreLoop } from './core-loop.ts';
 import { encodedOrFailure, readOrFailure } from './encoded.ts';
-import type { FollowSource } from './follow-records.ts';
+import type { FollowSource } from './follow/follow-records.ts';
 import { DESCRIBE_CLUSTER, isQuorumRequest, lostOrRefused, quorumCall, type SingleCall } from './single-calls.ts';
 import { systemRandom } from './system-random.ts';
 import { unresolvedNames } from './unresolved-names.ts';

@@ -69,7 +69,7 @@ import type { SecurityOptions } from './client-tls.ts';
 import { readAddress } from './core/address.ts';
 import type { AdminCoreOptions } from './core/admin-options.ts';
 import { encodedOrFailure } from './encoded.ts';
-import type { FollowedRecord, FollowOptions } from './follow-records.ts';
+import type { FollowedRecord, FollowOptions } from './follow/follow-records.ts';
 import type { MetadataSnapshot } from './metadata-snapshot.ts';
 import { sendPassword } from './send-password.ts';
 import {
@@ -419,7 +419,7 @@ export class AdminClient {
    */
   async *follow(options: FollowOptions = {}): AsyncIterable<FollowedRecord> {
     const signals = options.signal === undefined ? [this.#calls.closing] : [this.#calls.closing, options.signal];
-    const { followRecords } = await import('./follow-records.ts');
+    const { followRecords } = await import('./follow/follow-records.ts');
     yield* followRecords(this.#calls.followSource(), options, AbortSignal.any(signals));
   }
 
@@ -440,7 +440,7 @@ export class AdminClient {
     const signal = AbortSignal.timeout(Math.min(timeoutMs, LONGEST_TIMER_MS));
     const { clusterId } = await this.describeQuorum(options);
     const end = options.consistency === 'local' ? null : await this.#provenEnd(options, signal);
-    const { followMessages } = await import('./follow-records.ts');
+    const { followMessages } = await import('./follow/follow-records.ts');
     const { replayMetadata } = await import('./metadata-snapshot.ts');
     const signals = AbortSignal.any([this.#calls.closing, signal]);
     return replayMetadata(followMessages(this.#calls.followSource(), { fromBeginning: true }, signals), end, clusterId);

@@ -33,7 +33,7 @@ import { type BrokerCoreOptions, type BrokerOptions, resolveBrokerCoreOptions } 
 import { type LinkNumber, lostLink } from './core/controller-link.ts';
 import { CoreLoop } from './core-loop.ts';
 import { orFailure } from './encoded.ts';
-import { FollowReader } from './follow-reader.ts';
+import { FollowReader } from './follow/follow-reader.ts';
 import { systemRandom } from './system-random.ts';
 
 /** A replica that this broker no longer has. */

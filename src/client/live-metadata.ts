@@ -10,7 +10,7 @@ import { StateReplayer } from '../metadata/state-replayer.ts';
 import { SnapshotDecoder } from '../schema/bytes/snapshot.ts';
 import type { Query } from '../schema/commands/commands.ts';
 import type { Admin } from './admin.ts';
-import type { FollowedRecord } from './follow-records.ts';
+import type { FollowedRecord } from './follow/follow-records.ts';
 import type { MetadataSource, ShownMetadata, ShownVoter } from './metadata-source.ts';
 
 /** How long to wait before the next attempt if the cluster did not answer. */

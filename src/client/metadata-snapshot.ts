@@ -9,7 +9,7 @@ import { missingSecrets, secretText } from '../metadata/security/record-secrets.
 import { snapshotContent } from '../metadata/snapshot-content.ts';
 import { StateReplayer } from '../metadata/state-replayer.ts';
 import { encodeSnapshot } from '../schema/bytes/snapshot.ts';
-import type { FollowedMessage } from './follow-records.ts';
+import type { FollowedMessage } from './follow/follow-records.ts';
 
 /** All metadata at one offset, for a backup. */
 export interface MetadataSnapshot {

@@ -3,9 +3,9 @@
  * Rules and messages are those of Kafka's storage tool where it has them.
  */
 
+import { firstDuplicate } from '../base/collections/first-duplicate.ts';
 import { usageError } from '../base/common-errors.ts';
 import { QuorateError } from '../base/error.ts';
-import { firstDuplicate } from '../base/first-duplicate.ts';
 import type { Host } from '../base/host.ts';
 import { MAX_INT32 } from '../base/ids.ts';
 import type { Random } from '../base/random.ts';

@@ -6,7 +6,7 @@ import type { Epoch } from '../../src/base/ids.ts';
 import { offset } from '../../src/base/ids.ts';
 import type { Uuid } from '../../src/base/uuid.ts';
 import type { Admin } from '../../src/client/admin.ts';
-import type { FollowedRecord } from '../../src/client/follow-records.ts';
+import type { FollowedRecord } from '../../src/client/follow/follow-records.ts';
 import type { MetadataSnapshot } from '../../src/client/metadata-snapshot.ts';
 import type { VoterChange } from '../../src/raft/membership/voter-changes.ts';
 import type { AuditFilter, AuditLogDescription } from '../../src/schema/audit.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { epoch, offset } from '../../src/base/ids.ts';
-import type { FollowedMessage } from '../../src/client/follow-records.ts';
+import type { FollowedMessage } from '../../src/client/follow/follow-records.ts';
 import { replayMetadata } from '../../src/client/metadata-snapshot.ts';
 import type { MetadataRecord } from '../../src/metadata/records.ts';
 import { SnapshotDecoder } from '../../src/schema/bytes/snapshot.ts';

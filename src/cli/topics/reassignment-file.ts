@@ -1,8 +1,8 @@
 /** The JSON files of Kafka's tools: topics to move, the new brokers of partitions, and partitions for an election. */
 
 import { z } from 'zod';
+import { firstDuplicate } from '../../base/collections/first-duplicate.ts';
 import { usageError } from '../../base/common-errors.ts';
-import { firstDuplicate } from '../../base/first-duplicate.ts';
 import { MAX_INT32 } from '../../base/ids.ts';
 import { nameOf, type PartitionReplicas, type TopicPartition } from '../../client/partitions/described-partitions.ts';
 import type { OptionsOf } from '../command.ts';

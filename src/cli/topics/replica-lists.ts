@@ -1,7 +1,7 @@
 /** Reads lists of brokers in the formats of Kafka's tools. */
 
+import { firstDuplicate } from '../../base/collections/first-duplicate.ts';
 import { usageError } from '../../base/common-errors.ts';
-import { firstDuplicate } from '../../base/first-duplicate.ts';
 
 /** Reads `1:2,2:3`: the replicas of each partition. */
 export function parseReplicaLists(text: string): readonly (readonly number[])[] {

@@ -7,7 +7,7 @@ import { QuorateError } from '../../../src/base/error.ts';
 import { epoch, offset } from '../../../src/base/ids.ts';
 import { SeededRandom } from '../../../src/base/random.ts';
 import { randomUuid, type Uuid } from '../../../src/base/uuid.ts';
-import type { FollowedRecord } from '../../../src/client/follow-records.ts';
+import type { FollowedRecord } from '../../../src/client/follow/follow-records.ts';
 import { type MetadataSnapshot, replayMetadata } from '../../../src/client/metadata-snapshot.ts';
 import { snapshotPath } from '../../../src/engine/storage/layout.ts';
 import { NodeDisk } from '../../../src/engine/storage/node-disk.ts';

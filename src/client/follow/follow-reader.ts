@@ -1,11 +1,11 @@
 /** Decodes the frames of a follow stream for BrokerCore and AdminClient. Use one reader for each stream. */
 
-import { QuorateError } from '../base/error.ts';
-import type { Offset, OffsetAndEpoch } from '../base/ids.ts';
-import type { MetadataRecord, RecordBatch } from '../metadata/records.ts';
-import { decodeMetadataBatch, splitBatches } from '../schema/bytes/batch.ts';
-import { SnapshotDecoder } from '../schema/bytes/snapshot.ts';
-import { decodeFollowFrame } from '../schema/follow-messages.ts';
+import { QuorateError } from '../../base/error.ts';
+import type { Offset, OffsetAndEpoch } from '../../base/ids.ts';
+import type { MetadataRecord, RecordBatch } from '../../metadata/records.ts';
+import { decodeMetadataBatch, splitBatches } from '../../schema/bytes/batch.ts';
+import { SnapshotDecoder } from '../../schema/bytes/snapshot.ts';
+import { decodeFollowFrame } from '../../schema/follow-messages.ts';
 
 export type FollowMessage =
   | { readonly kind: 'snapshotBegin'; readonly id: OffsetAndEpoch }

@@ -1,13 +1,13 @@
 /** Follows the metadata for operators and tools: single records with their offsets, also when controllers fail. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { errorOf, type Failure, failure, QuorateError, succeeded } from '../base/error.ts';
-import { epoch, type OffsetAndEpoch, offset } from '../base/ids.ts';
-import type { MetadataRecord } from '../metadata/records.ts';
-import type { ChannelTls } from '../net/channel/channel-tls.ts';
-import { callFailureOf } from '../net/channel/status.ts';
-import { expandBatch, expandRecord } from '../schema/bytes/expand-batch.ts';
-import type { ControllerDescription } from '../schema/descriptions.ts';
-import { ControllerConnection } from './controller-connection.ts';
+import { errorOf, type Failure, failure, QuorateError, succeeded } from '../../base/error.ts';
+import { epoch, type OffsetAndEpoch, offset } from '../../base/ids.ts';
+import type { MetadataRecord } from '../../metadata/records.ts';
+import type { ChannelTls } from '../../net/channel/channel-tls.ts';
+import { callFailureOf } from '../../net/channel/status.ts';
+import { expandBatch, expandRecord } from '../../schema/bytes/expand-batch.ts';
+import type { ControllerDescription } from '../../schema/descriptions.ts';
+import { ControllerConnection } from '../controller-connection.ts';
 import { type FollowMessage, FollowReader } from './follow-reader.ts';
 
 /** Where `AdminClient.follow` begins, and when it ends. */
