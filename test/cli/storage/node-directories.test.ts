@@ -132,8 +132,20 @@ describe('storage format on a node with a broker', () => {
 
   test('gives a controller alone the levels of the installed release if it is asked to', async () => {
     installKafka('4.1.1');
-    expect(await format('controller', '--release-version', 'installed')).toMatchObject({ exitCode: 0, err: '' });
-    expect(firstRecords()).toEqual(expect.arrayContaining([level('metadata.version', 27), NEWEST]));
+    const lines = [
+      'process.roles=controller',
+      'node.id=1',
+      'controller.quorum.voters=1@127.0.0.1:9093',
+      'listeners=CONTROLLER://127.0.0.1:9093',
+      'controller.listener.names=CONTROLLER',
+      `log.dirs=${join(dir, 'a')}`,
+    ];
+    const file = write('controller.properties', lines.join('\n'));
+    const formatted = await run(['storage', 'format', '-t', CLUSTER, '-c', file, '--release-version', 'installed']);
+    expect(formatted).toMatchObject({ exitCode: 0, err: '' });
+    expect(readFormatted(new NodeDisk(join(dir, 'a'))).bootstrapRecords).toEqual(
+      expect.arrayContaining([level('metadata.version', 27), NEWEST]),
+    );
   });
 
   test('begins at the newest quorate.version unless --feature names another', async () => {
