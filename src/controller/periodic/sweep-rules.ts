@@ -36,14 +36,14 @@ export function handOverRule(context: ControllerContext): SweepRule {
 /** Gives each broker that `mayLead` the partitions that prefer it. */
 export function preferredRule(
   context: ControllerContext,
-  mayLead: (brokerId: number, nowMs: number) => boolean,
+  mayLead: (brokerId: number, nowMs: number, row: number) => boolean,
 ): SweepRule {
   const { partitions } = context.state;
   const isWanted: SweepTest = (row, acceptable, nowMs) => {
     const leader = partitions.leaderOf(row);
     const preferred = partitions.replicaAt(row, 0);
     if (leader === preferred || context.sickness.isSidelined(leader)) return false; // invariant 3
-    if (!acceptable.acceptsPreferred(row) || !mayLead(preferred, nowMs)) return false;
+    if (!acceptable.acceptsPreferred(row) || !mayLead(preferred, nowMs, row)) return false;
     return !partitions.isrOf(row).some((brokerId) => context.sickness.showsSymptom(brokerId)); // invariant 4
   };
   const search = busyFirst(context, isWanted, (row) => partitions.replicaAt(row, 0));

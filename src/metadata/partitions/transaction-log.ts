@@ -3,6 +3,8 @@ import type { ReadonlyState } from '../readonly-state.ts';
 import { NO_LEADER } from '../records.ts';
 
 export const TRANSACTIONS_TOPIC = '__transaction_state';
+/** The same for the coordinators of groups. */
+export const OFFSETS_TOPIC = '__consumer_offsets';
 
 /** How many partitions of all other topics have no leader. */
 export function otherLeaderlessCount({ partitions, topics }: ReadonlyState): number {

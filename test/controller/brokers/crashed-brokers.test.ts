@@ -1,7 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import type { BrokerEvidence, ListenerEvidence } from '../../../src/controller/brokers/broker-evidence.ts';
 import type { ControllerOptions } from '../../../src/controller/options.ts';
-import { brokerEpochOf, heartbeat, named, registration, startBroker, topic } from '../requests.ts';
+import {
+  brokerEpochOf,
+  createTopics,
+  heartbeat,
+  named,
+  newIsr,
+  registration,
+  startBroker,
+  topic,
+} from '../requests.ts';
 import { activeWorld, type World } from '../world.ts';
 
 /** Three connected brokers whose listeners are watched. Broker 1 leads the only partition. */
@@ -272,6 +281,28 @@ describe('a broker that returns', () => {
     expect(cluster.leader).toBe(2);
     cluster.pass(100);
     expect(cluster.leader).toBe(1);
+  });
+
+  test('gets the coordinators of transactions and of groups back one after the other, and last', () => {
+    const cluster = new Cluster();
+    const { world } = cluster;
+    const assignments = [{ partition: 0, replicas: [1, 2, 3] }];
+    const later = ['__consumer_offsets', '__transaction_state'];
+    createTopics(
+      world,
+      later.map((name) => topic(name, { assignments })),
+    );
+    const led = (): readonly string[] => ['t', ...later].filter((_, row) => world.state.partitions.leaderOf(row) === 1);
+    cluster.kill(1);
+    cluster.restart();
+    const isr = [1, 2, 3].map((brokerId) => ({ brokerId, brokerEpoch: -1 }));
+    for (const name of ['t', ...later]) world.run(newIsr(world, 2, name, 0, { isr }));
+    cluster.pass(7_900);
+    expect(led()).toEqual(['t']);
+    cluster.pass(3_000);
+    expect(led()).toEqual(['t', '__transaction_state']);
+    cluster.pass(500);
+    expect(led()).toEqual(['t', ...later]);
   });
 
   test('waits as long as the operator has set, so that clients learn its new address', () => {

@@ -2,12 +2,10 @@
  * Whether the nodes have read enough replicas of the coordinators' topics. `readers` are the brokers whose nodes have
  * read theirs.
  */
-import { TRANSACTIONS_TOPIC } from '../../../metadata/partitions/transaction-log.ts';
+import { OFFSETS_TOPIC, TRANSACTIONS_TOPIC } from '../../../metadata/partitions/transaction-log.ts';
 import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
 import type { PartitionRecord } from '../../../metadata/records.ts';
 import { partitionAt } from '../../lookups.ts';
-
-export const OFFSETS_TOPIC = '__consumer_offsets';
 
 export function unreadOffsetPartitions(state: ReadonlyState, readers: ReadonlySet<number>): number {
   return partitionsOf(state, OFFSETS_TOPIC).filter((partition) => !isReadInSync(partition, readers)).length;

@@ -1,10 +1,11 @@
 /** Says how a restored topic will differ from the deleted one: in codes for programs, and in the user's words. */
 import { timeSpanText } from '../../../base/text/amount-text.ts';
 import { counted, firstNames } from '../../../base/text/sentences.ts';
+import { OFFSETS_TOPIC } from '../../../metadata/partitions/transaction-log.ts';
 import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
 import type { CoordinatorFacts, DeletedTopic } from '../../../schema/commands/reports/kept-reports.ts';
 import type { Decision } from '../context.ts';
-import { OFFSETS_TOPIC, unreadOffsetPartitions } from './coordinator-readers.ts';
+import { unreadOffsetPartitions } from './coordinator-readers.ts';
 import type { PartitionPlan, Shortfall } from './restore-plan.ts';
 import { newReaders, readersOf } from './topic-readers.ts';
 
