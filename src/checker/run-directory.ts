@@ -1,8 +1,10 @@
 /** The directory of a run that a user starts. */
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+
+import { existsSync, mkdirSync, mkdtempSync, readdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { usageError } from '../base/common-errors.ts';
+import { removeTree } from '../base/remove-tree.ts';
 
 /** Creates the named directory, or a temporary one. Returns its absolute path. */
 export function createRunDirectory(named: string | undefined): string {
@@ -14,5 +16,5 @@ export function createRunDirectory(named: string | undefined): string {
 }
 
 export function removeRunDirectory(dir: string): void {
-  rmSync(dir, { recursive: true, force: true });
+  removeTree(dir);
 }

@@ -1,7 +1,9 @@
 /** The files of a machine, by absolute paths. Each function here returns when its change is durable. */
-import { rmSync } from 'node:fs';
+
 import { dirname, join } from 'node:path';
 import { messageOf, QuorateError } from '../base/error.ts';
+import { FILE_SYSTEM_ROOT } from '../base/platform.ts';
+import { removeTree } from '../base/remove-tree.ts';
 import { replaceFileOps } from '../engine/storage/atomic-file.ts';
 import type { Disk } from '../engine/storage/disk.ts';
 import { NodeDisk, statIfThere } from '../engine/storage/node-disk.ts';
@@ -15,7 +17,7 @@ export interface FileTree extends Disk {
 
 export class LocalFiles extends NodeDisk implements FileTree {
   constructor() {
-    super('/');
+    super(FILE_SYSTEM_ROOT);
   }
 
   isDirectory(path: string): boolean {
@@ -24,7 +26,7 @@ export class LocalFiles extends NodeDisk implements FileTree {
 
   removeAll(path: string): void {
     try {
-      rmSync(path, { recursive: true, force: true });
+      removeTree(path);
     } catch (thrown) {
       throw new QuorateError('KAFKA_STORAGE_ERROR', `remove ${path}: ${messageOf(thrown)}`, { cause: thrown });
     }

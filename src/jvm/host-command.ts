@@ -1,7 +1,9 @@
 /** The command that runs the JVM of the plug-ins. */
+
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { packageFile } from '../base/package-files.ts';
+import { rejectOnWindows } from '../base/platform.ts';
 import { IMPLICIT_OPTIONS, optionsIn, withImplicitOptions, withOwnClasses, words } from './java-options.ts';
 import { javaProgram, librariesIn, releaseLibraries } from './kafka-release.ts';
 
@@ -16,6 +18,7 @@ const SMALL = '-Xms8m -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+Exi
 const INHERITED = /^(-D(?!com\.sun\.management|log4j)|--add-\w+=)/;
 
 export function hostCommand(env: Readonly<NodeJS.ProcessEnv>, moreOptions: readonly string[] = []): HostCommand {
+  rejectOnWindows('a controller with a Java plug-in');
   const classPath = [librariesIn(releaseLibraries(env)), join(fileURLToPath(packageFile('bin')), '*')];
   const implicit = optionsIn(env, IMPLICIT_OPTIONS);
   const isKept = (option: string): boolean => INHERITED.test(option) || moreOptions.includes(option);

@@ -1,4 +1,5 @@
 /** Finds Java on this machine, and fetches releases of Apache Kafka through Maven, each of them once. */
+
 import { execFile, spawnSync } from 'node:child_process';
 import {
   accessSync,
@@ -8,7 +9,6 @@ import {
   mkdtempSync,
   readdirSync,
   renameSync,
-  rmSync,
   statSync,
   writeFileSync,
 } from 'node:fs';
@@ -16,6 +16,7 @@ import { homedir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { usageError } from '../base/common-errors.ts';
 import { messageOf, QuorateError, systemCodeOf } from '../base/error.ts';
+import { removeTree } from '../base/remove-tree.ts';
 import { withoutImplicitOptions } from './java-options.ts';
 
 /** The release that `quorate dev --kafka` runs. */
@@ -163,7 +164,7 @@ export async function mavenClassPath(name: string, project: string, fetching: ()
       await copyDependencies(part);
       rename(join(part, 'lib'), folder);
     } finally {
-      rmSync(part, { recursive: true, force: true });
+      removeTree(part);
     }
   }
   return join(folder, '*');

@@ -41,6 +41,8 @@ const PORTABLE = [
 ];
 /** The adapters: the only files in portable folders that may use Node. */
 const ADAPTERS = [
+  'src/base/platform.ts',
+  'src/base/remove-tree.ts',
   'src/engine/storage/node-disk.ts',
   'src/engine/storage/directory-lock.ts',
   'src/migration/listener/stand-in-listener.ts',

@@ -1,4 +1,5 @@
 /** `log-broker run`: one broker. */
+import { createInterface } from 'node:readline';
 import type { Address } from './address.ts';
 import { type ControllerFlags, controllers, interruption } from './cli-flags.ts';
 import { LogBroker } from './log-broker.ts';
@@ -20,7 +21,7 @@ export async function run(flags: RunFlags): Promise<number> {
   const { id, listener, dir, rack, flush, minInsyncReplicas, replicaLagMs } = flags;
   const report = (text: string): void => console.log(`broker ${id}: ${text}`);
   const interrupted = interruption();
-  if (flags.exitWithParent === true) process.stdin.on('end', () => process.exit(1)).resume();
+  if (flags.exitWithParent === true) followParent();
   return new Promise((resolve, reject) => {
     const broker = new LogBroker({
       ...controllers(flags),
@@ -41,4 +42,11 @@ export async function run(flags: RunFlags): Promise<number> {
       if (!interrupted.aborted) reject(error);
     });
   });
+}
+
+/** On Windows, a parent cannot send SIGTERM. It writes the line `stop` instead. */
+function followParent(): void {
+  createInterface({ input: process.stdin })
+    .on('line', (line) => line === 'stop' && process.emit('SIGTERM'))
+    .on('close', () => process.exit(1));
 }

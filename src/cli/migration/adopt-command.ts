@@ -1,6 +1,7 @@
 /** `quorate adopt`: gives a node of Kafka's own controller to Quorate, or hands it back. Its broker keeps its data. */
 
 import { stateError } from '../../base/common-errors.ts';
+import { rejectOnWindows } from '../../base/platform.ts';
 import { counted } from '../../base/text/sentences.ts';
 import { clientCredentials } from '../../client/credentials.ts';
 import { brokerHolder } from '../../directories/broker-directories.ts';
@@ -45,6 +46,7 @@ export const ADOPT_COMMAND = runs(ADOPT, run);
 type AdoptCommandOptions = OptionsOf<typeof ADOPT>;
 
 async function run(context: CliContext, options: AdoptCommandOptions, named?: string): Promise<void> {
+  rejectOnWindows('quorate adopt');
   checkStatusOptions(options);
   const config = named ?? options.config;
   const configured = readConfiguredNode(context.io, config === undefined ? options : { ...options, config });

@@ -1,9 +1,11 @@
 /** `quorate check-broker`: tests a user's broker under faults, or checks a history from elsewhere. */
+
 import { once } from 'node:events';
 import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { usageError } from '../../base/common-errors.ts';
 import { packageFile } from '../../base/package-files.ts';
+import { rejectOnWindows } from '../../base/platform.ts';
 import { checkBroker } from '../../checker/check-broker.ts';
 import { MODELS } from '../../checker/clients/workload.ts';
 import { checkHistoryFile } from '../../checker/history/history-file.ts';
@@ -43,6 +45,7 @@ const CHECK = [
 export const CHECK_BROKER_COMMAND = runs(CHECK, run);
 
 async function run(context: CliContext, options: OptionsOf<typeof CHECK>): Promise<void> {
+  rejectOnWindows('quorate check-broker');
   const { io } = context;
   const { broker, client, model, history, seed } = options;
   if (history !== undefined) return printVerdict(context, { violations: checkHistoryFile(history) });

@@ -3,6 +3,7 @@
  * or both.
  */
 
+import { rejectOnWindows } from '../../base/platform.ts';
 import type { Address } from '../../config/address.ts';
 import { type ConfiguredNode, readConfiguredNode } from '../../node/configured-node.ts';
 import { startDaemon } from '../../node/supervisor/kafka-conventions/daemon.ts';
@@ -25,6 +26,7 @@ type ServerOptions = OptionsOf<typeof SERVER>;
 export const SERVER_COMMAND = runs(SERVER, run);
 
 async function run({ io, exitWith }: CliContext, given: ServerOptions, named?: string): Promise<void> {
+  rejectOnWindows('quorate server');
   io.surviveDiagnosticSignals?.();
   const options = withFile(given, named);
   if (options.daemon === true) return exitWith(await startDaemon(io));

@@ -1,10 +1,11 @@
 /**
- * Lets only one process at a time use a directory. Node has no file locks, so there are two ways:
+ * Lets only one process at a time use a directory. Node has no file locks, so there are three ways:
  *
  * - `flock(1)` (util-linux, busybox) locks a file that this process has open and the child inherits. The lock belongs
  *   to the open file, not to the child. It lasts until this process closes the file or dies in any way, and works
  *   between containers of one machine too. On NFS it is as reliable as the locks of that server.
- * - Without that program (macOS): a file with the pid and start time of the process that has the lock, created in one
+ * - macOS and Windows lock a file as they open it. That lock ends with the process too.
+ * - On Linux without that program: a file with the pid and start time of the process that has the lock, created in one
  *   step. A process that dies leaves the file behind, so it is checked and replaced. Limits: it does not see processes
  *   of another container or machine, and if three processes start at the same moment after a crash, two might get the
  *   lock, in a window of microseconds.
@@ -13,6 +14,7 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import { join } from 'node:path';
 import { messageOf, QuorateError } from '../../base/error.ts';
+import { CAN_OPEN_LOCKED, IS_LINUX, tryOpenLocked } from '../../base/platform.ts';
 import { LOCK_FILE } from './layout.ts';
 import { hasCode, isNoSpace } from './node-disk.ts';
 
@@ -22,7 +24,7 @@ export interface DirectoryLock {
   release(): void;
 }
 
-/** How to lock; tests choose the method. */
+/** How to lock on Linux; tests choose the method. */
 export type LockMethod = 'flock' | 'pid-file';
 
 /**
@@ -30,6 +32,7 @@ export type LockMethod = 'flock' | 'pid-file';
  * the process that uses it.
  */
 export function lockDirectory(directory: string, method: LockMethod = 'flock'): DirectoryLock {
+  if (CAN_OPEN_LOCKED) return lockByOpening(directory);
   const lock = method === 'flock' ? lockByFlock(directory) : null;
   return lock ?? lockByPidFile(directory);
 }
@@ -37,7 +40,15 @@ export function lockDirectory(directory: string, method: LockMethod = 'flock'): 
 /** The process that has the lock, as far as that is visible without locking; null: none on this machine. */
 export function holderOf(directory: string): number | null {
   const holder = readHolder(join(directory, LOCK_FILE));
-  return holder !== null && isAlive(holder) ? Number(holder.split(' ')[0]) : null;
+  if (holder === null || !isAlive(holder)) return null;
+  // Without a start time, only the lock tells the holder from a later process with its id.
+  return CAN_OPEN_LOCKED && isFree(directory) ? null : Number(holder.split(' ')[0]);
+}
+
+function isFree(directory: string): boolean {
+  const fd = tryOpenLocked(join(directory, LOCK_FILE));
+  if (fd !== null) fs.closeSync(fd);
+  return fd !== null;
 }
 
 /**
@@ -72,6 +83,24 @@ function mayHaveOpen(descriptors: string, file: string): boolean {
     // Without CAP_SYS_PTRACE, root can list the descriptors of another user, but not follow them.
     return true;
   }
+}
+
+function lockByOpening(directory: string): DirectoryLock {
+  const path = join(directory, LOCK_FILE);
+  let fd: number | null = null;
+  try {
+    fd = tryOpenLocked(path);
+    if (fd !== null) fs.writeFileSync(path, `${identityOfProcess(process.pid)}\n`);
+  } catch (thrown) {
+    // On a full disk, the lock works without the name of its process.
+    if (fd === null || !isNoSpace(thrown)) {
+      if (fd !== null) fs.closeSync(fd);
+      throw notLocked(directory, thrown);
+    }
+  }
+  const held = fd;
+  if (held === null) throw inUse(directory, readHolder(path));
+  return once(() => fs.closeSync(held));
 }
 
 /** null: there is no `flock` program. */
@@ -192,7 +221,7 @@ export function isAlive(holder: string): boolean {
   if (now !== null) return start === 0 || start === now;
   try {
     process.kill(pid, 0);
-    return process.platform !== 'linux';
+    return !IS_LINUX;
   } catch (thrown) {
     return hasCode(thrown, 'EPERM');
   }

@@ -13,6 +13,7 @@ import { join } from 'node:path';
 import { callbackify, promisify } from 'node:util';
 import { assertNever } from '../../base/assert.ts';
 import { messageOf, QuorateError, systemCodeOf } from '../../base/error.ts';
+import { flushDirectory, flushDirectorySync, IS_LINUX, rename } from '../../base/platform.ts';
 import type { Disk, DiskDone, DiskError, DiskLane, DiskOp } from './disk.ts';
 
 /** Zeros for reserving space, which is written in pieces of this size. */
@@ -24,7 +25,7 @@ const WRITE_FLAGS = fs.constants.O_RDWR | fs.constants.O_CREAT;
  * On Linux a write to such a file is durable when it returns. That takes one trip through the thread pool, where a
  * write and an fdatasync take two. Other systems may guarantee less than Node's fdatasync.
  */
-const DURABLE_FLAGS: number | null = process.platform === 'linux' ? WRITE_FLAGS | fs.constants.O_DSYNC : null;
+const DURABLE_FLAGS: number | null = IS_LINUX ? WRITE_FLAGS | fs.constants.O_DSYNC : null;
 
 type Failed = NodeJS.ErrnoException | null;
 
@@ -206,16 +207,14 @@ class Lane {
       case 'rename':
         await this.#forget(op.from);
         await this.#forget(op.to);
-        return fs.promises.rename(path, join(this.#root, op.to));
+        return rename(path, join(this.#root, op.to));
       case 'remove':
         await this.#forget(op.path);
         return fs.promises.unlink(path).catch((thrown) => (hasCode(thrown, 'ENOENT') ? null : Promise.reject(thrown)));
       case 'makeDirectory':
         return fs.promises.mkdir(path, { recursive: true });
-      case 'flushDirectory': {
-        const directory = await fs.promises.open(path, 'r');
-        return directory.sync().finally(() => directory.close());
-      }
+      case 'flushDirectory':
+        return flushDirectory(path);
       default:
         return assertNever(op);
     }
@@ -313,7 +312,7 @@ function carryOutSync(root: string, op: DiskOp): void {
       fs.mkdirSync(path, { recursive: true });
       return;
     case 'flushDirectory':
-      withFile(path, 'r', fs.fsyncSync);
+      flushDirectorySync(path);
       return;
     case 'flush':
       flushSync(path);

@@ -1,7 +1,10 @@
 /** Checks where Java unpacks the native code of snappy and zstd. A broker starts without it, and fails at a message. */
-import { accessSync, constants, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+
+import { accessSync, constants, mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { systemCodeOf } from '../../base/error.ts';
+import { IS_LINUX } from '../../base/platform.ts';
+import { removeTree } from '../../base/remove-tree.ts';
 import type { Environment } from '../../config/environment/placeholders.ts';
 import { runtimeOptions, words } from '../../jvm/java-options.ts';
 import { type Finding, problem, warning } from './doctor-finding.ts';
@@ -20,7 +23,7 @@ const CODECS = [
 ] as const;
 
 export function checkCodecDirectories(env: Environment, rules: Pick<CheckRules, 'isRestart'>): readonly Finding[] {
-  if (process.platform !== 'linux') return [];
+  if (!IS_LINUX) return [];
   const properties = systemProperties(env);
   const unpacked = CODECS.filter(({ installed }) =>
     installed.every((key) => (properties.get(key) ?? 'false') === 'false'),
@@ -63,6 +66,6 @@ function whyUnusable(dir: string): string | null {
     if (code === null) throw thrown;
     return isWritten ? 'is mounted with noexec' : `cannot be written (${code})`;
   } finally {
-    if (trial !== null) rmSync(trial, { recursive: true, force: true });
+    if (trial !== null) removeTree(trial);
   }
 }

@@ -1,7 +1,9 @@
 /** A child process of `quorate dev` or `quorate server`. Passes on its output, stops it, and reports how it ended. */
+
 import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, createWriteStream, type WriteStream } from 'node:fs';
 import { Duplex, type Writable } from 'node:stream';
+import { IS_WINDOWS, STOP_LINE } from '../../base/platform.ts';
 import { type Guard, guardChild, WAITING_FOR_GUARD } from './child-guard.ts';
 import { openOutputPipe } from './output-pipe.ts';
 
@@ -61,7 +63,12 @@ export class SupervisedProcess {
     const output = pipe?.writeFd ?? 'pipe';
     const env = { ...process.env, ...options.variables };
     try {
-      this.#process = spawn(command, args, { env, detached: true, stdio: ['pipe', output, output, channel, metrics] });
+      this.#process = spawn(command, args, {
+        env,
+        detached: true,
+        windowsHide: true,
+        stdio: ['pipe', output, output, channel, metrics],
+      });
     } finally {
       if (pipe !== null) closeSync(pipe.writeFd);
     }
@@ -117,10 +124,11 @@ export class SupervisedProcess {
     return this.#process.signalCode ?? this.#process.exitCode;
   }
 
-  /** Stops the process with SIGTERM, and kills it after `timeoutMs`. Returns whether it stopped in time. */
+  /** Asks the process to stop, and kills it after `timeoutMs`. Returns whether it stopped in time. */
   async stop(timeoutMs: number): Promise<boolean> {
     if (this.#hasEnded) return true;
-    this.#process.kill('SIGTERM');
+    if (IS_WINDOWS) this.send(STOP_LINE);
+    else this.#process.kill('SIGTERM');
     if (await settlesWithin(this.ended, timeoutMs)) return true;
     this.signal('SIGKILL');
     await this.ended;

@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { QuorateError } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
+import { STOP_LINE } from '../../base/platform.ts';
 import { addressText } from '../../config/address.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { hostEnvironmentOf } from '../../config/host-environment.ts';
@@ -253,6 +254,7 @@ async function runWithLogger(
       gone: () => stop('the process that started this one has ended'),
       onLine: (line) => {
         if (line === CUT_OFF || line === RECONNECT) controller.cutOff(line === CUT_OFF);
+        if (line === STOP_LINE) stop('the process that started this one has asked for it');
       },
     });
   }

@@ -2,9 +2,11 @@
  * The process that does one task in the backup directory. It is a process and not a thread: a thread that is stuck on a
  * file server would keep the controller from ending.
  */
+
 import { type ChildProcess, fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { packageFile } from '../../base/package-files.ts';
+import { IS_WINDOWS } from '../../base/platform.ts';
 import type { WorkerInput, WorkerOutput, WorkerProgress, WorkerTask } from './worker-messages.ts';
 
 /** Built by `tools/program.config.mjs`. */
@@ -27,7 +29,8 @@ export class BackupProcess {
     // `detached`: Ctrl-C in a terminal is for the controller, which then ends this process.
     this.#child = fork(PROGRAM, {
       cwd: '/',
-      detached: true,
+      // Windows would open a window for it.
+      detached: !IS_WINDOWS,
       execArgv: [],
       serialization: 'advanced',
       stdio: ['ignore', 'ignore', 'pipe', 'ipc'],

@@ -1,18 +1,10 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import {
-  cpSync,
-  existsSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  truncateSync,
-  writeFileSync,
-} from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { IS_LINUX } from '../../../src/base/platform.ts';
 import { SeededRandom } from '../../../src/base/random.ts';
 import { randomUuid } from '../../../src/base/uuid.ts';
 import { holderOf, lockDirectory } from '../../../src/engine/storage/directory-lock.ts';
@@ -161,7 +153,8 @@ describe('the file system adapter', () => {
   });
 });
 
-describe.each(['flock', 'pid-file'] as const)('directory lock by %s', (method) => {
+// These methods need Linux. test/platforms has the locks of other systems.
+describe.runIf(IS_LINUX).each(['flock', 'pid-file'] as const)('directory lock by %s', (method) => {
   it('rejects a second lock, naming the directory and process, until the first is released', () => {
     const lock = lockDirectory(directory, method);
     expect(() => lockDirectory(directory, method)).toThrow(`${directory} is in use by process ${process.pid}`);
@@ -170,7 +163,7 @@ describe.each(['flock', 'pid-file'] as const)('directory lock by %s', (method) =
   });
 
   if (method === 'flock')
-    it.runIf(existsSync('/proc/self/stat'))('names no process id of another container', () => {
+    it('names no process id of another container', () => {
       const lock = lockDirectory(directory, method);
       writeFileSync(join(directory, '.lock'), `1 ${Number.MAX_SAFE_INTEGER}\n`);
       expect(() => lockDirectory(directory, method)).toThrow('is in use by a process in another container');
@@ -185,7 +178,7 @@ describe.each(['flock', 'pid-file'] as const)('directory lock by %s', (method) =
     }
   });
 
-  it.runIf(existsSync('/proc/self/stat'))('takes over a lock left by a zombie process', async () => {
+  it('takes over a lock left by a zombie process', async () => {
     const parent = spawn('sh', ['-c', 'sleep 60 & echo $!; exec sleep 60'], { stdio: ['ignore', 'pipe', 'ignore'] });
     const [output] = (await once(parent.stdout, 'data')) as [Buffer];
     const pid = Number(output);

@@ -7,11 +7,8 @@
  *   set-aside/<topic id>/…           replicas that vanished from the metadata without a record
  */
 import {
-  closeSync,
   existsSync,
-  fsyncSync,
   mkdirSync,
-  openSync,
   readdirSync,
   readFileSync,
   renameSync,
@@ -21,6 +18,7 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { LogError } from '../core/log-error.ts';
+import { syncFolder } from './sync-folder.ts';
 
 interface Meta {
   readonly brokerId: number;
@@ -143,10 +141,4 @@ export class DataDir {
     renameSync(`${file}.tmp`, file);
     syncFolder(this.path);
   }
-}
-
-function syncFolder(path: string): void {
-  const folder = openSync(path, 'r');
-  fsyncSync(folder);
-  closeSync(folder);
 }

@@ -8,7 +8,17 @@
  * 2. After a failed write or flush the file is not used again, because the page cache cannot be trusted. After a failed
  *    flush it is truncated to the flushed end, or the next start would read the rest from the cache as durable.
  */
-import { closeSync, fdatasync, fsyncSync, ftruncateSync, mkdirSync, openSync, readSync, writeSync } from 'node:fs';
+import {
+  closeSync,
+  constants,
+  fdatasync,
+  fsyncSync,
+  ftruncateSync,
+  mkdirSync,
+  openSync,
+  readSync,
+  writeSync,
+} from 'node:fs';
 import { dirname } from 'node:path';
 import type { EpochIndex } from '../core/epoch-index.ts';
 import { LogError } from '../core/log-error.ts';
@@ -17,6 +27,7 @@ import { encodeEntry, headAt, sizeAt } from './entry.ts';
 import { readFully } from './file-window.ts';
 import type { PositionIndex } from './position-index.ts';
 import { recoverLog } from './recover-log.ts';
+import { syncFolder } from './sync-folder.ts';
 
 /**
  * When entries count as durable. `always`: after an fdatasync, so they survive the loss of power. `os`: when the
@@ -52,7 +63,8 @@ export class DiskLog implements ReplicaLog {
   /** Opens the file, or creates it, and recovers it. Throws LogError CORRUPT. */
   static open(options: DiskLogOptions): DiskLog {
     mkdirSync(dirname(options.path), { recursive: true });
-    const fd = openSync(options.path, 'a+');
+    // Not for appending, because Windows cannot truncate such a file.
+    const fd = openSync(options.path, constants.O_RDWR | constants.O_CREAT);
     try {
       return new DiskLog(fd, options);
     } catch (thrown) {
@@ -146,7 +158,8 @@ export class DiskLog implements ReplicaLog {
   /** Appends whole, checked entries. */
   #write(bytes: Buffer): void {
     this.#guard(() => {
-      for (let written = 0; written < bytes.length; ) written += writeSync(this.#fd, bytes, written);
+      for (let written = 0; written < bytes.length; )
+        written += writeSync(this.#fd, bytes, written, bytes.length - written, this.#sizeBytes + written);
     });
     for (let at = 0; at < bytes.length; at += sizeAt(bytes, at)) {
       this.#epochs.append(bytes.readUInt32BE(at + 16), this.#endOffset);
@@ -222,7 +235,5 @@ function wholeEntries(block: Buffer): number {
 /** Flushes the entries and the file's directory entry. */
 function syncFileAndFolder(fd: number, path: string): void {
   fsyncSync(fd);
-  const folder = openSync(dirname(path), 'r');
-  fsyncSync(folder);
-  closeSync(folder);
+  syncFolder(dirname(path));
 }

@@ -4,6 +4,7 @@ import { stateError, usageError } from '../../../base/common-errors.ts';
 import { QuorateError } from '../../../base/error.ts';
 import type { Host } from '../../../base/host.ts';
 import { epoch, type OffsetAndEpoch, offset } from '../../../base/ids.ts';
+import { LOCK_SUFFIX } from '../../../base/platform.ts';
 import type { AdminAccess } from '../../../client/admin.ts';
 import type { CredentialOptions } from '../../../client/credentials.ts';
 import type { NodeConfig } from '../../../config/config.ts';
@@ -58,7 +59,12 @@ export interface Restore {
 /**
  * The lock file, the entries of a new file system, and what a restore leaves if it is interrupted in its first step.
  */
-const OF_AN_EMPTY_DIRECTORY: readonly string[] = [LOCK_FILE, 'lost+found', `${META_PROPERTIES}${TEMPORARY_SUFFIX}`];
+const OF_AN_EMPTY_DIRECTORY: readonly string[] = [
+  LOCK_FILE,
+  `${LOCK_FILE}${LOCK_SUFFIX}`,
+  'lost+found',
+  `${META_PROPERTIES}${TEMPORARY_SUFFIX}`,
+];
 
 /** `file`: a saved file, unless the options name directories of brokers. */
 export async function restoreNode(

@@ -6,11 +6,13 @@
  * (`java/socket-agent`). That cannot run while the JVM has stopped all its threads, for example for a garbage
  * collection that waits for the disk.
  */
+
 import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { QuorateError } from '../../../base/error.ts';
 import type { Log } from '../../../base/log.ts';
 import { packageFile } from '../../../base/package-files.ts';
+import { IS_LINUX } from '../../../base/platform.ts';
 import { javaProgram } from '../../../jvm/kafka-release.ts';
 import type { SupervisedProcess } from '../../children/child-process.ts';
 import { AgentSockets } from './sockets/agent-sockets.ts';
@@ -34,7 +36,7 @@ export interface SocketShutdown {
 }
 
 export async function chooseSocketShutdown(): Promise<SocketShutdown> {
-  if (process.platform !== 'linux') return noShutdown('only Linux has the means. Run the node on Linux');
+  if (!IS_LINUX) return noShutdown('only Linux has the means. Run the node on Linux');
   const noPidfd = await pidfdProblem();
   if (noPidfd === null) return pidfdShutdown();
   const noAgent = await agentProblem();

@@ -4,7 +4,9 @@
  *
  * glibc's environment variables could limit that too, but the broker would inherit them.
  */
+
 import { createRequire } from 'node:module';
+import { IS_LINUX } from '../../../base/platform.ts';
 import { onTick } from '../../../server/runtime/loop/shared-tick.ts';
 import type { Koffi } from '../../supervisor/broker/sockets/socket-calls.ts';
 
@@ -17,7 +19,7 @@ export function keepReleasingMemory(): () => void {
 }
 
 function loadMallocTrim(): ((keptBytes: number) => number) | null {
-  if (process.platform !== 'linux') return null;
+  if (!IS_LINUX) return null;
   try {
     return (createRequire(import.meta.url)('koffi') as Koffi).load(null).func('int malloc_trim(size_t)');
   } catch {
