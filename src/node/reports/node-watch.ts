@@ -137,7 +137,7 @@ export class NodeWatch {
       leave: (silent) => this.#leaveControllers(silent),
     });
     this.#delayLog = new DelayLog(log);
-    this.#strays = new StrayScan(broker?.dirs ?? [], log);
+    this.#strays = new StrayScan(broker?.dirs ?? [], log, (topicId) => this.#keeper?.isDeleted(topicId) === true);
     this.#logEnds = new LogEndReader(broker?.dirs ?? [], log);
     this.#tails = new TailStore(broker?.dirs ?? [], log, this.#logEnds);
     const parts = { ends: this.#logEnds, tails: this.#tails, choice, secureContext, watched: () => this.#watched };
@@ -149,15 +149,16 @@ export class NodeWatch {
     this.#stopTicks = onTick(() => this.#afterReading(() => this.#tick()));
   }
 
-  close(): void {
+  /** Stops at once. Resolves when the work on the broker's directories has ended too. */
+  async close(): Promise<void> {
     this.#isClosed = true;
     this.#stopTicks();
     this.#reporter.close();
     this.#stopProbes();
     this.#load.close();
     this.#tails.close();
-    this.#keeper?.close();
     this.#logEnds.close();
+    await this.#keeper?.close();
   }
 
   /** Invariant 2: the event loop reads its sockets between its timers and its immediates. */

@@ -138,7 +138,8 @@ function start(
     });
   const watch = new NodeWatch({ ...options, listenerName: listener?.name ?? null, secureContext, openListenerChecks });
   return () => {
-    watch.close();
+    // The node must also stop while a disk hangs. Work that is cut off is repeated after the next start.
+    void watch.close();
     security?.close();
   };
 }

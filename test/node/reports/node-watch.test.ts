@@ -61,9 +61,10 @@ async function watching() {
       noteStall: (stall) => node.stalls.push(stall),
     },
   });
-  onTestFinished(() => {
-    watch.close();
+  onTestFinished(async () => {
+    const closed = watch.close();
     vi.useRealTimers();
+    await closed;
   });
   const turn = (): Promise<void> => new Promise(setImmediate);
   const reply = async (changes: Partial<ReportNodeReply> = {}): Promise<void> => {

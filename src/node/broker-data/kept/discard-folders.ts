@@ -4,8 +4,10 @@
  * Invariants:
  * 1. A folder is removed only if it has the id of the staged topic, and the broker has written nothing to it.
  */
+
 import { readdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { removeTree } from '../../../base/remove-tree.ts';
 import type { StagedTopic } from '../../../schema/commands/reports/kept-reports.ts';
 import { folderOf } from '../logs/log-queries.ts';
 import { segmentsIn, unlessMissing } from '../logs/segments.ts';
@@ -65,5 +67,5 @@ function lastFileSize(folder: string, ending: 'index' | 'log'): number {
 /** The id goes last and the last segment just before, so that an interrupted removal can go on. */
 function removeFolder(folder: string): void {
   for (const file of readdirSync(folder).sort()) if (file !== PARTITION_METADATA) rmSync(join(folder, file));
-  rmSync(folder, { recursive: true });
+  removeTree(folder);
 }

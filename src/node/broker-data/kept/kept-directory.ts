@@ -58,9 +58,9 @@ export class KeptDirectory {
     return typeof this.#errors === 'string' ? this.#errors : (this.#errors.get(topicId) ?? null);
   }
 
-  sweepSoon(): void {
+  sweepSoon(): Promise<void> {
     this.#sweeps.wanted++;
-    void this.#work(async () => {});
+    return this.#work(async () => {});
   }
 
   tick(nowMs: number): Promise<void> {

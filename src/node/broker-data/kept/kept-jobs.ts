@@ -31,5 +31,6 @@ export type JobResponse = { readonly result: unknown } | { readonly error: strin
 /** Runs jobs one after the other. */
 export interface JobRunner {
   run<N extends keyof Jobs>(name: N, ...args: Parameters<Jobs[N]>): Promise<ReturnType<Jobs[N]>>;
-  close(): void;
+  /** Resolves when no job runs any more. */
+  close(): Promise<void>;
 }

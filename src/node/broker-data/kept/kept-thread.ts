@@ -26,11 +26,12 @@ export class KeptThread implements JobRunner {
     });
   }
 
-  close(why = 'the node is stopping'): void {
+  async close(why = 'the node is stopping'): Promise<void> {
     clearTimeout(this.#idleTimer);
-    void this.#worker?.terminate();
+    const ended = this.#worker?.terminate();
     this.#worker = null;
     for (const settle of this.#waiting.splice(0)) settle({ error: why });
+    await ended;
   }
 
   #start(): Worker {

@@ -25,6 +25,8 @@ const ENDS: Readonly<Partial<Record<number, TransactionEnd>>> = {
   [TRANSACTION_STATUS.prepareCommit]: 'COMMIT',
   [TRANSACTION_STATUS.prepareAbort]: 'ABORT',
 };
+/** Searching a batch for more names than this takes as long as decoding it. */
+const MAX_SEARCHED_NAMES = 10;
 
 export interface Search {
   readonly name: string;
@@ -104,7 +106,7 @@ function readOffsets({ path, partition: own }: ReplicaFolder, searches: ByName):
   const lowest = lowestMark(searches, 'offsets', own);
   const wanted = new Map<string, Wanted>();
   const isDone = (batch: DataBatch): boolean => batch.endOffset <= lowest && wanted.size === 0;
-  for (const record of offsetRecordsBackwards(path, isDone)) {
+  for (const record of offsetRecordsBackwards(path, [...searches.keys()], isDone)) {
     const { batch, key, isCommitted } = record;
     const named = searches.get(key.topic);
     if (named === undefined) continue;
@@ -140,19 +142,27 @@ interface OffsetRecord {
   readonly isCommitted: boolean | undefined;
 }
 
-/** Ends before the first batch for which `isDone` holds. */
+/** The bytes of a topic's name in the key of an offset, where it follows its length. */
+export function nameInKey(topic: string): Buffer {
+  return Buffer.from([0, topic.length, ...Buffer.from(topic)]);
+}
+
+/** Has all records about `topics`, and may have others. Ends before the first batch for which `isDone` holds. */
 export function* offsetRecordsBackwards(
   folder: string,
+  topics: readonly string[],
   isDone: (batch: DataBatch) => boolean,
 ): Generator<OffsetRecord> {
   /** Whether the transaction that is being read backwards was committed, by producer id. */
   const committed = new Map<number, boolean>();
+  const names = topics.length > MAX_SEARCHED_NAMES ? null : topics.map(nameInKey);
   for (const { batch, bytes } of wholeBatchesBackwards(folder)) {
     if (isDone(batch)) return;
     if (batch.isControl) {
       committed.set(batch.producerId, recordsOf(bytes).some(isCommit));
       continue;
     }
+    if (names !== null && !names.some((name) => bytes.includes(name))) continue;
     const isCommitted = batch.isTransactional ? committed.get(batch.producerId) : true;
     for (const record of recordsOf(bytes).toReversed()) {
       const key = offsetKeyOf(record);
@@ -185,7 +195,7 @@ function readTransactions({ path, partition: own }: ReplicaFolder, searches: ByN
   return endOffset;
 }
 
-function* wholeBatchesBackwards(folder: string): Generator<{ batch: DataBatch; bytes: Uint8Array }> {
+function* wholeBatchesBackwards(folder: string): Generator<{ batch: DataBatch; bytes: Buffer }> {
   for (const segment of segmentsIn(folder)) {
     const fd = openToRead(segment.path);
     try {

@@ -8,6 +8,7 @@
  * 3. The first segment begins at the start of the log, because the broker takes that for the start.
  * 4. No two live topics share a segment, because a broker may truncate it.
  */
+
 import {
   closeSync,
   copyFileSync,
@@ -18,7 +19,6 @@ import {
   openSync,
   readFileSync,
   readSync,
-  rmSync,
   statfsSync,
   statSync,
   writeFileSync,
@@ -27,6 +27,7 @@ import { join } from 'node:path';
 import { must } from '../../../base/assert.ts';
 import { stateError } from '../../../base/common-errors.ts';
 import { spareBytesOf } from '../../../base/disk-reserve.ts';
+import { removeTree } from '../../../base/remove-tree.ts';
 import { bytesText } from '../../../base/text/amount-text.ts';
 import { withDigitsOf } from '../../../base/text/digits.ts';
 import type { Uuid } from '../../../base/uuid.ts';
@@ -107,7 +108,7 @@ class StagedFolder {
     try {
       this.#write(join(path, PARTITION_METADATA), `version: 0\ntopic_id: ${topicId}`);
     } catch (thrown) {
-      rmSync(path, { recursive: true });
+      removeTree(path);
       throw thrown;
     }
   }

@@ -66,6 +66,7 @@ export class TopicKeeper {
   /** Since when topics have waited for their links; null: none does. */
   #waitingSinceMs: number | null = null;
   #isClosed = false;
+  readonly #underWay = new Set<Promise<void>>();
   #dueMs = 0;
   /** By the work during which it came. */
   readonly #lastErrors = new Map<string, string>();
@@ -133,17 +134,29 @@ export class TopicKeeper {
     this.#dueMs = nowMs + INTERVAL_MS;
     if (this.#copies.size > 0) {
       this.#expire(isWithKafka);
-      void this.#link(nowMs);
+      this.#begin(this.#link(nowMs));
       this.#reading.tick(nowMs);
       this.#restores.tick(nowMs);
     }
-    void this.#saveState();
-    for (const dir of this.#dirs) void dir.tick(nowMs);
+    this.#begin(this.#saveState());
+    for (const dir of this.#dirs) this.#begin(dir.tick(nowMs));
   }
 
-  close(): void {
+  /** Resolves when nothing writes to the directories any more. That takes long if a disk hangs. */
+  async close(): Promise<void> {
     this.#isClosed = true;
-    for (const jobs of Object.values(this.#jobs)) jobs.close();
+    await Promise.all(Object.values(this.#jobs).map((jobs) => jobs.close()));
+    while (this.#underWay.size > 0) await Promise.all(this.#underWay);
+  }
+
+  /** Whether the topic is known to be deleted. */
+  isDeleted(topicId: string): boolean {
+    return this.#copies.get(topicId as Uuid) !== undefined;
+  }
+
+  #begin(work: Promise<void>): void {
+    const tracked: Promise<void> = work.finally(() => this.#underWay.delete(tracked));
+    this.#underWay.add(tracked);
   }
 
   async #load(): Promise<void> {
@@ -197,7 +210,7 @@ export class TopicKeeper {
       this.#copies.setRemoval(topic.topicId, { error: null });
     }
     this.#release(fresh, 'PURGED', 'they were purged');
-    if (fresh.length > 0) void this.#saveState();
+    if (fresh.length > 0) this.#begin(this.#saveState());
   }
 
   #freeSpace(dir: string, disk: DiskSize): boolean {
@@ -290,7 +303,7 @@ export class TopicKeeper {
   }
 
   #sweepSoon(): void {
-    for (const dir of this.#dirs) dir.sweepSoon();
+    for (const dir of this.#dirs) this.#begin(dir.sweepSoon());
   }
 
   #isWanted(dir: string, { topicId, isManifest }: KeptFile): boolean {

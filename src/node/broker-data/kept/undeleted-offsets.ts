@@ -12,7 +12,7 @@ import type { DeletedTopic } from '../../../schema/commands/reports/kept-reports
 import { openToRead, segmentsIn, unlessMissing } from '../logs/segments.ts';
 import type { Marks } from './kept-files.ts';
 import { foldersIn } from './link-folders.ts';
-import { offsetRecordsBackwards } from './read-coordinators.ts';
+import { nameInKey, offsetRecordsBackwards } from './read-coordinators.ts';
 
 const CHUNK_BYTES = 1 << 20;
 
@@ -26,8 +26,7 @@ type Topic = Pick<DeletedTopic, 'name' | 'topicId'>;
 
 /** Throws if a log cannot be read. */
 export function findUndeletedOffsets(dirs: readonly string[], topic: Topic, marks: Marks): UndeletedOffsets {
-  // In a key, the name follows its length.
-  const name = Buffer.from([0, topic.name.length, ...Buffer.from(topic.name)]);
+  const name = nameInKey(topic.name);
   const found = dirs
     .flatMap((dir) => unlessMissing(() => foldersIn(dir)) ?? [])
     .filter((folder) => folder.kind === 'current' && folder.topic === '__consumer_offsets')
@@ -40,7 +39,7 @@ function findInLog(folder: string, topic: Topic, mark: number): UndeletedOffsets
   const offsets: GroupOffset[] = [];
   const decided = new Set<string>();
   let isInDoubt = false;
-  for (const { batch, key, value, isCommitted } of offsetRecordsBackwards(folder, () => false)) {
+  for (const { batch, key, value, isCommitted } of offsetRecordsBackwards(folder, [topic.name], () => false)) {
     if (key.topic !== topic.name || isCommitted === false) continue;
     const isAfterMark = batch.endOffset > mark;
     // This coordinator has deleted the topic's offsets.

@@ -63,3 +63,11 @@ test('takes nothing from a coordinator that has written its tombstones', () => {
 test('doubts an offset that a later topic may have written or replaced', () => {
   expect([find([], [WITHOUT_ID]), find([OWN], [['a', NEW_ID]])]).toEqual([['doubt'], ['doubt']]);
 });
+
+test('decodes no batch that lacks the name of the topic', () => {
+  const dir = newDirectory();
+  const undecodable = batchOf(['b', OLD_ID, 'other'], 1).fill(0xff, HEADER_BYTES);
+  writeFolder(dir, '__consumer_offsets-0', { segments: [[batchOf(OWN, 0), undecodable]] });
+  const { offsets } = findUndeletedOffsets([dir], deleted('orders'), { offsets: [2], transactions: [] });
+  expect(offsets.map(({ groupId }) => groupId)).toEqual(['a']);
+});
