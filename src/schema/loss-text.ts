@@ -41,9 +41,13 @@ export function lossText({ text, topics, hasMoreTopics }: Loss): string {
   return `${text}. This applies to ${names}`;
 }
 
+export function selectorText(topic: TopicSelector): string {
+  return 'name' in topic ? topic.name : topic.topicId;
+}
+
 export function deletedTopics(topics: readonly TopicSelector[]): readonly Loss[] {
   if (topics.length === 0) return [];
-  const names = topics.map((topic) => ('name' in topic ? topic.name : topic.topicId)).join(', ');
+  const names = topics.map(selectorText).join(', ');
   return [lossOf(`${topics.length === 1 ? 'Topic' : 'Topics'} ${names} will be deleted with all messages`)];
 }
 

@@ -9,6 +9,7 @@ import type { ServedLog } from '../../src/brokers/served-logs.ts';
 import type { CliIo } from '../../src/cli/cli-io.ts';
 import type { Command, Replies } from '../../src/schema/commands/commands.ts';
 import type { RestoreTopicCommand, RestoreTopicReply } from '../../src/schema/commands/kept-topics.ts';
+import { lossOf } from '../../src/schema/loss-text.ts';
 import { createTopics, startKafkaBroker, topic } from '../controller/requests.ts';
 import { activeWorld } from '../controller/world.ts';
 import { FakeAdmin, runOn, TOPIC_ID } from './fake-admin.ts';
@@ -182,6 +183,22 @@ test('a deletion says that the messages are still there', async () => {
   const { err } = await runOn(admin, 'topics delete --topic orders --yes');
   expect(err).toContain('The messages are still on the disks. The nodes keep them for 6 hours');
   expect(err).toContain('quorate topics restore --topic orders');
+});
+
+test('a deletion that no restore can undo asks first, and promises no undo', async () => {
+  const limit = 'A restore cannot bring back the messages in tiered storage';
+  const topics = [{ name: 'orders', topicId: TOPIC_ID, failure: null }];
+  const losses = ['Topic orders will be deleted with all messages', limit].map(lossOf);
+  const admin = new FakeAdmin({
+    PreviewChange: () => ({ kind: 'PreviewChange', losses, refusals: [] }),
+    DeleteTopics: () => ({ kind: 'DeleteTopics', topics, keptForMs: 21_600_000, notKept: [limit] }),
+  });
+  const args = ['topics', 'delete', '--topic', 'orders', '--bootstrap-server', '127.0.0.1:19091'];
+  expect((await run(args, { inputs: 'n', openAdmin: async () => admin })).err).toContain(`${limit}. Go on?`);
+  expect(admin.asked.map(({ kind }) => kind)).not.toContain('DeleteTopics');
+  const { err } = await runOn(admin, 'topics delete --topic orders --yes');
+  expect(err).toContain(`${limit}.\nThe nodes keep the local files for 6 hours`);
+  expect(err).not.toContain('undo');
 });
 
 test('a purge asks at a terminal, and says how many topics have had the name', async () => {

@@ -84,7 +84,12 @@ function lacksOf({ lacks = [] }: ChangeResult): readonly JSX.Element[] {
   ));
 }
 
-function problemOf({ keepMs, isComplete, silentBrokerIds }: KeptTopicList): string | null {
+function problemOf(list: KeptTopicList): string | null {
+  const notKept = [...new Set(list.items.flatMap((topic) => topic.notKept ?? []))].map((text) => `${text}.`);
+  return [keepingProblem(list) ?? [], notKept].flat().join(' ') || null;
+}
+
+function keepingProblem({ keepMs, isComplete, silentBrokerIds }: KeptTopicList): string | null {
   if (keepMs === 0) return 'Deleted topics are not kept, because quorate.keep.deleted.topics.ms is 0.';
   if (silentBrokerIds.length > 0)
     return `No node reports kept files for ${silentBrokerIds.map((id) => `b${id}`).join(', ')}. Only a running quorate server with a Kafka broker keeps deleted topics.`;

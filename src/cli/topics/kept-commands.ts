@@ -2,7 +2,7 @@
 import { stateError, usageError } from '../../base/common-errors.ts';
 import { KEEP_DELETED_TOPICS } from '../../base/settings/kept-topics.ts';
 import { bytesText, timeSpanText } from '../../base/text/amount-text.ts';
-import { counted, firstNames } from '../../base/text/sentences.ts';
+import { counted, firstNames, sentence } from '../../base/text/sentences.ts';
 import { shellWord } from '../../base/text/shell-word.ts';
 import { textTable } from '../../base/text/text-table.ts';
 import { timeText } from '../../base/text/time-text.ts';
@@ -15,6 +15,7 @@ import {
   failureText,
   lackLines,
   needsConsent,
+  notKeptLines,
   offsetLines,
   outcomeText,
   uncheckedAdvice,
@@ -53,12 +54,19 @@ export const KEPT_COMMANDS = [
 ] as const;
 
 /** For the output of a deletion. */
-export function keptNotice(names: readonly string[], keptForMs: number): string {
+export function keptNotice(names: readonly string[], keptForMs: number, notKept: readonly string[] = []): string {
   const topic = `--topic ${names.length === 1 ? shellWord(names[0] ?? '') : 'NAME'}`;
-  return (
-    `The messages are still on the disks. The nodes keep them for ${timeSpanText(keptForMs)}, unless they need the space.\n` +
-    `To undo the deletion: quorate topics restore ${topic}\nTo remove them now:   quorate topics purge ${topic}\n`
-  );
+  const time = `for ${timeSpanText(keptForMs)}, unless they need the space.`;
+  const isWhole = notKept.length === 0;
+  const lines = [
+    ...notKept.map(sentence),
+    isWhole
+      ? `The messages are still on the disks. The nodes keep them ${time}`
+      : `The nodes keep the local files ${time}`,
+    `${isWhole ? 'To undo the deletion:' : 'To restore them:     '} quorate topics restore ${topic}`,
+    `To remove them now:   quorate topics purge ${topic}`,
+  ];
+  return `${lines.join('\n')}\n`;
 }
 
 function kept({ io, print }: CliContext, options: OptionsOf<readonly []>): Promise<void> {
@@ -70,7 +78,9 @@ function kept({ io, print }: CliContext, options: OptionsOf<readonly []>): Promi
     const none =
       keepMs === 0 ? `Deleted topics are not kept, because ${KEEP_DELETED_TOPICS} is 0.` : 'No deleted topic is kept.';
     print({ topics, keepMs }, () =>
-      topics.length === 0 ? [none] : [...keptTable(topics), ...topics.flatMap(uncheckedAdvice)],
+      topics.length === 0
+        ? [none]
+        : [...keptTable(topics), ...notKeptLines(topics), ...topics.flatMap(uncheckedAdvice)],
     );
   });
 }
@@ -97,10 +107,18 @@ async function restore({ io, print }: CliContext, options: OptionsOf<typeof REST
     const { as: newName = selector.name, retentionMs } = options;
     const plan = await planRestore(access, { ...selector, newName, ...(retentionMs !== undefined && { retentionMs }) });
     const { topic, gaps, gapCodes } = plan;
-    const data = { topic: topic.name, topicId: topic.topicId, restoredAs: newName, gaps, gapCodes };
+    const { notKept } = topic;
+    const data = {
+      topic: topic.name,
+      topicId: topic.topicId,
+      restoredAs: newName,
+      gaps,
+      gapCodes,
+      ...(notKept && { notKept }),
+    };
     if (options.dryRun === true) {
       const head = `${headOf(plan)} can be restored as ${newName}.`;
-      const lines = [head, ...restoredLines(plan.groups, 'will get'), ...lackLines(plan)];
+      const lines = [head, ...restoredLines(plan.groups, 'will get'), ...lackLines(plan), ...notKeptLines([topic])];
       return print({ ...data, groups: plan.groups, dryRun: true }, () => lines);
     }
     if (needsConsent(plan)) await acceptLacks(io, options, lackLines(plan));
@@ -110,7 +128,7 @@ async function restore({ io, print }: CliContext, options: OptionsOf<typeof REST
     if (failure !== null) throw stateError(failure);
     const first = `${headOf(plan)} ${outcomeText(plan, result)}.`;
     const outcome = { ...data, groups, isChecked: result.whyUnchecked === null, dryRun: false };
-    print(outcome, () => [first, ...offsetLines(result)]);
+    print(outcome, () => [first, ...offsetLines(result), ...notKeptLines([topic])]);
     if (missedGroups > 0)
       throw stateError(`the topic is restored, but not the offsets of ${counted(missedGroups, 'group')}`);
   });

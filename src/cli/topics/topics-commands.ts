@@ -10,6 +10,7 @@ import { defaultsRequests } from '../../client/broker-requests.ts';
 import { findMinIsr } from '../../client/minimums/partition-minimums.ts';
 import { previewAsDryRun, previewLosses } from '../../client/preview-losses.ts';
 import type { NewTopic, TopicDescription, TopicSelector } from '../../schema/commands/commands.ts';
+import type { DeleteTopicsReply } from '../../schema/commands/topics.ts';
 import { possibleLosses } from '../../schema/loss-text.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
@@ -216,7 +217,7 @@ async function selectTopics(admin: Admin, options: DescribeOptions): Promise<rea
 async function remove({ io, print }: CliContext, options: OptionsOf<typeof REMOVE>): Promise<void> {
   await withAdmin(io, options, async (admin) => {
     const names = await matchingOrNone(admin, options);
-    // A name typed in full needs no confirmation. Matches of a regular expression do, because they may be unexpected.
+    // A name typed in full usually needs no confirmation. Matches of a regular expression may be unexpected.
     const isPattern = names.some((name) => name !== options.topic);
     const matched = `--topic '${options.topic}' matches ${names.length} topic(s)`;
     const command = { kind: 'DeleteTopics', topics: names.map((name) => ({ name })) } as const;
@@ -232,18 +233,21 @@ async function remove({ io, print }: CliContext, options: OptionsOf<typeof REMOV
       const { losses } = await previewLosses(admin, command);
       // A topic that is missing or refused now may be deleted by the time of the command.
       const what = lossLines(losses.length > 0 ? losses : possibleLosses(command));
-      const named = options.ifExists === true ? `${what}, if it exists` : what;
-      await confirm(io, options, isPattern ? `${matched}\n${what}` : named, !isPattern);
+      const named = options.ifExists === true && losses.length <= 1 ? `${what}, if it exists` : what;
+      // Further losses are those that no restore can undo.
+      const isFinal = losses.length > 1;
+      await confirm(io, options, isPattern ? `${matched}\n${what}` : named, !isPattern && !isFinal);
     }
-    const { topics, keptForMs } =
-      names.length === 0 ? { topics: [], keptForMs: undefined } : await admin.execute(command);
+    const { topics, keptForMs, notKept }: Omit<DeleteTopicsReply, 'kind'> =
+      names.length === 0 ? { topics: [] } : await admin.execute(command);
     const { done, error } = sortOut(names, topics, options, 'deleted');
     if (isPattern && error === null) io.err(`deleted ${done.length} topic(s): ${done.join(', ')}\n`);
     if (done.length > 0 && outputFormat(options) === 'text') {
       if (!isPattern) io.err(`Deleted topic ${options.topic}.\n`);
-      if (keptForMs !== undefined) io.err(keptNotice(done, keptForMs));
+      if (keptForMs !== undefined) io.err(keptNotice(done, keptForMs, notKept));
     }
-    if (done.length > 0 || error === null) print({ deleted: done, ...(keptForMs && { keptForMs }) }, () => []);
+    if (done.length > 0 || error === null)
+      print({ deleted: done, ...(keptForMs && { keptForMs }), ...(notKept && { notKept }) }, () => []);
     if (error !== null) throw error;
   });
 }

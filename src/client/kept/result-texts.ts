@@ -13,6 +13,11 @@ export function lackLines({ gaps, groups, whyUnchecked }: RestorePlan): readonly
   return [...gaps.map(sentence), ...groupLines(groups, 'will not get'), ...unchecked];
 }
 
+/** What no restore of these topics brings back. It needs no consent, because the deletion has already cost it. */
+export function notKeptLines(topics: readonly KeptTopic[]): readonly string[] {
+  return [...new Set(topics.flatMap(({ notKept = [] }) => notKept))].map(sentence);
+}
+
 /** If the topic exists, the user has agreed before. */
 export function needsConsent(plan: RestorePlan): boolean {
   return !plan.exists && lackLines(plan).length > 0;

@@ -92,11 +92,11 @@ function* previewOf(
       return previewWith(removedAcls([...new Map(matched.map((acl) => [JSON.stringify(acl), acl])).values()]));
     }
     case 'DeleteTopics': {
-      const { topics } = reply as Replies[typeof command.kind];
+      const { topics, notKept = [] } = reply as Replies[typeof command.kind];
       const deleted = command.topics.filter((_, at) => topics[at]?.failure === null);
       // The refusal of an id may have the name of its topic (invariant 2).
       const named = topics.filter((_, at) => 'name' in (command.topics[at] ?? {}));
-      return previewWith(deletedTopics(deleted), named);
+      return previewWith([...deletedTopics(deleted), ...notKept.map(lossOf)], named);
     }
     case 'UpdateFeatures':
       return previewWith(command.updates.flatMap((update) => featureLosses(state.features, update)));

@@ -1,11 +1,14 @@
 /** DeleteTopics: one record per topic. Its partitions and configs are deleted with it. */
 
 import { type Failure, failure, isFailure } from '../../base/error.ts';
+import { isTrue } from '../../base/settings/config-values.ts';
 import type { Topic } from '../../metadata/topics.ts';
 import type { DeleteTopicsCommand, DeleteTopicsReply, TopicSelector } from '../../schema/commands/commands.ts';
+import { selectorText, TIERED } from '../../schema/loss-text.ts';
 import { BatchBuilder } from '../batch-builder.ts';
 import type { Decision } from '../context.ts';
 import { findTopic } from '../lookups.ts';
+import { restoreLimits } from '../losses/restore-limits.ts';
 import { failed, type Outcome, type Steps, unit } from '../outcome.ts';
 import { lastBatch } from '../partitions/row-scan.ts';
 import { type Allowance, allowanceOf, throttled } from './mutation-quotas.ts';
@@ -23,12 +26,24 @@ export function deleteTopics(decision: Decision, command: DeleteTopicsCommand): 
   const found = command.topics.map((selector) => findTopic(decision.state, selector));
   const existing = found.filter((topic): topic is Topic => !isFailure(topic));
   const keptForMs = decision.kept.keptForMs(existing, decision.now.monotonicMs);
-  return unit('deletion of topics', steps(decision, command, found, results, allowance), () => ({
-    kind: 'DeleteTopics',
-    topics: results,
-    ...(keptForMs > 0 && { keptForMs }),
-    ...throttled(allowance),
-  }));
+  // The configs are deleted with the topics.
+  const areTiered = found.map((topic) => !isFailure(topic) && isTiered(decision, topic));
+  return unit('deletion of topics', steps(decision, command, found, results, allowance), () => {
+    const tiered = command.topics.filter((_, at) => areTiered[at] && results[at]?.failure === null);
+    const isKept = keptForMs > 0 && results.some(({ failure }) => failure === null);
+    const notKept = isKept ? restoreLimits(decision.state, tiered.map(selectorText)) : [];
+    return {
+      kind: 'DeleteTopics',
+      topics: results,
+      ...(keptForMs > 0 && { keptForMs }),
+      ...(notKept.length > 0 && { notKept }),
+      ...throttled(allowance),
+    };
+  });
+}
+
+function isTiered({ state }: Decision, { name }: Topic): boolean {
+  return isTrue(state.configs.valueOf('TOPIC', name, TIERED));
 }
 
 function* steps(

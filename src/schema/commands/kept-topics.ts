@@ -13,6 +13,7 @@ import {
   uint32,
   uint64,
   uuid,
+  wrappedList,
 } from '../fields.ts';
 import { message } from '../message.ts';
 import type { PolicyVerdicts } from '../policy-request.ts';
@@ -39,6 +40,8 @@ export interface KeptTopic {
   readonly isRestored: boolean;
   /** The name of that topic, as long as it has not passed its check. */
   readonly uncheckedAs?: string;
+  /** What a restore cannot bring back, for people. Left out: nothing. */
+  readonly notKept?: readonly string[];
 }
 
 /** Lists the deleted topics whose files the nodes keep. */
@@ -70,6 +73,7 @@ const keptTopic = message<KeptTopic>({
   brokerIds: [8, repeated(nodeId)],
   isRestored: [9, bool],
   uncheckedAs: [10, absentAs(undefined, string)],
+  notKept: [11, absentAs(undefined, wrappedList(string))],
 });
 
 export const listKeptTopics = change<ListKeptTopicsCommand, ListKeptTopicsReply>('ListKeptTopics', {

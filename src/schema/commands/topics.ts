@@ -153,6 +153,8 @@ export interface DeleteTopicsReply {
   }[];
   /** For how long the nodes keep the files, if their disks have the space. Left out: not all topics are kept. */
   readonly keptForMs?: number | undefined;
+  /** What a restore cannot bring back all the same, for people. Left out: nothing. */
+  readonly notKept?: readonly string[] | undefined;
   /**
    * How long the client must wait before its next request, if it has exceeded its quota. Only for requests in the Kafka
    * protocol.
@@ -169,6 +171,7 @@ export const deleteTopics = change<DeleteTopicsCommand, DeleteTopicsReply>('Dele
       repeatedMessage({ name: [1, optional(string)], topicId: [2, optional(uuid)], failure: [3, optional(failed)] }),
     ],
     keptForMs: [2, absentAs(undefined, uint64)],
+    notKept: [3, absentAs(undefined, wrappedList(string))],
     throttleMs: localOnly,
   },
   // Only a client that may describe a topic learns whether it exists.

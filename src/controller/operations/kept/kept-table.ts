@@ -9,6 +9,7 @@
  * 5. No wall clock decides. This controller and each node count the age of a deletion on their monotonic clocks, from
  *    when they learned of it. None of these ages is too high, so the highest one counts.
  */
+
 import type { Random } from '../../../base/random.ts';
 import { randomUuid, type Uuid } from '../../../base/uuid.ts';
 import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
@@ -23,10 +24,11 @@ import {
   type KeptReport,
   type StagedTopic,
 } from '../../../schema/commands/reports/kept-reports.ts';
+import { restoreLimits } from '../../losses/restore-limits.ts';
 import type { Now } from '../../outcome.ts';
 import { reportIntervalMs } from '../sickness/watch-plan.ts';
 import { areTooMany, canAllBeKept, keepMs } from './kept-limits.ts';
-import type { RecentDeletions } from './recent-deletions.ts';
+import { type RecentDeletions, wasTiered } from './recent-deletions.ts';
 
 /** A node that has not reported for this many intervals is not waited for. */
 const AWAITED_INTERVALS = 6;
@@ -227,6 +229,7 @@ export class KeptTable {
     const copies = [...entry.copies].filter(([, copy]) => copy.partitions.length > 0);
     const leftMs = entry.deletedByMs + keepMs(this.#state) - monotonicMs;
     const unchecked = this.#uncheckedFrom(entry);
+    const notKept = restoreLimits(this.#state, wasTiered(entry.topic) ? [name] : []);
     return {
       name,
       topicId,
@@ -238,6 +241,7 @@ export class KeptTable {
       brokerIds: copies.map(([brokerId]) => brokerId).sort((a, b) => a - b),
       isRestored: this.restoredFrom(entry).length > 0,
       ...(unchecked !== undefined && { uncheckedAs: unchecked.name }),
+      ...(notKept.length > 0 && { notKept }),
     };
   }
 

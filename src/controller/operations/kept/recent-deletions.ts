@@ -2,10 +2,12 @@
  * What the metadata said about the topics that were deleted lately. Every controller notes that as it applies the log,
  * so the nodes learn it even if the active controller dies right after a deletion. Later, only the nodes remember it.
  */
+import { isTrue } from '../../../base/settings/config-values.ts';
 import type { Uuid } from '../../../base/uuid.ts';
 import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
 import type { Topic } from '../../../metadata/topics.ts';
 import type { DeletedPartition, DeletedTopic } from '../../../schema/commands/reports/kept-reports.ts';
+import { TIERED } from '../../../schema/loss-text.ts';
 import type { Now } from '../../outcome.ts';
 import { areTooMany, keepMs, MAX_PARTITIONS } from './kept-limits.ts';
 import { readersOf } from './topic-readers.ts';
@@ -74,6 +76,10 @@ export class RecentDeletions {
     this.#partitions -= this.#deletions.get(topicId)?.topic.partitions.length ?? 0;
     this.#deletions.delete(topicId);
   }
+}
+
+export function wasTiered({ configs }: DeletedTopic): boolean {
+  return configs.some(({ name, value }) => name === TIERED && isTrue(value));
 }
 
 /** The response to a deletion waits for this, so it reads only the columns that it needs. */

@@ -1,7 +1,7 @@
 /** Which configs a restored topic gets, and whether the rules for new topics allow it. */
 
 import type { Failure } from '../../../base/error.ts';
-import { isTrue, itemsOf, wholeNumberOf } from '../../../base/settings/config-values.ts';
+import { itemsOf, wholeNumberOf } from '../../../base/settings/config-values.ts';
 import { throttledEntries } from '../../../metadata/moves/throttles.ts';
 import type { ConfigEntry } from '../../../schema/commands/commands.ts';
 import type { RestoreTopicCommand } from '../../../schema/commands/kept-topics.ts';
@@ -14,6 +14,7 @@ import { FileBudget } from '../../topics/file-budget.ts';
 import { configPolicy, NO_POLICIES } from '../../topics/policies.ts';
 import { usableBrokers } from '../../topics/usable-brokers.ts';
 import type { Decision } from '../context.ts';
+import { wasTiered } from './recent-deletions.ts';
 import type { Gap } from './restore-gaps.ts';
 import type { PartitionPlan } from './restore-plan.ts';
 
@@ -32,7 +33,7 @@ export function restoredConfigs(
   topic: DeletedTopic,
   { retentionMs }: RestoreTopicCommand,
 ): { readonly configs: readonly ConfigEntry[]; readonly gaps: readonly Gap[] } {
-  const isTiered = topic.configs.some(({ name, value }) => name === 'remote.storage.enable' && isTrue(value));
+  const isTiered = wasTiered(topic);
   const definitions = topicConfigsFor(state.brokers);
   const configs: ConfigEntry[] = retentionMs === undefined ? [] : [{ name: RETENTION, value: retentionMs }];
   const gaps = isTiered ? [TIERING_GAP] : [];

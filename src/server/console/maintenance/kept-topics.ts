@@ -6,7 +6,7 @@ import { counted } from '../../../base/text/sentences.ts';
 import { groupLines, restoredLines } from '../../../client/kept/group-lines.ts';
 import { purgeKept } from '../../../client/kept/kept-topics.ts';
 import { carryOutRestore, planRestore, type RestoredGroup } from '../../../client/kept/restore-topic.ts';
-import { failureText, lackLines, outcomeText } from '../../../client/kept/result-texts.ts';
+import { failureText, lackLines, notKeptLines, outcomeText } from '../../../client/kept/result-texts.ts';
 import type { WaitingHost } from '../../../client/kept/waiting.ts';
 import type { ChangeResult, KeptTopicList } from '../api.ts';
 import type { Change, ChangeContext } from '../change-context.ts';
@@ -42,7 +42,8 @@ export async function restoreTopic(change: Change<'restore-topic'>, context: Cha
   const head = `Topic ${name} (${counted(plan.topic.partitions, 'partition')})`;
   if (dryRun) {
     const first = `${head} ${plan.exists ? `was restored as ${newName} before` : `can be restored as ${newName}`}.`;
-    return { command, message: [first, ...restoredLines(planned, 'will get')].join(' '), lacks, lackCodes };
+    const message = [first, ...restoredLines(planned, 'will get'), ...notKeptLines([plan.topic])].join(' ');
+    return { command, message, lacks, lackCodes };
   }
   const accepted = new Set(acceptedLacks);
   if (![lackCodes, lacks].some((all) => all.every((lack) => accepted.has(lack))))
@@ -54,7 +55,8 @@ export async function restoreTopic(change: Change<'restore-topic'>, context: Cha
   const missed = groupLines(groups, 'did not get');
   const again = missed.length === 0 ? [] : ['Correct that, and run this command. It only sets the missing offsets.'];
   const first = `${head} ${outcomeText(plan, result)}.`;
-  return { command, message: [first, ...restoredLines(groups, 'got')].join(' '), lacks: [...missed, ...again] };
+  const message = [first, ...restoredLines(groups, 'got'), ...notKeptLines([plan.topic])].join(' ');
+  return { command, message, lacks: [...missed, ...again] };
 }
 
 export async function purgeTopic(change: Change<'purge-topic'>, context: ChangeContext): Promise<ChangeResult> {
