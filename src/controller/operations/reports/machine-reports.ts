@@ -64,8 +64,8 @@ function shortenedTails({ fileCount, files, unsavedCount, unsaved }: SavedTails)
   return { fileCount, files: first(files), unsavedCount, unsaved: first(unsaved) };
 }
 
-function shortened({ count, names }: StrayPartitions): StrayPartitions {
-  return { count, names: names.slice(0, MAX_STRAY_NAMES).map((name) => name.slice(0, MAX_NAME_LENGTH)) };
+function shortened(strays: StrayPartitions): StrayPartitions {
+  return { ...strays, names: strays.names.slice(0, MAX_STRAY_NAMES).map((name) => name.slice(0, MAX_NAME_LENGTH)) };
 }
 
 function shortenedSetup(setup: NodeSetup): NodeSetup {
