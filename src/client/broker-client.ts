@@ -34,6 +34,7 @@ import { type LinkNumber, lostLink } from './core/controller-link.ts';
 import { CoreLoop } from './core-loop.ts';
 import { orFailure } from './encoded.ts';
 import { FollowReader } from './follow/follow-reader.ts';
+import { leadersClusterId } from './leaders-cluster-id.ts';
 import { systemRandom } from './system-random.ts';
 
 /** A replica that this broker no longer has. */
@@ -261,7 +262,7 @@ export class BrokerClient {
     try {
       for (;;) {
         try {
-          return (await admin.describeCluster()).clusterId;
+          return await leadersClusterId(admin, bootstrap);
         } catch (thrown) {
           if (!(thrown instanceof QuorateError) || this.#closed) throw thrown;
           if (thrown.code === 'CLUSTER_AUTHORIZATION_FAILED' || performance.now() >= giveUpMs) throw thrown;

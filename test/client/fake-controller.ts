@@ -191,6 +191,7 @@ export class FakeController {
       directoryId: namedUuid('controller'),
       role,
       active,
+      leader: active ? this.leaderAddress : null,
     });
   }
 }

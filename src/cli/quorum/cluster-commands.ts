@@ -102,7 +102,9 @@ function healthLines(
 ): string[] {
   const lines: Line[] = [['Healthy:', report.healthy ? 'yes' : 'no'], ...report.problems.flatMap(problemLines)];
   for (const remark of report.remarks) lines.push(['Remark:', remark]);
-  lines.push(['Cluster ID:', clusterIdOf(controllers) || NO_CLUSTER_ID]);
+  // A single controller may have been formatted with another id.
+  const clusterId = typeof quorum === 'string' ? clusterIdOf(controllers) : quorum.clusterId;
+  lines.push(['Cluster ID:', clusterId || NO_CLUSTER_ID]);
   if (typeof quorum !== 'string') {
     lines.push([
       'Leader:',
