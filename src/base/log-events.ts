@@ -112,6 +112,8 @@ export const LOG_EVENTS = {
   'kafka-broker-status-failed':
     'The file from which `quorate ready` reads the state of the Kafka broker cannot be written.',
   'kafka-broker-stopped-from-outside': 'Another program has signalled the Kafka broker to stop, so its node stops too.',
+  'kafka-broker-stop-waits':
+    'The stopping Kafka broker waits for an active controller, for up to five minutes. `todo` says how to end the wait.',
   'kafka-broker-stuck':
     'The killed Kafka broker has not ended, because a thread waits for a disk. It is started again when that disk responds.',
   'kafka-broker-stops-alone':

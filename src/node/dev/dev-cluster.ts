@@ -1,12 +1,13 @@
 /** The processes of `quorate dev`. Controllers start before brokers, and stop after them. */
 
 import { existsSync } from 'node:fs';
-import { relative } from 'node:path';
+import { isAbsolute, join, relative } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { usageError } from '../../base/common-errors.ts';
 import { isFailure, messageOf, QuorateError } from '../../base/error.ts';
 import { packageFile } from '../../base/package-files.ts';
+import { IS_WINDOWS, shellWordHere } from '../../base/platform.ts';
 import type { Admin } from '../../client/admin.ts';
 import { withConnection } from '../../client/admin.ts';
 import { addressText } from '../../config/address.ts';
@@ -33,6 +34,7 @@ export interface DevClusterOptions {
 export class DevCluster {
   readonly #options: DevClusterOptions;
   readonly #processes: DevProcess[] = [];
+  #hasStarted = false;
   #isStopping = false;
 
   constructor(options: DevClusterOptions) {
@@ -66,6 +68,7 @@ export class DevCluster {
       const unfenced = reply.brokers.flatMap((broker) => (isFailure(broker) || broker.fenced ? [] : [broker.brokerId]));
       return brokers.every(({ id }) => unfenced.includes(id));
     });
+    this.#hasStarted = true;
   }
 
   /** Stops the brokers first, so that they can hand over their partitions, and then the controllers. */
@@ -109,6 +112,7 @@ export class DevCluster {
   ): void {
     const { io, layout, isVerbose } = this.#options;
     const name = `${kind}-${id}`;
+    let lastError = '';
     const process = new DevProcess({
       name,
       kind,
@@ -118,12 +122,15 @@ export class DevCluster {
       variables,
       foreign: false,
       logFile: layout.logFile(name),
-      onLine: isVerbose ? (line) => io.err(`[${name}] ${line}\n`) : null,
+      onLine: (line) => {
+        if (line.startsWith('error: ')) lastError = `${name}: ${line}\n`;
+        if (isVerbose) io.err(`[${name}] ${line}\n`);
+      },
       onLost: (how) => {
         if (this.#isStopping) return;
-        const own = args.filter((arg) => arg !== '--exit-with-parent' && arg !== '--dev-broker');
-        const where = `its output is in ${layout.logFile(name)}`;
-        io.err(`${name} ${how}; ${where}; start it again with: ${commandLine(own)}\n`);
+        const todo = this.#hasStarted ? `; ${restartAdvice(args)}` : '';
+        io.err(`${lastError}${name} ${how}; its output is in ${layout.logFile(name)}${todo}\n`);
+        lastError = '';
       },
     });
     this.#processes.push(process);
@@ -146,17 +153,22 @@ export class DevCluster {
         throw new QuorateError('UNKNOWN_SERVER_ERROR', `${dead.join(', ')} ended while the cluster was starting`);
       if (performance.now() > end) {
         const what = `after ${START_TIMEOUT_MS / 1000} seconds ${whatIsMissing}${lastFailure}`;
-        throw new QuorateError('REQUEST_TIMED_OUT', `${what}; see ${layout.dir}/logs`);
+        throw new QuorateError('REQUEST_TIMED_OUT', `${what}; see ${join(layout.dir, 'logs')}`);
       }
       await sleep(POLL_MS);
     }
   }
 }
 
+/** A Kafka broker that is started by hand would outlive its controllers, and then need minutes to stop. */
+function restartAdvice(args: readonly string[]): string {
+  if (args.includes('--dev-broker')) return 'start it again in the Lab of the console';
+  return `start it again with: ${commandLine(args.filter((arg) => arg !== '--exit-with-parent'))}`;
+}
+
 function commandLine(args: readonly string[]): string {
-  const [file = '', ...rest] = args.map((arg) =>
-    arg.startsWith('/') && !relative(process.cwd(), arg).startsWith('..') ? relative(process.cwd(), arg) : arg,
+  const words = args.map((arg) =>
+    isAbsolute(arg) && !relative(process.cwd(), arg).startsWith('..') ? relative(process.cwd(), arg) : arg,
   );
-  const words = [...(file.endsWith('.mjs') ? ['node'] : []), file, ...rest];
-  return words.map((word) => (/^[\w./:=@,+-]+$/.test(word) ? word : `'${word}'`)).join(' ');
+  return [...(IS_WINDOWS ? ['node'] : []), ...words.map(shellWordHere)].join(' ');
 }

@@ -2,6 +2,7 @@
 
 import { connect } from 'node:net';
 import { usageError } from '../../base/common-errors.ts';
+import { rejectOnWindows } from '../../base/platform.ts';
 import type { LabProcess } from '../../server/console/api.ts';
 import { CUT_OFF, RECONNECT, SupervisedProcess, type SupervisedProcessOptions } from '../children/child-process.ts';
 import { jvmAfter } from './dev-kafka.ts';
@@ -62,6 +63,7 @@ export class DevProcess {
 
   /** Pauses the process, as if the machine were suspended. */
   pause(isPaused: boolean): void {
+    rejectOnWindows('pausing a process');
     const [child, signal] = [this.#running(), isPaused ? 'SIGSTOP' : 'SIGCONT'] as const;
     if (this.#jvmPid !== null) process.kill(this.#jvmPid, signal);
     child.signal(signal);

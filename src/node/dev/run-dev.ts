@@ -3,9 +3,10 @@
 import { once } from 'node:events';
 import { usageError } from '../../base/common-errors.ts';
 import type { Host } from '../../base/host.ts';
+import { IS_LINUX, rejectOnWindows } from '../../base/platform.ts';
 import { addressText } from '../../config/address.ts';
 import { nodeConfig } from '../../config/node-config.ts';
-import { formatNode, isFormatted } from '../../directories/format-node.ts';
+import { formatNode, isFormatted, readIdentity } from '../../directories/format-node.ts';
 import { planFormat } from '../../directories/format-plan.ts';
 import { checkOwner } from '../../directories/ownership.ts';
 import { KAFKA_VERSION, kafkaClassPath, kafkaProblem } from '../../jvm/kafka-release.ts';
@@ -17,6 +18,8 @@ import { type DevLayout, writeDevLayout } from './dev-layout.ts';
 
 /** Distance between the port of the first controller and its HTTP port. */
 const HTTP_PORT_DISTANCE = 200;
+const NO_LOCK_OUT =
+  "only on Linux can a node disconnect its broker's clients. So here, a paused broker holds them for as long as on Kafka";
 
 export interface DevOptions {
   readonly kafka?: true;
@@ -30,11 +33,14 @@ export async function runDev(
   flags: DevOptions,
   onReady: (cluster: DevCluster, consoleUrl: string) => Promise<void>,
 ): Promise<void> {
+  const hasKafka = flags.kafka === true;
+  if (hasKafka) rejectOnWindows('quorate dev --kafka');
   checkPlaintext(layout);
+  checkClusterIds(layout);
   checkOwner(layout.config.controllers.map(({ id }) => nodeConfig(layout.config, id).dir).filter(isFormatted), 'start');
   await checkPorts(layout);
-  const hasKafka = flags.kafka === true;
   if (hasKafka) await fetchKafka(io);
+  if (hasKafka && !IS_LINUX) io.err(`warning: ${NO_LOCK_OUT}\n`);
   writeDevLayout(layout);
   formatControllers(io, layout);
   const { interrupted } = io;
@@ -78,6 +84,19 @@ function formatControllers(io: Host, layout: DevLayout): void {
   for (const { id } of layout.config.controllers) {
     const node = nodeConfig(layout.config, id);
     if (!isFormatted(node.dir)) formatNode(planFormat({}, node, io.random), io.wallMs());
+  }
+}
+
+/** The directory may have been formatted by hand, as in the README. Call this before anything is written. */
+function checkClusterIds({ config, configFile, dir, newText }: DevLayout): void {
+  for (const { id } of config.controllers) {
+    const own = nodeConfig(config, id).dir;
+    const found = isFormatted(own) ? readIdentity(own)?.clusterId : undefined;
+    if (found === undefined || found === (config.clusterId ?? found)) continue;
+    const why =
+      newText === null ? `but ${configFile} names ${config.clusterId}` : 'which `quorate dev` has not created';
+    const todo = `Remove ${dir} if you no longer need its data, or give another directory with --dir`;
+    throw usageError(`${own} belongs to the cluster ${found}, ${why}. ${todo}`);
   }
 }
 

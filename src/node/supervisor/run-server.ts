@@ -39,6 +39,7 @@ import { RegistrationWatch } from './broker/registration-watch.ts';
 import { RelayProcess } from './broker/relay/relay-process.ts';
 import { chooseSocketShutdown } from './broker/socket-shutdown.ts';
 import { rescueStart } from './broker/start-rescue.ts';
+import { explainWaitingStop } from './broker/waiting-stop.ts';
 import { brokerNodeSetup } from './description/describe-node.ts';
 import { BrokerAgent } from './monitoring/broker-agent.ts';
 import { type FirstStartOptions, prepareNode } from './prepare-node.ts';
@@ -283,7 +284,8 @@ async function runBroker(
       ]);
   const failure = await Promise.race([stopRequested.then(() => null), supervisor.failed]);
   if (!restart.signal.aborted) manager.stopping();
-  await supervisor.stop();
+  const stopping = { registration: () => watch.registration, pid: () => supervisor.pid ?? null };
+  await explainWaitingStop(supervisor.stop(), stopping, log);
   stopWatch();
   closeProbes?.();
   await watch.close();
