@@ -12,7 +12,7 @@ import { addCompletionCommands } from './completion/completion-command.ts';
 import { EXIT_CODES, type ExitCode, exitCodeOf } from './exit-codes.ts';
 import { COMMON_HEADING, HELP_TEXT, option, outputFormat } from './options.ts';
 import { splitShortOptions } from './short-options.ts';
-import { forExcessArgument, withSuggestion } from './suggestions.ts';
+import { forActionOption, forExcessArgument, withSuggestion } from './suggestions.ts';
 import { wrapLine } from './wrap-line.ts';
 
 export async function runCli(given: readonly string[], io: CliIo): Promise<number> {
@@ -72,12 +72,8 @@ function reportUsage(io: CliIo, args: readonly string[], error: CommanderError, 
   if (error.exitCode === 0) return EXIT_CODES.ok;
   if (error.code !== 'commander.help') {
     const message = error.message.replace(/^error: /, '').replace(/\s*\n\s*/g, ' ');
-    report(
-      io,
-      args,
-      'INVALID_ARGUMENT',
-      `${message}${withSuggestion(args, message)}${forExcessArgument(program, error.code)}`,
-    );
+    const advice = forActionOption(program, args, error.code) || withSuggestion(args, message);
+    report(io, args, 'INVALID_ARGUMENT', `${message}${advice}${forExcessArgument(program, error.code)}`);
   }
   return EXIT_CODES.usage;
 }

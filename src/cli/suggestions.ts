@@ -27,6 +27,15 @@ const ADDRESSES = /^unknown option '--(bootstrap|brokers?|endpoints?)'/;
 /** Maximum number of wrong letters in an option. */
 const MISTYPED = 2;
 
+/** Kafka's tools take the action as an option: `topics --list`. Names the command for it; '' if there is none. */
+export function forActionOption(program: CommandUnknownOpts, args: readonly string[], errorCode: string): string {
+  const group = program.commands.find((child) => child.name() === args[0]);
+  if (errorCode !== 'commander.unknownOption' || group === undefined) return '';
+  const names = group.commands.map((child) => child.name());
+  const action = names.includes(args[1] ?? '') ? undefined : names.find((name) => args.includes(`--${name}`));
+  return action === undefined ? '' : `; use quorate ${group.name()} ${action}`;
+}
+
 /** A suggestion to append to the error message of a wrong command line; '' if there is none. */
 export function withSuggestion(args: readonly string[], message: string): string {
   const [, unknown] = UNKNOWN_COMMAND.exec(message) ?? [];

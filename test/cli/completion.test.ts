@@ -5,7 +5,7 @@ import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { QuorateError } from '../../src/base/error.ts';
-import { COMPLETION_SCRIPTS, type Shell } from '../../src/cli/completion/completion-scripts.ts';
+import { COMPLETION_SCRIPTS, FILES, type Shell } from '../../src/cli/completion/completion-scripts.ts';
 import { scratchForAllTests } from '../fixtures/scratch.ts';
 import { FakeAdmin, TOPIC_ID } from './fake-admin.ts';
 import { run } from './run-in-process.ts';
@@ -85,6 +85,12 @@ describe('completion scripts', () => {
   test('the script for bash completes a command line', () => {
     const line = `COMP_WORDS=(quorate topics '') COMP_CWORD=2; _quorate quorate; printf '%s;' "\${COMPREPLY[@]}"`;
     expect([inShell('bash', line), asked()]).toEqual(['list;log dump;', 'complete|--|topics||']);
+  });
+
+  test('the script for bash completes the names of files without compopt, which macOS lacks', () => {
+    const asksForFiles = `files() { echo '${FILES}'; }; enable -n compopt 2>/dev/null`;
+    const line = `COMP_WORDS=(files ${dir}/quo) COMP_CWORD=1; _quorate files; printf '%s;' "\${COMPREPLY[@]}"`;
+    expect(inShell('bash', line, asksForFiles)).toBe(`${dir}/quorate;`);
   });
 
   test.skipIf(!isThere('fish'))('the script for fish completes a command line', () => {

@@ -11,7 +11,9 @@ export const COMPLETION_SCRIPTS: Readonly<Record<Shell, string>> = {
   COMPREPLY=()
   reply=$("$1" complete -- "\${COMP_WORDS[@]:1:COMP_CWORD}" 2>/dev/null) || return
   if [[ $reply == '${FILES}' ]]; then
-    compopt -o default
+    # The Bash 3.2 of macOS has no compopt.
+    compopt -o default 2>/dev/null ||
+      while IFS= read -r value; do COMPREPLY+=("$value"); done <<<"$(compgen -f -- "\${COMP_WORDS[COMP_CWORD]}")"
   elif [[ -n $reply ]]; then
     while IFS=$'\\t' read -r value _; do COMPREPLY+=("$value"); done <<<"$reply"
   fi
