@@ -54,7 +54,7 @@ export function Pager({ total, shown }: { readonly total: number; readonly shown
   const range = shown === 0 ? 'none' : `${count(offset + 1)}–${count(offset + shown)} of ${count(total)}`;
   return (
     <p class="pager">
-      <span>{total > shown || offset > 0 ? range : count(total)}</span>
+      <span>{total > shown || offset > 0 ? range : `${count(total)} found`}</span>
       {total > shown && (
         <>
           <button type="button" disabled={offset === 0} onClick={() => go(Math.min(offset, total) - LIMIT)}>

@@ -52,7 +52,7 @@ function BrokersList(): JSX.Element {
 }
 
 function stateText(state: BrokerRow['state'], sickness: BrokerRow['sickness']): string {
-  if (sickness === undefined) return state;
+  if (sickness === undefined) return STATES.find(([value]) => value === state)?.[1] ?? state;
   return state === 'unfenced' ? STAGE_WORDS[sickness.stage] : `${state}, ${STAGE_WORDS[sickness.stage]}`;
 }
 

@@ -23,6 +23,8 @@ export interface TrendProps {
 
 const HEIGHT = 92;
 const SHOWN_S = 600;
+const Y_AXIS_WIDTH = 54;
+const HALF_LABEL_WIDTH = 18;
 
 export function Trend({ title, wallMs, series, format }: TrendProps): JSX.Element {
   const [box, width] = useWidth<HTMLDivElement>();
@@ -92,12 +94,12 @@ function optionsOf(
         grid: { show: false },
         size: 20,
         space: 90,
-        values: (_chart, at) => at.map((s) => minuteTime(s * 1000)),
+        values: (chart, at) => at.map((s) => (isAtRightEdge(chart, s) ? null : minuteTime(s * 1000))),
       },
       {
         ...axis,
         grid: { stroke: () => colorOf('--line'), width: 1 },
-        size: 54,
+        size: Y_AXIS_WIDTH,
         splits: (_chart, _axis, _min, max) => [0, max],
         values: (_chart, at) => at.map((value) => (value === 0 ? '0' : format(value))),
       },
@@ -111,6 +113,11 @@ function optionsOf(
       })),
     ],
   };
+}
+
+/** A label there would be cut off. */
+function isAtRightEdge({ scales, width }: uPlot, seconds: number): boolean {
+  return (((scales.x?.max ?? seconds) - seconds) / SHOWN_S) * (width - Y_AXIS_WIDTH) < HALF_LABEL_WIDTH;
 }
 
 /** Finds values between two missing ones. They have no line, so they are drawn as points. */
