@@ -4,10 +4,11 @@
 import { spawnSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, rmSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { ENVIRONMENT } from './run-steps.mjs';
+import { ENVIRONMENT, exitUnlessInstalled } from './run-steps.mjs';
 
 const { values } = parseArgs({ options: { clean: { type: 'boolean' }, 'code-cache': { type: 'boolean' } } });
 
+exitUnlessInstalled();
 if (values.clean) {
   for (const folder of ['dist', 'examples/log-broker/dist']) rmSync(folder, { recursive: true, force: true });
 }

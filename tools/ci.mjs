@@ -1,6 +1,7 @@
 // The steps of `.ci/run`. It runs first what fails most often. This file and those that it imports must run before
 // `npm ci`.
 import { FETCH_KAFKA, HISTORIES, KAFKA_SMOKE, RANDOM_FAILURES, TLS_SETUPS, TWIN_RUN } from './kafka-steps.mjs';
+import { OLDEST_RELEASE } from './node-releases.mjs';
 import { ENVIRONMENT, runSteps } from './run-steps.mjs';
 import { CHECKS, longSteps } from './steps.mjs';
 
@@ -26,7 +27,7 @@ await runSteps([
   HISTORIES,
   RANDOM_FAILURES,
   TWIN_RUN,
-  ['another release of Node', 'node tools/test-releases.mjs --short'],
+  ['the oldest release of Node', `node tools/test-releases.mjs --short ${OLDEST_RELEASE}`],
 ]);
 
 /** The command that installs a Debian package if its program is missing. @param {string} name @param {string} debian */

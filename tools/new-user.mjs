@@ -12,14 +12,15 @@ const IDS = IS_ROOT ? { uid: NOBODY, gid: NOBODY } : {};
 /**
  * Fills the empty directory `home`, and returns the options that spawn a command as its user.
  * @param {string} home
+ * @param {string} node The program of the user's Node.
  * @returns {{ cwd: string, env: NodeJS.ProcessEnv, uid?: number, gid?: number }}
  */
-export function prepareNewUser(home) {
+export function prepareNewUser(home, node) {
   const [cwd, bin, tmp] = [join(home, 'quorate'), join(home, 'bin'), join(home, 'tmp')];
   for (const dir of [cwd, bin, tmp]) mkdirSync(dir);
   copyWorkingTree(cwd);
   fillNpmCache(cwd, join(home, '.npm'));
-  for (const [name, path] of programsWithoutJava(home)) symlinkSync(path, join(bin, name));
+  for (const [name, path] of programsWithoutJava(home, node)) symlinkSync(path, join(bin, name));
   if (IS_ROOT) execFileSync('chown', ['-hR', `${NOBODY}:${NOBODY}`, home]);
   const { CI, LANG } = process.env;
   return { ...IDS, cwd, env: { CI, LANG, HOME: home, PATH: bin, TMPDIR: tmp, npm_config_offline: 'true' } };
@@ -43,8 +44,11 @@ function fillNpmCache(clone, cache) {
   rmSync(join(clone, 'node_modules'), { recursive: true });
 }
 
-/** The paths of the user's programs, by name. @param {string} home @returns {ReadonlyMap<string, string>} */
-function programsWithoutJava(home) {
+/**
+ * The paths of the user's programs, by name.
+ * @param {string} home @param {string} node @returns {ReadonlyMap<string, string>}
+ */
+function programsWithoutJava(home, node) {
   const dirs = (process.env.PATH ?? '').split(delimiter).filter((dir) => isAbsolute(dir) && !dir.endsWith('/.bin'));
   const programs = new Map();
   for (const dir of dirs.filter(isAccessible).reverse())
@@ -53,7 +57,7 @@ function programsWithoutJava(home) {
   const npmCli = realpathSync(execFileSync('sh', ['-c', 'command -v npm']).toString().trim());
   const npm = copyIfPrivate(dirname(dirname(npmCli)), join(home, 'npm'));
   for (const name of ['npm', 'npx']) programs.set(name, join(npm, 'bin', `${name}-cli.js`));
-  return programs.set('node', copyIfPrivate(process.execPath, join(home, 'node')));
+  return programs.set('node', copyIfPrivate(node, join(home, 'node')));
 }
 
 /**

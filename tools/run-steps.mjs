@@ -21,6 +21,13 @@ export const ENVIRONMENT = {
   PATH: `${resolve('node_modules', '.bin')}${delimiter}${process.env.PATH}`,
 };
 
+/** Without the dependencies, a command would only say that some program is not found. */
+export function exitUnlessInstalled() {
+  if (existsSync(resolve('node_modules', 'typescript'))) return;
+  console.error('error: the dependencies are not installed: run `npm ci --include=dev` first');
+  process.exit(1);
+}
+
 /** @type {Set<import('node:child_process').ChildProcess>} */
 const running = new Set();
 /** @type {string[]} */

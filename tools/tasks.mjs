@@ -1,5 +1,5 @@
 // The command line of a script with several tasks: `npm test -- TASK [ARGUMENTS]`.
-import { runSteps } from './run-steps.mjs';
+import { exitUnlessInstalled, runSteps } from './run-steps.mjs';
 
 /**
  * @typedef {object} Task
@@ -24,7 +24,11 @@ export async function runTask(script, tasks) {
     const problem = task === undefined ? `unknown task '${name}'` : `the task '${name}' takes no arguments`;
     console.error(`error: ${problem}\n\n${usage}`);
     process.exitCode = 2;
+  } else if (process.platform === 'win32') {
+    console.error(`error: ${script} needs sh and signals, which Windows lacks, so run it in WSL`);
+    process.exitCode = 1;
   } else {
+    exitUnlessInstalled();
     await runSteps(task.steps(args.map(quote).join(' ')));
   }
 }

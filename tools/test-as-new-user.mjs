@@ -1,10 +1,11 @@
-// Runs the README's `npm ci`, `npm start` and `npm test` as a new user. Test files that skip a test there, for lack of
-// Java or root, then run as the caller. These need a build.
+// Runs the README's `npm ci`, `npm start` and `npm test` as a new user, on the Node that it recommends. Test files that
+// skip a test there, for lack of Java or root, then run as the caller. These need a build.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { prepareNewUser } from './new-user.mjs';
+import { programOf, RECOMMENDED_RELEASE } from './node-releases.mjs';
 
 const START_TIMEOUT_MS = 180_000;
 /** `quorate dev` prints this when a controller leads and all brokers are unfenced. */
@@ -21,7 +22,7 @@ for (const signal of ['SIGINT', 'SIGTERM'])
     process.exit(130);
   });
 
-const user = prepareNewUser(home);
+const user = prepareNewUser(home, programOf(RECOMMENDED_RELEASE));
 const report = join(home, 'tests.json');
 await run(['npm', 'ci'], user);
 await startAndStopCluster();

@@ -14,13 +14,16 @@ concurrency:
 
 jobs:
   test:
-    name: Node ${{ matrix.node }}
-    runs-on: ubuntu-24.04
+    name: Node ${{ matrix.node }} on ${{ matrix.os }}
+    runs-on: ${{ matrix.os }}
     timeout-minutes: 20
     strategy:
       fail-fast: false
       matrix:
+        os: [ubuntu-24.04]
         node: ['20', '22', '24']
+        include:
+          - { os: ubuntu-24.04-arm, node: '24' }
     steps:
       - uses: actions/checkout@v5
         with:
@@ -31,3 +34,24 @@ jobs:
       # Includes `npm run check`.
       - run: npm run check
       - run: npm test
+
+  laptops:
+    name: ${{ matrix.os }}
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-15, windows-2025]
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version: '24'
+          cache: npm
+      - run: npm ci
+      - run: node test/platforms/first-steps.mjs
+      - if: runner.os == 'macOS'
+        run: npm test

@@ -1,0 +1,1 @@
+@node --v8-pool-size=0 "%~dp0quorate" %*
