@@ -151,6 +151,7 @@ export interface PartitionReplicas {
   readonly leaderEpoch: number;
   /** Increases with every change of the partition. */
   readonly partitionEpoch: number;
+  /** Whether the leader still recovers from an unclean election. */
   readonly leaderRecoveryState: LeaderRecoveryState;
   /** The in-sync replicas. */
   readonly isr: readonly number[];

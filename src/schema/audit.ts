@@ -71,7 +71,7 @@ export interface AuditFilter {
   readonly limit?: number;
 }
 
-/** A filter with its defaults filled in. */
+/** Selects the entries that match all of its conditions. */
 export type AuditQuery = Required<AuditFilter>;
 
 export const auditFilter = message<AuditQuery>({

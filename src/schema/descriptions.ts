@@ -190,7 +190,7 @@ export interface RoleChange {
   readonly to: RoleName;
   /** The leader after the change; null: the node knew no leader. */
   readonly leaderId: number | null;
-  /** A fixed name for the cause, for programs. Later releases may add names. */
+  /** A fixed name for the cause, such as "fetch-timeout", for programs. Later releases may add names. */
   readonly cause: string;
   /** The cause with its details, for operators. */
   readonly reason: string;
@@ -208,6 +208,7 @@ const roleChange = message<RoleChange>({
 
 /** The roles and leaders that a node remembers, also from before restarts. */
 export interface ElectionHistory {
+  /** The controller that responds. */
   readonly nodeId: number;
   /**
    * The time of the response by that node's clock, in milliseconds since 1970. Use it to compare the clocks of nodes.
@@ -300,6 +301,9 @@ export interface FollowRequest {
   readonly position: OffsetAndEpoch | null;
   /** The name of the follower, for logs. */
   readonly followerName: string;
-  /** The follower is this broker. If the leader lacks its position, that proves that committed records are lost. */
+  /**
+   * The follower is this broker. Give it only with a position that a controller of this cluster has sent. If the leader
+   * lacks that position, health reports that the broker has another history.
+   */
   readonly brokerId?: number | undefined;
 }

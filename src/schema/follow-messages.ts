@@ -41,30 +41,43 @@ const FOLLOW_RECORDS = 6;
 
 /** The gRPC request of a follower. */
 export interface GrpcFollowRequest extends FollowRequest {
-  /** The follower wants single records instead of stored bytes. */
+  /** The follower wants single records as typed messages, instead of stored bytes. */
   readonly unfolded: boolean;
 }
 
 /** A single record and its offset. `offset + 1` with `epoch` is the position after it. */
 export interface RecordAtOffset {
   readonly offset: Offset;
+  /** A follower may go on inside a transaction too, if it has kept the records since its begin. */
   readonly epoch: Epoch;
+  /** Never a bulk record or a control record. */
   readonly record: MetadataRecord;
 }
 
-/** A decoded message of a follow stream. Bytes are views of the received message. */
+/** A message of a follow stream. At most one snapshot comes first, and then batches or records without end. */
 export type FollowEvent =
-  | { readonly kind: 'snapshotBegin'; readonly position: OffsetAndEpoch; readonly sizeBytes: number }
+  | {
+      readonly kind: 'snapshotBegin';
+      /** Where the records after it begin. A follower may go on from there once it has the whole snapshot. */
+      readonly position: OffsetAndEpoch;
+      /** Of the stored snapshot; 0: unknown, as for clients that may only read. */
+      readonly sizeBytes: number;
+    }
   | { readonly kind: 'snapshotChunk'; readonly bytes: Uint8Array }
   | { readonly kind: 'snapshotRecords'; readonly records: readonly MetadataRecord[] }
   | { readonly kind: 'snapshotEnd' }
-  | ({ readonly kind: 'batches'; readonly chunks: readonly Uint8Array[] } & FollowProgress)
+  | ({
+      readonly kind: 'batches';
+      /** Each holds one or more whole batches. */
+      readonly chunks: readonly Uint8Array[];
+    } & FollowProgress)
   | ({ readonly kind: 'records'; readonly records: readonly RecordAtOffset[] } & FollowProgress);
 
 /** The common fields of all frames with parts of the log. */
 export interface FollowProgress {
-  /** The stable offset at present. */
+  /** The end of the stable records at present. It never lies inside a transaction. */
   readonly stableEndOffset: Offset;
+  /** The active controller as the sender knows it. */
   readonly leader: LeaderAddress | null;
 }
 
@@ -85,11 +98,22 @@ type Content<K extends FollowEvent['kind']> = Omit<Extract<FollowEvent, { readon
 
 const followEvent = joined<FollowEvent, object>(
   oneofKind<FollowEvent>({
+    /** What the follower had is void. The snapshot that follows stands for everything below its position. */
     snapshotBegin: [1, message<Content<'snapshotBegin'>>({ position: [1, position], sizeBytes: [2, uint64] })],
+    /** The next bytes of the stored snapshot. */
     snapshotChunk: [2, message<Content<'snapshotChunk'>>({ bytes: [1, bytesView] })],
+    /** With `unfolded`: the next records of the snapshot, without bulk records and control records. */
     snapshotRecords: [FOLLOW_SNAPSHOT_RECORDS, message<Content<'snapshotRecords'>>({ records: [1, repeated(record)] })],
+    /** The snapshot is complete. */
     snapshotEnd: [4, message<Content<'snapshotEnd'>>({})],
+    /** Stable batches as they are stored, without gaps. If there are none, the follower has caught up. */
     batches: [5, message<Content<'batches'>>({ chunks: [1, repeated(bytesView)], ...PROGRESS })],
+    /**
+     * With `unfolded`: stable records in order, without the offsets of control records. The follower has caught up if
+     * there are none, or if the last one is just below `stableEndOffset`. The records after a BeginTransactionRecord
+     * take effect with the EndTransactionRecord, and are void with an AbortTransactionRecord. Transactions do not nest,
+     * but one may span frames and streams. While a quorum works, about two records a second arrive at least.
+     */
     records: [
       FOLLOW_RECORDS,
       message<Content<'records'>>({

@@ -43,6 +43,7 @@ export interface NodeDescription {
 }
 
 export interface NodeQuery {
+  /** Also returns the newest log lines. */
   readonly includeLog: boolean;
 }
 

@@ -16,6 +16,7 @@ type Removed = Omit<Extract<VoterChange, { readonly kind: 'remove' }>, 'kind'>;
 
 export const changeVoters = message({
   change: oneofKind<VoterChange>({
+    /** The controller must follow already, and have caught up. */
     add: [
       1,
       message<{ readonly voter: Added }>({
@@ -37,6 +38,7 @@ export type VotersRequest = ValueOf<typeof changeVoters>;
 export const transferLeadership = message({
   /** null: the voter with the longest log. */
   to: [1, optional(nodeId)],
+  /** Only checks whether it is allowed, and says who would lead. */
   dryRun: [2, bool],
 });
 export type TransferRequest = ValueOf<typeof transferLeadership>;

@@ -17,7 +17,12 @@ export const ACL_RESOURCE_TYPES = {
 export type AclPatternType = 'LITERAL' | 'PREFIXED';
 
 /** Kafka's numbers: an exact name, or all names with a prefix. */
-export const ACL_PATTERN_TYPES = { LITERAL: 3, PREFIXED: 4 } as const satisfies Record<AclPatternType, number>;
+export const ACL_PATTERN_TYPES = {
+  /** Exactly this name; "*" is every resource of the type. */
+  LITERAL: 3,
+  /** All names with this prefix. */
+  PREFIXED: 4,
+} as const satisfies Record<AclPatternType, number>;
 
 /** The operations that ACLs allow or deny. */
 export type AclOperation =
@@ -104,7 +109,10 @@ export const SCRAM_MECHANISMS = { 'SCRAM-SHA-256': 1, 'SCRAM-SHA-512': 2 } as co
   number
 >;
 
-/** The data to check a password. The three byte arrays are secrets, because they allow guessing passwords offline. */
+/**
+ * The data to check a password, as in RFC 5802. The three byte arrays are secrets, because they allow guessing
+ * passwords offline.
+ */
 export interface ScramCredential {
   /** The user's name, without `User:`. */
   readonly name: string;

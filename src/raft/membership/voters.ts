@@ -33,6 +33,7 @@ export const MAX_REMOVED = 100;
 
 /** The levels of kraft.version that a voter supports. */
 export interface VersionRange {
+  /** The lowest level of kraft.version that it supports. */
   readonly min: number;
   readonly max: number;
 }

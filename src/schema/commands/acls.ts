@@ -45,7 +45,14 @@ export interface AclFilter {
 const aclFilter = message<AclFilter>({
   resourceType: [1, enumOrAny(ACL_RESOURCE_TYPES)],
   resourceName: [2, optional(string)],
-  patternType: [3, enumOrAny({ ...ACL_PATTERN_TYPES, MATCH: 2 })],
+  patternType: [
+    3,
+    enumOrAny({
+      ...ACL_PATTERN_TYPES,
+      /** Only in a filter: all ACLs that apply to the resource with this name. */
+      MATCH: 2,
+    }),
+  ],
   principal: [4, optional(string)],
   host: [5, optional(string)],
   operation: [6, enumOrAny(ACL_OPERATIONS)],
@@ -106,7 +113,10 @@ export interface DeleteAclsCommand {
 export interface DeleteAclsReply {
   readonly kind: 'DeleteAcls';
   /** The ACLs that match each filter, in the order of the request. */
-  readonly results: readonly { readonly acls: readonly Acl[] }[];
+  readonly results: readonly {
+    /** Those that the filter has matched. */
+    readonly acls: readonly Acl[];
+  }[];
 }
 
 export const deleteAcls = change<DeleteAclsCommand, DeleteAclsReply>('DeleteAcls', {
@@ -130,6 +140,7 @@ export const deleteAcls = change<DeleteAclsCommand, DeleteAclsReply>('DeleteAcls
 /** Lists the ACLs that match a filter. */
 export interface DescribeAclsCommand extends Query {
   readonly kind: 'DescribeAcls';
+  /** null: all ACLs. */
   readonly filter: AclFilter;
 }
 

@@ -46,21 +46,34 @@ export type BrokerKind = 'native' | 'kafka';
 
 const feature = message<FeatureRange>({ name: [1, string], minVersion: [2, uint32], maxVersion: [3, uint32] });
 
-/** Registers a broker, which is then fenced until its heartbeats show that it has caught up. */
+/**
+ * Makes a broker known, as fenced, and gives it its epoch. A repetition with the same incarnation id gives the same
+ * epoch. DUPLICATE_BROKER_REGISTRATION means that the session of another incarnation still runs: try again until it has
+ * ended. STALE_BROKER_EPOCH, from other commands, means that the registration is over: start again as a new
+ * incarnation.
+ */
 export interface RegisterBrokerCommand {
   readonly kind: 'RegisterBroker';
   readonly brokerKind: BrokerKind;
-  /** Must be the id of this cluster. */
+  /** Must be the id of this cluster, which any controller gives in its response to DescribeCluster. */
   readonly clusterId: string;
+  /** 0 or more. The operator chooses one for each broker. */
   readonly brokerId: number;
   /** New with every start of the broker's process. */
   readonly incarnationId: Uuid;
+  /** They are passed on unchanged to all that follow the metadata. */
   readonly listeners: readonly BrokerListener[];
-  /** The features that the broker supports. */
+  /**
+   * The features that the broker supports. Each range must contain the cluster's level. A native broker that follows
+   * with `unfolded` may name none. It then gets a no-op in place of each record from number 100 on.
+   */
   readonly features: readonly FeatureRange[];
   /** null: the broker has no rack. */
   readonly rack: string | null;
-  /** The ids of its online log directories. */
+  /**
+   * The ids of its online log directories, which it keeps with them. A native broker may name none: its replicas then
+   * count as online whenever it is.
+   */
   readonly logDirs: readonly Uuid[];
   /** The broker epoch of the last incarnation, if that shut down cleanly; null: unknown or unclean. */
   readonly previousBrokerEpoch: number | null;
@@ -71,7 +84,7 @@ export interface RegisterBrokerReply {
   readonly kind: 'RegisterBroker';
   /** Identifies the registration. The broker sends it with every later command. */
   readonly brokerEpoch: number;
-  /** The interval at which the broker should send heartbeats; 0: not given. */
+  /** The interval at which the broker should send heartbeats. An older controller sends 0: use 2000 then. */
   readonly heartbeatIntervalMs: number;
 }
 
@@ -96,18 +109,27 @@ export const registerBroker = ofBroker<RegisterBrokerCommand, RegisterBrokerRepl
   isRepeatable: false,
 });
 
-/** Keeps a broker's session alive, and reports the broker's state. */
+/**
+ * Keeps a broker's session alive, and asks for unfencing, fencing or a controlled shutdown. A broker that was fenced
+ * for its silence is unfenced by its next heartbeat.
+ */
 export interface BrokerHeartbeatCommand {
   readonly kind: 'BrokerHeartbeat';
   readonly brokerId: number;
   readonly brokerEpoch: number;
-  /** The end offset of what the broker has applied: it has seen every record below. */
+  /**
+   * The end offset of what the broker has applied: it has seen every record below. A broker in a controlled shutdown
+   * waits until the others report here that they know of it.
+   */
   readonly metadataEndOffset: number;
-  /** The broker asks to be fenced, or to stay fenced. */
+  /** The broker cannot serve yet, and asks to be fenced or to stay so. False: it is unfenced when it has caught up. */
   readonly wantFence: boolean;
-  /** The broker asks for a controlled shutdown. */
+  /**
+   * The broker asks for a controlled shutdown. It repeats this until `shouldShutDown`, and cannot take it back.
+   * Together with `wantFence`, it is fenced at once, without waiting for the others.
+   */
   readonly wantShutDown: boolean;
-  /** The log directories that have failed. */
+  /** Those of its registered log directories that have failed. */
   readonly offlineLogDirs: readonly Uuid[];
   /**
    * The directories that take no new replicas; null or left out: the broker does not report them. Only for requests in
@@ -122,7 +144,7 @@ export interface BrokerHeartbeatReply {
   /** The broker has seen its own registration. */
   readonly isCaughtUp: boolean;
   readonly isFenced: boolean;
-  /** The broker may stop now. */
+  /** The broker leads nothing any more, and may stop. */
   readonly shouldShutDown: boolean;
 }
 
@@ -146,7 +168,9 @@ export const brokerHeartbeat = ofBroker<BrokerHeartbeatCommand, BrokerHeartbeatR
   isRepeatable: true,
 });
 
-/** Allocates a block of ids that the broker can give to its producers. No other request ever gets the same ids. */
+/**
+ * Gets a block of producer ids that no other request ever gets. So a request whose response was lost may be repeated.
+ */
 export interface AllocateProducerIdsCommand {
   readonly kind: 'AllocateProducerIds';
   readonly brokerId: number;
@@ -226,13 +250,13 @@ export interface CheckHealthReply {
   readonly failedDirectories: readonly FailedDirectory[];
   /** Left out unless every broker has a rack, and there are at least two. */
   readonly rackRisks?: readonly RackRisk[];
-  /** Left out: none is known. */
+  /** Nodes whose file or installation has changed since their start. Left out: none is known. */
   readonly outdatedNodes?: readonly OutdatedNode[];
   /** The number of restored topics that have not passed their check. Left out: none is known. */
   readonly uncheckedRestores?: number;
   /** Left out: no node reports that its broker fails to start. */
   readonly failedStarts?: readonly FailedStart[];
-  /** Left out: there are none, or the brokers are not Kafka's. */
+  /** Features that all brokers support at a higher level. Left out: there are none, or the brokers are not Kafka's. */
   readonly unusedFeatures?: UnusedFeatures;
   /** The unfenced Kafka brokers for which no `quorate server` has reported for some seconds. Left out: none. */
   readonly unsupervisedBrokerIds?: readonly number[];

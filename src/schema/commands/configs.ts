@@ -91,7 +91,10 @@ export const sentConfig = message<ConfigEntry>({ name: [1, string], value: [2, o
 /** Replaces all configs of the resources. */
 export interface AlterConfigsCommand {
   readonly kind: 'AlterConfigs';
-  readonly resources: readonly (ConfigResource & { readonly configs: readonly ConfigEntry[] })[];
+  readonly resources: readonly (ConfigResource & {
+    /** All configs that the resource is to have. */
+    readonly configs: readonly ConfigEntry[];
+  })[];
   /** Checks everything, but changes nothing. */
   readonly validateOnly: boolean;
   /** The verdicts of the user's policies. The server adds them. */
@@ -137,7 +140,19 @@ export interface ConfigChange {
 
 const configChange = message<ConfigChange>({
   name: [1, string],
-  operation: [2, enumOf<ConfigOperation>({ SET: 1, DELETE: 2, APPEND: 3, SUBTRACT: 4 }, { unset: 'SET' })],
+  operation: [
+    2,
+    enumOf<ConfigOperation>(
+      {
+        SET: 1,
+        /** Back to the default. */
+        DELETE: 2,
+        APPEND: 3,
+        SUBTRACT: 4,
+      },
+      { unset: 'SET' },
+    ),
+  ],
   value: [3, optional(string)],
 });
 
@@ -194,6 +209,7 @@ export const CONFIG_SOURCES = {
   DYNAMIC_TOPIC_CONFIG: 1,
   DYNAMIC_BROKER_CONFIG: 2,
   DYNAMIC_DEFAULT_BROKER_CONFIG: 3,
+  /** The configuration of the controllers. */
   STATIC_BROKER_CONFIG: 4,
   DEFAULT_CONFIG: 5,
   CLIENT_METRICS_CONFIG: 7,
@@ -266,14 +282,22 @@ const configDescription = mapped(
 /** The configs of one resource. */
 export interface DescribedResource extends ConfigResource {
   /** The configs are in ascending order of name. */
-  readonly result: { readonly configs: readonly ConfigDescription[] } | Failure;
+  readonly result:
+    | {
+        /** In ascending order of name. The controller does not know a broker's own file. */
+        readonly configs: readonly ConfigDescription[];
+      }
+    | Failure;
 }
 
 /** Describes the configs of resources. */
 export interface DescribeConfigsCommand extends Query {
   readonly kind: 'DescribeConfigs';
   /** `names` selects configs; null: all. */
-  readonly resources: readonly (ConfigResource & { readonly names: readonly string[] | null })[];
+  readonly resources: readonly (ConfigResource & {
+    /** null: all configs. */
+    readonly names: readonly string[] | null;
+  })[];
   /** Also returns what each config does. */
   readonly includeDocumentation?: true;
 }

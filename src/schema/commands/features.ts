@@ -30,6 +30,7 @@ const featureUpdate = message<FeatureUpdate>({
 /** Changes the finalized levels of features: all of them, or none. */
 export interface UpdateFeaturesCommand {
   readonly kind: 'UpdateFeatures';
+  /** All of them are carried out, or none. */
   readonly updates: readonly FeatureUpdate[];
   /** Checks everything, but changes nothing. */
   readonly validateOnly: boolean;

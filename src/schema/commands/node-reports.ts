@@ -100,7 +100,7 @@ export interface ReportNodeCommand {
   /** True: its broker runs, and the device with that broker's copy of the metadata is moving data. */
   readonly hasBusyDisk?: boolean | undefined;
   readonly disks: readonly DiskSighting[];
-  /** At the listener for replicas. */
+  /** At the listener for replicas, without addresses that have never responded to this node. */
   readonly brokers: readonly BrokerSighting[];
   /** Left out: the node's broker has none. */
   readonly strayPartitions?: StrayPartitions;
@@ -174,7 +174,7 @@ export interface ReportNodeReply {
   readonly isEnabled: boolean;
   /** The time until the next report, while the node sees no delay. */
   readonly intervalMs: number;
-  /** The node's own broker is among them. */
+  /** The brokers to probe. The node's own broker is among them. */
   readonly watched: readonly WatchedBroker[];
   /** Left out: the node must check no listener. */
   readonly listeners?: ListenerOrders | undefined;
@@ -190,7 +190,7 @@ export interface ReportNodeReply {
   readonly cutOffAfterMs?: number | undefined;
   /** The node must report `logEnds`. */
   readonly readEnds?: ReadEndsOrder | undefined;
-  /** The node must report `savedOrderId`. */
+  /** The node must save these tails before its broker truncates them, and report `savedOrderId`. */
   readonly saveTails?: SaveTailsOrder | undefined;
   /** The node must end its broker's connections to these brokers, which it cannot reach. */
   readonly disconnectFrom?: readonly WatchedBroker[] | undefined;

@@ -29,8 +29,13 @@ export interface RequestedIsr {
   readonly leaderEpoch: number;
   /** The change is rejected unless this is the current partition epoch. */
   readonly partitionEpoch: number;
-  /** Each member has the broker epoch that the leader knows; −1: it is not checked. */
-  readonly newIsr: readonly { readonly brokerId: number; readonly brokerEpoch: number }[];
+  /** The whole ISR with the sender, in any order. */
+  readonly newIsr: readonly {
+    readonly brokerId: number;
+    /** The member's epoch as the leader knows it, so that a newer incarnation stays out; −1: it is not checked. */
+    readonly brokerEpoch: number;
+  }[];
+  /** Whether the leader still recovers from an unclean election. */
   readonly leaderRecoveryState: LeaderRecoveryState;
 }
 
@@ -76,12 +81,14 @@ export interface AlterPartitionCommand {
   /** The sender, which must be the leader of each partition. */
   readonly brokerId: number;
   readonly brokerEpoch: number;
+  /** A topic may occur more than once, but a partition may not. */
   readonly topics: readonly { readonly topicId: Uuid; readonly partitions: readonly RequestedIsr[] }[];
 }
 
 /** The reply to {@link AlterPartitionCommand}. */
 export interface AlterPartitionReply {
   readonly kind: 'AlterPartition';
+  /** In the order of the request, but the partitions of each in ascending order. Each fails or succeeds by itself. */
   readonly topics: readonly { readonly topicId: Uuid; readonly partitions: readonly AlteredIsr[] }[];
 }
 
@@ -108,14 +115,22 @@ const partitionOutcome = message<PartitionResult>({ partition: [1, int32], failu
 const assignedTopic = message({ topicId: [1, uuid], partitions: [2, repeated(int32)] });
 const assignedOutcome = message({ topicId: [1, uuid], partitions: [2, repeated(partitionOutcome)] });
 
-/** Reports in which of a broker's log directories its replicas are. */
+/**
+ * Says in which directories a broker's replicas are. Only a broker with several directories needs it. When a directory
+ * fails, the replicas in it leave their ISRs, and no others.
+ */
 export interface AssignReplicasToDirsCommand {
   readonly kind: 'AssignReplicasToDirs';
   readonly brokerId: number;
   readonly brokerEpoch: number;
   readonly directories: readonly {
+    /** One of the registered log directories. */
     readonly directoryId: Uuid;
-    readonly topics: readonly { readonly topicId: Uuid; readonly partitions: readonly number[] }[];
+    readonly topics: readonly {
+      readonly topicId: Uuid;
+      /** A partition may occur only once in the whole request. */
+      readonly partitions: readonly number[];
+    }[];
   }[];
 }
 
@@ -280,7 +295,7 @@ export interface ListPartitionReassignmentsCommand extends Query {
 /** The reply to {@link ListPartitionReassignmentsCommand}. */
 export interface ListPartitionReassignmentsReply extends QueryReply {
   readonly kind: 'ListPartitionReassignments';
-  /** In ascending order of name. */
+  /** Only those whose replicas are being changed, in ascending order of name. */
   readonly topics: readonly { readonly name: string; readonly partitions: readonly RunningReassignment[] }[];
 }
 

@@ -25,9 +25,15 @@ const entity = repeated(message<QuotaEntity[number]>({ type: [1, entityType], na
 
 /** Changes of the quotas of one entity. */
 export interface QuotaChanges {
+  /** A user, a client id, both, or an address. */
   readonly entity: QuotaEntity;
   /** `key` is a name such as `producer_byte_rate`. A value of null removes the quota. */
-  readonly changes: readonly { readonly key: string; readonly value: number | null }[];
+  readonly changes: readonly {
+    /** Such as "producer_byte_rate". */
+    readonly key: string;
+    /** null: the quota is removed. */
+    readonly value: number | null;
+  }[];
 }
 
 /** Sets or removes quotas of clients. */
@@ -74,8 +80,10 @@ export const alterClientQuotas = change<AlterClientQuotasCommand, AlterClientQuo
 
 /** Selects the entities that have each of these parts. */
 export interface QuotaFilter {
+  /** Selects the entities that have each of these. */
   readonly parts: readonly {
     readonly type: QuotaEntityType;
+    /** Only for an exact match. */
     readonly name: QuotaFilterName;
   }[];
   /** The entities may have no other parts. */
@@ -86,7 +94,19 @@ export interface QuotaFilter {
 export type QuotaFilterName = { readonly is: string } | 'default' | 'any';
 
 const filterPart = mapped(
-  message({ type: [1, entityType], match: [2, enumOf({ exact: 1, default: 2, any: 3 })], name: [3, string] }),
+  message({
+    type: [1, entityType],
+    match: [
+      2,
+      enumOf({
+        exact: 1,
+        /** The entity without a name. */
+        default: 2,
+        any: 3,
+      }),
+    ],
+    name: [3, string],
+  }),
   ({ type, match, name }): QuotaFilter['parts'][number] => ({ type, name: match === 'exact' ? { is: name } : match }),
   ({ type, name }) =>
     typeof name === 'object' ? { type, match: 'exact' as const, name: name.is } : { type, match: name, name: '' },

@@ -183,7 +183,7 @@ export interface DescribeDelegationTokenCommand extends Query {
 /** The reply to {@link DescribeDelegationTokenCommand}. */
 export interface DescribeDelegationTokenReply extends QueryReply {
   readonly kind: 'DescribeDelegationToken';
-  /** By owner, oldest first. */
+  /** Without their secrets. */
   readonly tokens: readonly DelegationToken[];
 }
 

@@ -216,7 +216,7 @@ export interface CreatePartitionsCommand {
 /** The reply to {@link CreatePartitionsCommand}. */
 export interface CreatePartitionsReply {
   readonly kind: 'CreatePartitions';
-  /** `failure` is null if the partitions were added. */
+  /** In the order of the request. `failure` is null if the partitions were added. */
   readonly topics: readonly { readonly name: string; readonly failure: Failure | null }[];
   /**
    * How long the client must wait before its next request, if it has exceeded its quota. Only for requests in the Kafka

@@ -233,6 +233,7 @@ export interface KeptOrders {
   /** The broker's directories that have not failed; empty: it names none. It gives up no folder in a failed one. */
   readonly directoryIds: readonly Uuid[];
   readonly keep: readonly DeletedTopic[];
+  /** The ids of topics. */
   readonly purge: readonly Uuid[];
   /** The deleted topics whose time has run out, or that must make room for newer ones. */
   readonly forget: readonly Uuid[];
