@@ -1,10 +1,13 @@
-// Writes every list of commands from the declarations in src/schema/commands: `command-table.ts`, and in the .proto
-// files the methods of the services and the items of their streams. `--check` fails if a file is not current.
+// Writes what follows from the declarations in src/schema: `command-table.ts`, and in the .proto files the methods of
+// the services, the items of their streams, and the messages. `--check` fails if a file is not current.
 // The lists are generated, not computed by the compiler, so that the public types stay plain unions and interfaces.
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { snakeCase } from './proto/definitions.mjs';
+import { withMessages } from './proto/proto-files.mjs';
+import { SourceFiles } from './proto/source-files.mjs';
 
 const FOLDER = 'src/schema/commands';
 const TABLE = `${FOLDER}/command-table.ts`;
@@ -16,22 +19,24 @@ const TABLE = `${FOLDER}/command-table.ts`;
  * @property {string} category The function of `declared.ts` that declares it.
  * @property {string} kind
  * @property {number} field
- * @property {string} summary The first sentence of the comment of its interface.
  */
 
-/** The two streams of commands, with the method that opens each and the messages of its items. */
+/**
+ * The two streams of commands, with the method that opens each and the messages of its items. The second file imports
+ * the first.
+ */
 const STREAMS = [
-  {
-    path: 'proto/quorate/v1/admin.proto',
-    categories: ['query', 'change'],
-    method: 'Commands',
-    items: { Request: 'AdminCommand', Response: 'AdminAnswer' },
-  },
   {
     path: 'proto/quorate/v1/broker.proto',
     categories: ['ofBroker'],
     method: 'Session',
     items: { Request: 'BrokerCall', Response: 'BrokerAnswer' },
+  },
+  {
+    path: 'proto/quorate/v1/admin.proto',
+    categories: ['query', 'change'],
+    method: 'Commands',
+    items: { Request: 'AdminCommand', Response: 'AdminAnswer' },
   },
 ];
 
@@ -50,16 +55,9 @@ export function declarationsIn(file, text) {
       const form = `export const ${constant} = ${category}<NAMECommand, NAMEReply>('NAME', { field: NUMBER, … })`;
       throw new Error(`${file}: write the declaration as ${form}`);
     }
-    return { file, constant, category, kind, field: Number(field), summary: summaryOf(`${kind}Command`, text) };
+    return { file, constant, category, kind, field: Number(field) };
   });
   return declared.sort((a, b) => (a.kind < b.kind ? -1 : 1));
-}
-
-/** @param {string} name @param {string} text */
-function summaryOf(name, text) {
-  const before = text.slice(0, text.search(new RegExp(`^export (interface|type) ${name}\\b`, 'm')));
-  const comment = before.slice(before.lastIndexOf('/**') + 3).replace(/\s*\*\/?\s*/g, ' ');
-  return comment.trim().replace(/(?<=\.) .*/, '');
 }
 
 /** The text of `command-table.ts`, before it is formatted. @param {readonly Declared[]} all */
@@ -99,8 +97,7 @@ ${all.map(({ kind, constant }) => `${kind}: ${constant},`).join('\n')}
 }
 
 /**
- * A .proto file with an item for each command of its stream. A command without a method gets one, whose comment may
- * then be edited.
+ * A .proto file with an item for each command of its stream. A command without a method gets one.
  * @param {string} text @param {readonly Declared[]} commands
  * @param {Pick<(typeof STREAMS)[number], 'method' | 'items'>} stream
  */
@@ -112,7 +109,7 @@ export function withCommands(text, commands, { method, items }) {
   }
   const methods = inOrder
     .filter(({ kind }) => !text.includes(`rpc ${kind}(`))
-    .map(({ kind, summary }) => `  // ${summary}\n  rpc ${kind}(${kind}Request) returns (${kind}Response);\n`);
+    .map(({ kind }) => `  rpc ${kind}(${kind}Request) returns (${kind}Response);\n`);
   let result = text.replace(new RegExp(`(?: *//.*\\n)* *rpc ${method}\\(`), (stream) => methods.join('') + stream);
   for (const [suffix, message] of Object.entries(items)) {
     const lines = inOrder.map(({ kind, field }) => `    ${kind}${suffix} ${snakeCase(kind)} = ${field};\n`);
@@ -120,11 +117,6 @@ export function withCommands(text, commands, { method, items }) {
     result = result.replace(oneof, `$1${lines.join('')}`);
   }
   return result;
-}
-
-/** @param {string} name */
-function snakeCase(name) {
-  return name.replace(/\B[A-Z]/g, '_$&').toLowerCase();
 }
 
 /** What each file should contain, by its path. */
@@ -135,12 +127,12 @@ function generatedFiles() {
   const all = names.flatMap((name) => declarationsIn(name, readFileSync(join(FOLDER, name), 'utf8')));
   const format = ['check', '--write', `--stdin-file-path=${TABLE}`];
   const table = execFileSync('node_modules/.bin/biome', format, { input: tableOf(all), encoding: 'utf8' });
-  const files = new Map([[TABLE, table]]);
-  for (const stream of STREAMS) {
+  const services = STREAMS.map((stream) => {
     const own = all.filter(({ category }) => stream.categories.includes(category));
-    files.set(stream.path, withCommands(readFileSync(stream.path, 'utf8'), own, stream));
-  }
-  return files;
+    return withCommands(readFileSync(stream.path, 'utf8'), own, stream);
+  });
+  const texts = withMessages(services, new SourceFiles(), all);
+  return new Map([[TABLE, table], ...STREAMS.map(({ path }, at) => /** @type {const} */ ([path, texts[at] ?? '']))]);
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {

@@ -19,7 +19,7 @@ await runTask('npm run generate', {
       ['image tags', 'node tools/image-tags.mjs'],
     ],
   },
-  commands: { help: 'only the lists of commands, which needs no build', steps: () => [COMMANDS] },
+  commands: { help: 'only the lists of commands and the .proto files, which needs no build', steps: () => [COMMANDS] },
   examples: {
     help: 'the output of commands and the pictures in the manual (needs Java, Maven, Python and Chromium)',
     steps: (args) => [BUILD, FETCH_KAFKA, PYTHON_STORE, ['examples', `REWRITE=1 vitest run --project manual ${args}`]],

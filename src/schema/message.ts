@@ -14,7 +14,7 @@
  * ```
  *
  * The compiler compares the declaration with `Example`. Without a type argument, the type follows from the declaration:
- * `ValueOf<typeof example>`. A test compares each declaration with `proto/`.
+ * `ValueOf<typeof example>`. The messages in `proto/` are generated from the declarations: see tools/proto/README.md.
  *
  * Values are checked when they are written and read, so nothing is truncated silently. Invalid content causes a
  * QuorateError with the code INVALID_REQUEST and the name of the property.

@@ -44,6 +44,7 @@ try {
 }
 writeFileSync(join(target, 'expected.json'), `${JSON.stringify(openDirectory(readDirectory(directory)))}\n`);
 writeFileSync(join(target, 'surface.txt'), formatLists(await presentSurface()));
+cpSync('proto/quorate', join(target, 'proto', 'quorate'), { recursive: true });
 const copy = await startOnCopy(directory);
 try {
   writeFileSync(join(target, 'responses.txt'), formatLists(await responseFields(copy)));

@@ -1,22 +1,12 @@
-/** Compares the declaration of each command with the .proto files and with protobufjs. */
+/** Compares the codec of each command with protobufjs, which reads the generated .proto files. */
 
 import fc from 'fast-check';
 import type { Type } from 'protobufjs';
 import { describe, expect, test } from 'vitest';
 import { SeededRandom } from '../../src/base/random.ts';
-import { auditFilter, auditLogDescription } from '../../src/schema/audit.ts';
 import { declarationOf } from '../../src/schema/commands/commands.ts';
-import {
-  controllerDescription,
-  electionHistory,
-  leadershipTransfer,
-  quorumDescription,
-} from '../../src/schema/descriptions.ts';
-import { followRequest } from '../../src/schema/follow-messages.ts';
-import { handBackProgress, handBackRequest } from '../../src/schema/hand-back.ts';
 import type { Message } from '../../src/schema/message.ts';
-import { nodeDescription, nodeQuery } from '../../src/schema/node-description.ts';
-import { changeVoters, describeQuorum, transferLeadership } from '../../src/schema/quorum-requests.ts';
+import { OF_SINGLE_CALLS } from '../../tools/proto/proto-files.mjs';
 import { protoType } from './proto.ts';
 import { KINDS, samples } from './samples.ts';
 
@@ -25,23 +15,13 @@ const COMMAND_MESSAGES = KINDS.flatMap((kind): [string, Message<unknown>][] => [
   [`${kind}Response`, declarationOf(kind).reply as Message<unknown>],
 ]);
 
-const MESSAGES: readonly (readonly [string, Message<unknown>])[] = [
-  ...COMMAND_MESSAGES,
-  ['DescribeQuorumRequest', describeQuorum as Message<unknown>],
-  ['DescribeQuorumResponse', quorumDescription as Message<unknown>],
-  ['DescribeClusterResponse', controllerDescription as Message<unknown>],
-  ['DescribeElectionHistoryResponse', electionHistory as Message<unknown>],
-  ['DescribeNodeRequest', nodeQuery as Message<unknown>],
-  ['DescribeNodeResponse', nodeDescription as Message<unknown>],
-  ['DescribeAuditLogRequest', auditFilter as Message<unknown>],
-  ['DescribeAuditLogResponse', auditLogDescription as Message<unknown>],
-  ['PrepareHandBackRequest', handBackRequest as Message<unknown>],
-  ['PrepareHandBackResponse', handBackProgress as Message<unknown>],
-  ['ChangeVotersRequest', changeVoters as Message<unknown>],
-  ['TransferLeadershipRequest', transferLeadership as Message<unknown>],
-  ['TransferLeadershipResponse', leadershipTransfer as Message<unknown>],
-  ['FollowRequest', followRequest as Message<unknown>],
-];
+const MESSAGES = [...COMMAND_MESSAGES];
+for (const [name, place] of Object.entries(OF_SINGLE_CALLS)) {
+  // follow-messages.test.ts has the events of the follow stream.
+  if (place === null || name === 'FollowResponse') continue;
+  const exported = await import(`../../src/schema/${place[0]}.ts`);
+  MESSAGES.push([name, exported[place[1]]]);
+}
 
 describe('declared messages', () => {
   test.each(MESSAGES)('any %s round-trips, also through protobufjs', (name, message) => {

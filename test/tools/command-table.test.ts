@@ -2,10 +2,6 @@ import { expect, test } from 'vitest';
 import { declarationsIn, tableOf, withCommands } from '../../tools/command-table.mjs';
 
 const SOURCE = `
-/**
- * Counts the racks of
- * the brokers. It changes nothing.
- */
 export interface CountRacksCommand extends Query {}
 
 export const countRacks = query<CountRacksCommand, CountRacksReply>(
@@ -16,7 +12,6 @@ export const countRacks = query<CountRacksCommand, CountRacksReply>(
   },
 );
 
-/** Renames a rack. */
 export interface RenameRackCommand {}
 
 export const renameRack = change<RenameRackCommand, RenameRackReply>('RenameRack', { field: 2, request: {} });
@@ -25,7 +20,6 @@ export const renameRack = change<RenameRackCommand, RenameRackReply>('RenameRack
 const STREAM = { method: 'Commands', items: { Request: 'AdminCommand', Response: 'AdminAnswer' } };
 
 const PROTO = `service AdminService {
-  // Edited by hand.
   rpc RenameRack(RenameRackRequest) returns (RenameRackResponse);
   // The stream.
   rpc Commands(stream CommandsRequest) returns (stream CommandsResponse);
@@ -54,7 +48,7 @@ test('puts each declared command into its union, the replies and the table', () 
 test('adds the method and both items of a new command to the .proto file, and only once', () => {
   const commands = declarationsIn('racks.ts', SOURCE);
   const method = 'rpc CountRacks(CountRacksRequest) returns (CountRacksResponse);';
-  const expected = PROTO.replace('  // The stream.', `  // Counts the racks of the brokers.\n  ${method}\n$&`).replace(
+  const expected = PROTO.replace('  // The stream.', `  ${method}\n$&`).replace(
     / {4}RenameRack(\w+) rename_rack = 2;\n/g,
     '$&    CountRacks$1 count_racks = 3;\n',
   );
