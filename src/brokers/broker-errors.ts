@@ -1,6 +1,6 @@
 /** Turns what goes wrong with a request to Kafka's brokers into errors that say what to do. */
 import { ERROR_NUMBERS, type ErrorCode, messageOf, QuorateError, systemCodeOf } from '../base/error.ts';
-import type { LogEndFailure } from '../controller/partitions/log-end-reports.ts';
+import type { LogEndFailure } from '../metadata/partitions/log-end.ts';
 import { errorNameOf } from './core/error-name.ts';
 
 /** Messages that say what to do, in place of the brokers' own. */

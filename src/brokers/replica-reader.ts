@@ -2,7 +2,7 @@
  * Asks one Kafka broker which replicas it has, and where their logs end. This works for partitions without a leader.
  */
 import { ZERO_UUID } from '../base/uuid.ts';
-import type { LogEndResult, RequestedPartition } from '../controller/partitions/log-end-reports.ts';
+import type { LogEndResult, RequestedPartition } from '../metadata/partitions/log-end.ts';
 import type { BrokerConnection, BrokerConnections } from './broker-connections.ts';
 import { throwRejection } from './broker-errors.ts';
 import { byTopic } from './by-topic.ts';

@@ -1,5 +1,5 @@
 /** Requests log ends from one broker, for the controller and for the command line. */
-import type { LogEndResult, RequestedPartition } from '../controller/partitions/log-end-reports.ts';
+import type { LogEndResult, RequestedPartition } from '../metadata/partitions/log-end.ts';
 import { requestFailure } from './broker-errors.ts';
 import type { BrokerLogin } from './broker-login.ts';
 import type { BrokerQueries } from './broker-queries.ts';

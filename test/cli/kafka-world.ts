@@ -5,7 +5,7 @@ import type { BrokerLogin } from '../../src/brokers/broker-login.ts';
 import type { ConfigQuery, ConfigReport } from '../../src/brokers/config-reader.ts';
 import type { CliIo } from '../../src/cli/cli-io.ts';
 import { FileMinimums } from '../../src/controller/configs/file-minimums.ts';
-import type { LogEndResult } from '../../src/controller/partitions/log-end-reports.ts';
+import type { LogEndResult } from '../../src/metadata/partitions/log-end.ts';
 import type { DiskReport } from '../../src/planner/broker-space.ts';
 import type { ConfigDescription, ConfigSource, RegisterBrokerCommand } from '../../src/schema/commands/commands.ts';
 import { named, newIsr, startBroker } from '../controller/requests.ts';

@@ -13,8 +13,13 @@
  *    messages are all deleted.
  */
 import { ERROR_NUMBERS } from '../../base/error.ts';
-import type { LogEndFailure, LogEndResult, RequestedPartition } from '../../controller/partitions/log-end-reports.ts';
-import type { LogEnd, ReportedLog } from '../../metadata/partitions/log-end.ts';
+import type {
+  LogEnd,
+  LogEndFailure,
+  LogEndResult,
+  ReportedLog,
+  RequestedPartition,
+} from '../../metadata/partitions/log-end.ts';
 import { errorNameOf } from './error-name.ts';
 
 /** The response of a replica that has not reached an epoch. */

@@ -12,9 +12,9 @@
  */
 import type { OffsetAndEpoch } from '../../base/ids.ts';
 import type { Uuid } from '../../base/uuid.ts';
-import type { LogEndFailure, LogEndResult } from '../../controller/partitions/log-end-reports.ts';
-import type { RestorePoint } from '../../engine/storage/restore-point.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
+import type { LogEndFailure, LogEndResult } from '../../metadata/partitions/log-end.ts';
+import type { RestorePoint } from '../../metadata/partitions/restored-partitions.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { rowOf } from '../../metadata/topics.ts';
 

@@ -6,8 +6,8 @@
 
 import { isIP } from 'node:net';
 import { setTimeout as after } from 'node:timers/promises';
+import { DROPS_AS_REFUSAL, HELD_AFTER_MS, type ListenerEvidence } from '../../base/brokers/broker-evidence.ts';
 import { type Address, addressText } from '../../config/address.ts';
-import { DROPS_AS_REFUSAL, HELD_AFTER_MS, type ListenerEvidence } from '../../controller/brokers/broker-evidence.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import { NameLookups, type Names } from '../../net/channel/name-lookups.ts';
 import { brokerAddressesOf } from '../broker-addresses.ts';

@@ -1,5 +1,5 @@
 /** Says whether the process of a broker still runs. Nothing may treat such a broker as gone. */
-import { PRESUMED_STOPPED_MS } from '../../base/broker-silence.ts';
+import { PRESUMED_STOPPED_MS } from '../../base/brokers/broker-silence.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
 
 /** How release 0.3.0 says that a broker runs without heartbeats. It is released, so these words cannot change. */

@@ -8,7 +8,7 @@
  * 3. A broker counts only if it is active, and has neither failed a check nor fallen silent.
  * 4. No healthy node may stop while another broker is sick or recovering.
  */
-import { HEARTBEATS_MISSED_MS } from '../../base/broker-silence.ts';
+import { HEARTBEATS_MISSED_MS } from '../../base/brokers/broker-silence.ts';
 import { whyInactive } from '../../metadata/brokers.ts';
 import type { BrokerMinimum } from '../../metadata/min-isr.ts';
 import type { BrokerDescription, DescribeStopImpactCommand } from '../../schema/commands/commands.ts';

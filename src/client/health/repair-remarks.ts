@@ -1,6 +1,6 @@
 /** What healing does about missing replicas, and what the operator can do about brokers that are away. Pure. */
 
-import { LOGIN_MAY_FAIL } from '../../base/broker-silence.ts';
+import { LOGIN_MAY_FAIL } from '../../base/brokers/broker-silence.ts';
 import { hasEnded } from '../../metadata/moves/move-tables.ts';
 import type { BrokerDescription, CheckHealthReply, DescribeMoveJobsReply } from '../../schema/commands/commands.ts';
 import { isRunning } from './broker-life.ts';

@@ -17,10 +17,15 @@
  *     controller has accepted a heartbeat or the registration of that broker.
  */
 import { assertNever } from '../../base/assert.ts';
+import {
+  type BrokerEvidence,
+  DROPS_AS_REFUSAL,
+  HELD_AFTER_MS,
+  type ListenerEvidence,
+} from '../../base/brokers/broker-evidence.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import type { BrokerRegistration, BrokerTable } from '../../metadata/brokers.ts';
 import type { ControllerOptions } from '../options.ts';
-import { type BrokerEvidence, DROPS_AS_REFUSAL, HELD_AFTER_MS, type ListenerEvidence } from './broker-evidence.ts';
 import { areMostAway } from './common-faults.ts';
 
 /** The connections of a dying process close within this time of each other, also through proxies. */

@@ -1,6 +1,6 @@
 /** Explains why a broker does not serve, and what to do about it. */
 
-import { LOGIN_MAY_FAIL, PRESUMED_STOPPED_MS, STILL_FETCHING_MS } from '../../base/broker-silence.ts';
+import { LOGIN_MAY_FAIL, PRESUMED_STOPPED_MS, STILL_FETCHING_MS } from '../../base/brokers/broker-silence.ts';
 import { counted, firstNames, sentence } from '../../base/text/sentences.ts';
 import { timeText } from '../../base/text/time-text.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';

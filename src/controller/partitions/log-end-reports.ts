@@ -8,9 +8,13 @@
  * 2. A broker has at most one request in flight.
  */
 import { backoffMs } from '../../base/backoff.ts';
-import type { Uuid } from '../../base/uuid.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
-import type { ReportedLog } from '../../metadata/partitions/log-end.ts';
+import type {
+  LogEndFailure,
+  LogEndResult,
+  ReportedLog,
+  RequestedPartition,
+} from '../../metadata/partitions/log-end.ts';
 import type { PartitionRecord } from '../../metadata/records.ts';
 import { ByRegistration } from '../brokers/by-registration.ts';
 import { RequestsInFlight } from '../brokers/requests-in-flight.ts';
@@ -22,29 +26,10 @@ const MAX_BACKOFF_MS = 5_000;
 /** How often to read a log that may still grow. */
 export const REFRESH_MS = 1_000;
 
-/** A partition whose log end is wanted. The broker reports it only when it knows this leader epoch. */
-export interface RequestedPartition {
-  readonly topic: string;
-  readonly topicId: Uuid;
-  readonly partition: number;
-  readonly leaderEpoch: number;
-}
-
 export interface LogEndRequest {
   readonly broker: BrokerRegistration;
   readonly partitions: readonly RequestedPartition[];
 }
-
-/** Why a broker has not reported a log end. */
-export interface LogEndFailure {
-  readonly reason: string;
-  /** The problem is permanent, like a missing login. */
-  readonly isPermanent: boolean;
-  /** The broker joined the restored quorum with a copy of the metadata that had nothing newer. */
-  readonly knowsNothingNewer?: true;
-}
-
-export type LogEndResult = ReportedLog | LogEndFailure;
 
 /** What is known of one replica. */
 export interface Report {

@@ -13,11 +13,11 @@
  * 3. After `fatal` nothing is sent any more.
  */
 
+import type { BrokerEvidence, FetchEvidence } from '../../base/brokers/broker-evidence.ts';
 import { type Offset, offset } from '../../base/ids.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import type { Lag } from '../../controller/access/client.ts';
-import type { BrokerEvidence, FetchEvidence } from '../../controller/brokers/broker-evidence.ts';
 import { CrashDetector } from '../../controller/brokers/crash-detector.ts';
 import type { StopCheck, StopRequest } from '../../controller/effects.ts';
 import { MetadataState } from '../../metadata/metadata-state.ts';
@@ -26,6 +26,7 @@ import type { EpochSeen, RaftEffect, RaftEvent } from '../../raft/events.ts';
 import { Raft } from '../../raft/raft.ts';
 import { because, type RoleChangeReason } from '../../raft/role-change-reason.ts';
 import type { RaftStatus, ReplicaDescription } from '../../raft/status.ts';
+import type { RaftInbox } from '../../raft/transport.ts';
 import type { Command, Sickness } from '../../schema/commands/commands.ts';
 import type { DiskSpace } from '../../schema/commands/disk-space.ts';
 import type { ListenerVerdict } from '../../schema/commands/listener-checks.ts';
@@ -44,15 +45,7 @@ import { type DriverInspection, type DriverLoad, nodeStatus } from './inspection
 import { buildMachine, type Machine } from './machine.ts';
 import type { DriverOptions, DriverPorts } from './options.ts';
 import { type Done, failed } from './pending-replies.ts';
-import type {
-  ControllerService,
-  FollowHandle,
-  FollowSink,
-  LocalFollowRequest,
-  RaftInbox,
-  ReplyParts,
-  Sender,
-} from './ports.ts';
+import type { ControllerService, FollowHandle, FollowSink, LocalFollowRequest, ReplyParts, Sender } from './ports.ts';
 import { QuorumService } from './quorum-service.ts';
 import { QuorumWarnings } from './quorum-warnings.ts';
 import { raftInbox } from './raft-inbox.ts';

@@ -10,9 +10,10 @@ import type { FileDefaults } from '../../controller/configs/file-defaults.ts';
 import type { FileMinimums } from '../../controller/configs/file-minimums.ts';
 import type { ControllerOptions, TokenOptions } from '../../controller/options.ts';
 import type { Endpoint } from '../../raft/membership/voters.ts';
+import type { Transport } from '../../raft/transport.ts';
 import type { RoleChange } from '../../schema/descriptions.ts';
 import type { Disk } from '../storage/disk.ts';
-import type { ReplicaLogs, Scheduler, Transport } from './ports.ts';
+import type { ReplicaLogs, Scheduler } from './ports.ts';
 
 /** Everything outside of one node, real or simulated. */
 export interface DriverPorts {

@@ -1,14 +1,12 @@
+import type { BrokerEvidence, FetchEvidence } from '../../base/brokers/broker-evidence.ts';
 import type { Failure } from '../../base/error.ts';
 import type { NodeId, Offset, OffsetAndEpoch } from '../../base/ids.ts';
 import type { Client } from '../../controller/access/client.ts';
-import type { BrokerEvidence, FetchEvidence } from '../../controller/brokers/broker-evidence.ts';
 import type { DiskRequest, DiskResult, SpaceResult } from '../../controller/effects.ts';
-import type { LogEndRequest, LogEndResult } from '../../controller/partitions/log-end-reports.ts';
+import type { LogEndRequest } from '../../controller/partitions/log-end-reports.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
-import type { CorrelationId, ReplyTo } from '../../raft/events.ts';
+import type { LogEndResult } from '../../metadata/partitions/log-end.ts';
 import type { VoterChange } from '../../raft/membership/voter-changes.ts';
-import type { Endpoint } from '../../raft/membership/voters.ts';
-import type { RaftRequest, RaftResponse, RequestHead } from '../../raft/messages.ts';
 import type { Command, Consistency, Reply } from '../../schema/commands/commands.ts';
 import type {
   CommandResult,
@@ -23,32 +21,6 @@ import type {
 } from '../../schema/descriptions.ts';
 
 // --- below: what the driver needs -----------------------------------------------------------------------------------
-
-/** Carries raft messages between controllers. Epoch messages (votes, begin, end) are sent separately from fetches. */
-export interface Transport {
-  /**
-   * Sends a request. Exactly one call of `RaftInbox.response` or `RaftInbox.requestFailed` follows, later. Several
-   * requests to one node may be in flight.
-   */
-  request(to: NodeId, endpoints: readonly Endpoint[], correlationId: CorrelationId, request: RaftRequest): void;
-  /** Answers a request. For a fetch response of kind `records`, `batches` are the stored bytes to send with it. */
-  respond(replyTo: ReplyTo, response: RaftResponse, batches: readonly Uint8Array[]): void;
-}
-
-/** Where the transport delivers messages. Never called from within a Transport call. */
-export interface RaftInbox {
-  request(replyTo: ReplyTo, request: RaftRequest): void;
-  requestCancelled(replyTo: ReplyTo): void;
-  /** The records of a fetch response have been checked and split into batches (content kind `batches`). */
-  response(from: NodeId, correlationId: CorrelationId, response: RaftResponse): void;
-  /** More bytes of a slowly arriving response have been received. */
-  responseArriving(from: NodeId): void;
-  /** The sender of this fetch reports that it is still receiving the response. */
-  responseInTransit(fetch: RequestHead): void;
-  requestFailed(to: NodeId, correlationId: CorrelationId): void;
-  /** The connection broke and one immediate reconnect failed. */
-  connectionLost(to: NodeId): void;
-}
 
 /** Asks Kafka's brokers where the logs of their replicas end, and how much space they have. */
 export interface ReplicaLogs {

@@ -1,6 +1,6 @@
 /** Turns the calls of the transport into events of consensus. */
 import type { RaftEvent } from '../../raft/events.ts';
-import type { RaftInbox } from './ports.ts';
+import type { RaftInbox } from '../../raft/transport.ts';
 
 export function raftInbox(post: (event: RaftEvent) => void): RaftInbox {
   return {

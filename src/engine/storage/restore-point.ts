@@ -1,17 +1,11 @@
 /** The file in which a restored or recovered directory notes how old its metadata is. */
 import { QuorateError } from '../../base/error.ts';
 import { epoch, type OffsetAndEpoch, offset } from '../../base/ids.ts';
+import type { RestorePoint } from '../../metadata/partitions/restored-partitions.ts';
 import { replaceFileOps } from './atomic-file.ts';
 import type { Disk } from './disk.ts';
 
 export const RESTORE_POINT_FILE = 'restore-point.json';
-
-export interface RestorePoint {
-  /** The end of the restored metadata, in the log of the lost quorum. */
-  readonly from: OffsetAndEpoch;
-  /** The start of the new log. */
-  readonly base: OffsetAndEpoch;
-}
 
 export function writeRestorePoint(disk: Disk, { from, base }: RestorePoint): void {
   disk.runSync(replaceFileOps(RESTORE_POINT_FILE, `${JSON.stringify({ from, base })}\n`));

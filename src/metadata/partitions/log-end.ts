@@ -8,6 +8,7 @@
  * 3. After a restore, the metadata does not say who led last. So the latest epoch leads, unless a log without an epoch
  *    may be later. Then invariants 1 and 2 hold, with the saved leader as Kafka's choice.
  */
+import type { Uuid } from '../../base/uuid.ts';
 
 /** Where the log of a replica ends. */
 export interface LogEnd {
@@ -24,6 +25,25 @@ export interface ReportedLog extends LogEnd {
   /** Where the last epochs with messages end, the latest first. Earlier ones may be left out. */
   readonly epochEnds: readonly LogEnd[];
 }
+
+/** A partition whose log end is wanted. The broker reports it only when it knows this leader epoch. */
+export interface RequestedPartition {
+  readonly topic: string;
+  readonly topicId: Uuid;
+  readonly partition: number;
+  readonly leaderEpoch: number;
+}
+
+/** Why a broker has not reported a log end. */
+export interface LogEndFailure {
+  readonly reason: string;
+  /** The problem is permanent, like a missing login. */
+  readonly isPermanent: boolean;
+  /** The broker joined the restored quorum with a copy of the metadata that had nothing newer. */
+  readonly knowsNothingNewer?: true;
+}
+
+export type LogEndResult = ReportedLog | LogEndFailure;
 
 /** What is known about one replica of a partition without a leader. */
 export interface ReplicaLog {

@@ -14,7 +14,7 @@
  * The state uses only the fields of Kafka's records, so Kafka's brokers and earlier releases read it.
  */
 
-import { offset } from '../../base/ids.ts';
+import { type OffsetAndEpoch, offset } from '../../base/ids.ts';
 import { allSingles } from '../expand-record.ts';
 import { partitionView } from '../image-readers.ts';
 import { MetadataState } from '../metadata-state.ts';
@@ -25,6 +25,14 @@ import { snapshotContent } from '../snapshot-content.ts';
 import { partitionOf } from '../topics.ts';
 import { DIRECTORY_UNASSIGNED } from './directory-table.ts';
 import { MAX_REPLICAS } from './isr-mask.ts';
+
+/** How old the metadata of a restored or recovered directory is. */
+export interface RestorePoint {
+  /** The end of the restored metadata, in the log of the lost quorum. */
+  readonly from: OffsetAndEpoch;
+  /** The start of the new log. */
+  readonly base: OffsetAndEpoch;
+}
 
 /** A restore raises the epochs of partitions by at least this much. */
 export const MIN_EPOCH_INCREASE = 1_000_000;

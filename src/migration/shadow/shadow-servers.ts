@@ -3,13 +3,13 @@
 import { errorOf } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
 import { BrokerQueries } from '../../brokers/broker-queries.ts';
-import { minimumRequest, watchMinimums } from '../../brokers/file-watch.ts';
 import { requestFileConfigs } from '../../brokers/request-file-configs.ts';
 import type { MetricsConfig, NodeConfig } from '../../config/config.ts';
 import { FileMinimums } from '../../controller/configs/file-minimums.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { RaftStreams } from '../../net/peer/raft-streams.ts';
 import type { PrepareHandBack } from '../../schema/hand-back.ts';
+import { minimumRequest, watchMinimums } from '../../server/brokers/file-value-watch.ts';
 import type { KafkaFollowerKind } from '../../server/console/api.ts';
 import type { ConsoleNode } from '../../server/console/console-node.ts';
 import { createGrpcServer, type GrpcServer } from '../../server/grpc/server.ts';

@@ -8,12 +8,12 @@
  * 3. The controller starts only after the log is converted.
  */
 
+import type { ProcessEvidence } from '../../base/brokers/broker-evidence.ts';
 import { messageOf, QuorateError } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
 import type { Random } from '../../base/random.ts';
 import { randomUuid } from '../../base/uuid.ts';
 import { ownLogin } from '../../config/node-config.ts';
-import type { ProcessEvidence } from '../../controller/brokers/broker-evidence.ts';
 import { checkNotHeld } from '../../directories/format-node.ts';
 import { javaHolderOf } from '../../engine/storage/directory-lock.ts';
 import { NodeDisk } from '../../engine/storage/node-disk.ts';

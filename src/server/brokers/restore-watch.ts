@@ -9,8 +9,8 @@ import {
   type HostedReplica,
   RestoreGuard,
 } from '../../brokers/core/restore-guard.ts';
-import type { RestorePoint } from '../../engine/storage/restore-point.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
+import type { RestorePoint } from '../../metadata/partitions/restored-partitions.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 
 export interface RestoreWatchOptions {

@@ -7,7 +7,6 @@
 
 import { messageOf, QuorateError } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
-import type { ConfigWatch } from '../../brokers/config-watch.ts';
 import type { ListenerWatch } from '../../brokers/probe/listener-watch.ts';
 import type { Driver } from '../../engine/driver/driver.ts';
 import type { DirectoryLock } from '../../engine/storage/directory-lock.ts';
@@ -15,6 +14,7 @@ import { onStateRequest } from '../../jvm/diagnostic-signals.ts';
 import type { PeerTransport } from '../../net/peer/peer-transport.ts';
 import type { AuditLog } from '../audit/audit-log.ts';
 import type { BackupSchedule } from '../backups/backup-schedule.ts';
+import type { ConfigWatch } from '../brokers/config-watch.ts';
 import type { Ready } from '../http/probe-routes.ts';
 import { SAMPLE_INTERVAL_MS } from '../metrics/recent-samples.ts';
 import type { LoggedService } from './command-log.ts';

@@ -5,12 +5,12 @@
 
 import { succeeded } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
-import { type FileWatch, type RequestValue, watchMinimums } from '../../brokers/file-watch.ts';
 import type { AdminClient } from '../../client/admin-client.ts';
 import type { DefaultsInFile } from '../../controller/configs/file-defaults.ts';
 import type { FileMinimums } from '../../controller/configs/file-minimums.ts';
 import type { DriverInspection } from '../../engine/driver/inspection.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
+import { type FileWatch, type RequestValue, watchMinimums } from '../brokers/file-value-watch.ts';
 
 export interface MinimumLearnerParts {
   readonly minimums: FileMinimums;

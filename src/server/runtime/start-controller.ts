@@ -7,6 +7,7 @@
  */
 
 import { randomBytes } from 'node:crypto';
+import type { ProcessEvidence } from '../../base/brokers/broker-evidence.ts';
 import type { Clock } from '../../base/clock.ts';
 import type { BoundUse } from '../../base/limiter.ts';
 import type { Log } from '../../base/log.ts';
@@ -14,7 +15,6 @@ import { SeededRandom } from '../../base/random.ts';
 import { ListenerWatch } from '../../brokers/probe/listener-watch.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { ownLogin } from '../../config/node-config.ts';
-import type { ProcessEvidence } from '../../controller/brokers/broker-evidence.ts';
 import { FileMinimums } from '../../controller/configs/file-minimums.ts';
 import { declaresNoLevels } from '../../controller/features/broker-features.ts';
 import { Driver } from '../../engine/driver/driver.ts';

@@ -8,8 +8,7 @@ import {
   type PartitionResponse,
   searchLogEnds,
 } from '../../../src/brokers/core/log-end-search.ts';
-import type { LogEndResult } from '../../../src/controller/partitions/log-end-reports.ts';
-import type { ReportedLog } from '../../../src/metadata/partitions/log-end.ts';
+import type { LogEndResult, ReportedLog } from '../../../src/metadata/partitions/log-end.ts';
 import { named } from '../../controller/requests.ts';
 import { logFrom } from '../../fixtures/reported-logs.ts';
 

@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
+import { HELD_AFTER_MS } from '../../../src/base/brokers/broker-evidence.ts';
 import { ListenerWatch } from '../../../src/brokers/probe/listener-watch.ts';
-import { HELD_AFTER_MS } from '../../../src/controller/brokers/broker-evidence.ts';
 import { until } from '../../e2e/until.ts';
 
 /** A listener that is watched, and has held the connection for long enough. */

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import type { LogEndResult } from '../../../src/controller/partitions/log-end-reports.ts';
+import type { LogEndResult } from '../../../src/metadata/partitions/log-end.ts';
 import { heartbeat } from '../../controller/requests.ts';
 import { logFrom, logTo } from '../../fixtures/reported-logs.ts';
 import { scratchForEachTest } from '../../fixtures/scratch.ts';

@@ -3,10 +3,10 @@
  * work runs, and the test writes the records itself. So it can set up any state, and leave a decision unwritten.
  */
 import { must } from '../../../src/base/assert.ts';
+import type { BrokerEvidence } from '../../../src/base/brokers/broker-evidence.ts';
 import { SeededRandom } from '../../../src/base/random.ts';
 import type { Uuid } from '../../../src/base/uuid.ts';
 import { BrokerClients } from '../../../src/controller/brokers/broker-clients.ts';
-import type { BrokerEvidence } from '../../../src/controller/brokers/broker-evidence.ts';
 import { brokerHeartbeat } from '../../../src/controller/brokers/broker-heartbeat.ts';
 import type * as quorum from '../../../src/controller/context.ts';
 import { partitionAt } from '../../../src/controller/lookups.ts';

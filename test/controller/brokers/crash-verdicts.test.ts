@@ -1,6 +1,6 @@
 /** When exactly the detector gives its verdicts, and how long it remembers evidence. */
 import { expect, test } from 'vitest';
-import type { ConnectionEvidence, ListenerEvidence } from '../../../src/controller/brokers/broker-evidence.ts';
+import type { ConnectionEvidence, ListenerEvidence } from '../../../src/base/brokers/broker-evidence.ts';
 import { fenceCrashed } from '../../../src/controller/brokers/broker-fencing.ts';
 import type { CrashDetector } from '../../../src/controller/brokers/crash-detector.ts';
 import { named } from '../requests.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { BrokerEvidence, ListenerEvidence } from '../../../src/controller/brokers/broker-evidence.ts';
+import type { BrokerEvidence, ListenerEvidence } from '../../../src/base/brokers/broker-evidence.ts';
 import type { ControllerOptions } from '../../../src/controller/options.ts';
 import {
   brokerEpochOf,

@@ -1,5 +1,5 @@
 /** An active controller with three brokers, and the evidence about them that a test gives it. */
-import type { BrokerEvidence, ListenerEvidence } from '../../../src/controller/brokers/broker-evidence.ts';
+import type { BrokerEvidence, ListenerEvidence } from '../../../src/base/brokers/broker-evidence.ts';
 import { brokerEpochOf, heartbeat, named, registration, startBroker } from '../requests.ts';
 import { activeWorld, type World } from '../world.ts';
 

@@ -3,9 +3,9 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../../src/base/assert.ts';
 import { partitionAt } from '../../../src/controller/lookups.ts';
-import type { LogEndResult } from '../../../src/controller/partitions/log-end-reports.ts';
 import { MAX_REPLICA_WAIT_MS, REPLICA_WAIT_MS } from '../../../src/controller/partitions/longest-log.ts';
 import { ELR_FEATURE } from '../../../src/metadata/features.ts';
+import type { LogEndResult } from '../../../src/metadata/partitions/log-end.ts';
 import { TRANSACTIONS_TOPIC } from '../../../src/metadata/partitions/transaction-log.ts';
 import type { PartitionRecord } from '../../../src/metadata/records.ts';
 import type { ExplainReply, PartitionExplanation } from '../../../src/schema/commands/commands.ts';

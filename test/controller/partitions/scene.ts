@@ -17,13 +17,12 @@ import type { Outcome } from '../../../src/controller/outcome.ts';
 import { AcceptableReplicas } from '../../../src/controller/partitions/acceptable-replicas.ts';
 import { BusyTopics } from '../../../src/controller/partitions/busy-topics.ts';
 import { replicaLogs } from '../../../src/controller/partitions/log-end-choice.ts';
-import type { LogEndFailure, LogEndResult } from '../../../src/controller/partitions/log-end-reports.ts';
 import { TokenHmacs } from '../../../src/controller/security/token-hmacs.ts';
 import { newContext } from '../../../src/controller/term.ts';
 import { type BrokerRegistration, NATIVE_BROKER_FEATURE } from '../../../src/metadata/brokers.ts';
 import { ELR_FEATURE } from '../../../src/metadata/features.ts';
 import { MetadataState } from '../../../src/metadata/metadata-state.ts';
-import type { ReplicaLog } from '../../../src/metadata/partitions/log-end.ts';
+import type { LogEndFailure, LogEndResult, ReplicaLog } from '../../../src/metadata/partitions/log-end.ts';
 import { MIN_EPOCH_INCREASE } from '../../../src/metadata/partitions/restored-partitions.ts';
 import {
   type MetadataRecord,

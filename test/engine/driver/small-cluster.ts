@@ -6,7 +6,6 @@ import { SeededRandom } from '../../../src/base/random.ts';
 import { randomUuid, type Uuid } from '../../../src/base/uuid.ts';
 import { Driver } from '../../../src/engine/driver/driver.ts';
 import type { DriverOptions } from '../../../src/engine/driver/options.ts';
-import type { Transport } from '../../../src/engine/driver/ports.ts';
 import {
   decodeRaftRequest,
   decodeRaftResponse,
@@ -15,6 +14,7 @@ import {
 } from '../../../src/net/peer/raft-messages.ts';
 import type { CorrelationId, ReplyTo } from '../../../src/raft/events.ts';
 import type { Endpoint } from '../../../src/raft/membership/voters.ts';
+import type { Transport } from '../../../src/raft/transport.ts';
 import type { Command, Replies } from '../../../src/schema/commands/commands.ts';
 import type { CommandResult, QuorumDescription } from '../../../src/schema/descriptions.ts';
 import type { Turns } from '../../../src/server/kafka/turns.ts';

@@ -3,6 +3,7 @@
  * requests.
  */
 
+import type { BrokerEvidence, FetchEvidence } from '../../../src/base/brokers/broker-evidence.ts';
 import { failure, isFailure } from '../../../src/base/error.ts';
 import { epoch, type NodeId, offset } from '../../../src/base/ids.ts';
 import type { Log } from '../../../src/base/log.ts';
@@ -10,14 +11,7 @@ import { ONE_UUID, uuidToBytes, ZERO_UUID } from '../../../src/base/uuid.ts';
 import { wholeOf } from '../../../src/controller/access/allowed-part.ts';
 import { authorizeCommand } from '../../../src/controller/access/authorize-command.ts';
 import type { AccessState } from '../../../src/controller/access/client.ts';
-import type { BrokerEvidence, FetchEvidence } from '../../../src/controller/brokers/broker-evidence.ts';
-import type {
-  ControllerService,
-  FollowHandle,
-  FollowSink,
-  RaftInbox,
-  Sender,
-} from '../../../src/engine/driver/ports.ts';
+import type { ControllerService, FollowHandle, FollowSink, Sender } from '../../../src/engine/driver/ports.ts';
 import { RaftStreams } from '../../../src/net/peer/raft-streams.ts';
 import { Port } from '../../../src/net/port/port.ts';
 import type { TlsSource } from '../../../src/net/tls/tls-source.ts';
@@ -29,6 +23,7 @@ import type {
   RaftResponse,
   VoteRequest,
 } from '../../../src/raft/messages.ts';
+import type { RaftInbox } from '../../../src/raft/transport.ts';
 import type { Command } from '../../../src/schema/commands/commands.ts';
 import type {
   CommandResult,

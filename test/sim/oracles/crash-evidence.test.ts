@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { ConnectionEvidence, ListenerEvidence } from '../../../src/controller/brokers/broker-evidence.ts';
+import type { ConnectionEvidence, ListenerEvidence } from '../../../src/base/brokers/broker-evidence.ts';
 import { register } from './committed-log.ts';
 import { CrashEvidence } from './crash-evidence.ts';
 import { node } from './fixture.ts';

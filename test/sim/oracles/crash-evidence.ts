@@ -2,12 +2,9 @@
  * Records what each controller's process has seen of the brokers, and tells whether that proves a crash. It does not
  * know which brokers are dead: the same observations could have come from a living one.
  */
+
+import type { BrokerEvidence, FetchEvidence, ListenerEvidence } from '../../../src/base/brokers/broker-evidence.ts';
 import type { NodeId } from '../../../src/base/ids.ts';
-import type {
-  BrokerEvidence,
-  FetchEvidence,
-  ListenerEvidence,
-} from '../../../src/controller/brokers/broker-evidence.ts';
 import type { BrokerRegistration } from '../../../src/metadata/brokers.ts';
 import {
   CLOCK_MARGIN,

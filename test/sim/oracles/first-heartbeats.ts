@@ -1,6 +1,7 @@
 /** M10 after a fail-over: a broker that fetches is alive, although its first heartbeat has not arrived yet. */
+
+import type { BrokerEvidence, FetchEvidence } from '../../../src/base/brokers/broker-evidence.ts';
 import type { NodeId } from '../../../src/base/ids.ts';
-import type { BrokerEvidence, FetchEvidence } from '../../../src/controller/brokers/broker-evidence.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { CrashEvidence } from './crash-evidence.ts';
 import {

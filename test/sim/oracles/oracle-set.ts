@@ -1,9 +1,9 @@
 /** Runs all oracles: passes events to them in a fixed order, and keeps the first violation. */
 
 import { must } from '../../../src/base/assert.ts';
+import type { BrokerEvidence, FetchEvidence } from '../../../src/base/brokers/broker-evidence.ts';
 import type { ErrorCode, Failure } from '../../../src/base/error.ts';
 import type { NodeId, OffsetAndEpoch } from '../../../src/base/ids.ts';
-import type { BrokerEvidence, FetchEvidence } from '../../../src/controller/brokers/broker-evidence.ts';
 import { MIN_DISCONNECT_TIMEOUT_MS } from '../../../src/engine/driver/options.ts';
 import type { FollowSink } from '../../../src/engine/driver/ports.ts';
 import type { DiskOp } from '../../../src/engine/storage/disk.ts';

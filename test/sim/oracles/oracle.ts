@@ -1,9 +1,9 @@
 /** The base class of oracles. Each checks an invariant that must always hold, at certain events. */
 
+import type { BrokerEvidence, FetchEvidence } from '../../../src/base/brokers/broker-evidence.ts';
 import type { NodeId } from '../../../src/base/ids.ts';
 import type { Uuid } from '../../../src/base/uuid.ts';
 import type { BrokerCommand, LeadershipEffect } from '../../../src/client/core/broker-events.ts';
-import type { BrokerEvidence, FetchEvidence } from '../../../src/controller/brokers/broker-evidence.ts';
 import type { DriverLoad } from '../../../src/engine/driver/inspection.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { MetadataRecord } from '../../../src/metadata/records.ts';

@@ -1,5 +1,5 @@
 /** Checks a rolling restart against the truth. The invariants about sick brokers hold meanwhile, too. */
-import { HEARTBEATS_MISSED_MS } from '../../../src/base/broker-silence.ts';
+import { HEARTBEATS_MISSED_MS } from '../../../src/base/brokers/broker-silence.ts';
 import { demotionOf, isUnproven } from '../../../src/metadata/demotions.ts';
 import { idsOf, nodesAt, type RestartJob, type RestartStage } from '../../../src/metadata/restart-job.ts';
 import { MAX_ORDER_AGE_MS } from '../../../src/node/supervisor/restart/own-run.ts';

@@ -2,7 +2,8 @@
 import { must } from '../../../src/base/assert.ts';
 import { offset } from '../../../src/base/ids.ts';
 import { type HostedReplica, RestoreGuard } from '../../../src/brokers/core/restore-guard.ts';
-import type { LogEndRequest, LogEndResult } from '../../../src/controller/partitions/log-end-reports.ts';
+import type { LogEndRequest } from '../../../src/controller/partitions/log-end-reports.ts';
+import type { LogEndResult } from '../../../src/metadata/partitions/log-end.ts';
 import type { Broker, Partition } from './broker.ts';
 import { partitionsOf, TOPIC } from './controllers.ts';
 import type { RestoredDirectory } from './saved-metadata.ts';

@@ -5,7 +5,8 @@
  */
 
 import { SeededRandom } from '../../../src/base/random.ts';
-import type { LogEndRequest, LogEndResult } from '../../../src/controller/partitions/log-end-reports.ts';
+import type { LogEndRequest } from '../../../src/controller/partitions/log-end-reports.ts';
+import type { LogEndResult } from '../../../src/metadata/partitions/log-end.ts';
 import { topic } from '../../controller/requests.ts';
 import { logTo } from '../../fixtures/reported-logs.ts';
 import { allPartitions, Violation } from '../oracles/oracle.ts';

@@ -2,8 +2,9 @@
  * The idle connections from controllers to brokers' listeners, as the evidence that they give. It is true when a
  * process dies, and false when a connection is reset, or a firewall begins to reject a controller.
  */
+
+import { DROPS_AS_REFUSAL, type ListenerEvidence } from '../../../src/base/brokers/broker-evidence.ts';
 import { SeededRandom } from '../../../src/base/random.ts';
-import { DROPS_AS_REFUSAL, type ListenerEvidence } from '../../../src/controller/brokers/broker-evidence.ts';
 import { Actor } from './actor.ts';
 import type { SimBroker } from './broker.ts';
 import type { SimNode } from './node.ts';

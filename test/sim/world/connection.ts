@@ -6,7 +6,6 @@
 
 import { crc32c } from '../../../src/base/crc32c.ts';
 import { epoch, type NodeId } from '../../../src/base/ids.ts';
-import type { RaftInbox } from '../../../src/engine/driver/ports.ts';
 import {
   decodeRaftRequest,
   decodeRaftResponse,
@@ -16,6 +15,7 @@ import {
 } from '../../../src/net/peer/raft-messages.ts';
 import type { CorrelationId, ReplyTo } from '../../../src/raft/events.ts';
 import type { RaftRequest, RaftResponse } from '../../../src/raft/messages.ts';
+import type { RaftInbox } from '../../../src/raft/transport.ts';
 import { describeMessage } from './describe-message.ts';
 import { isKnownToFormer, withoutNewFields, withUnknownFields } from './former-release.ts';
 import type { Links, Mangling } from './links.ts';

@@ -4,9 +4,9 @@
 
 import { expect, test } from 'vitest';
 import { ONE_UUID } from '../../../src/base/uuid.ts';
-import type { RaftInbox, Transport } from '../../../src/engine/driver/ports.ts';
 import type { CorrelationId, ReplyTo } from '../../../src/raft/events.ts';
 import type { RaftRequest, RaftResponse } from '../../../src/raft/messages.ts';
+import type { RaftInbox, Transport } from '../../../src/raft/transport.ts';
 import { fetchRequest, fetchResponse } from '../../fixtures/raft-messages.ts';
 import { Counters } from '../counters.ts';
 import { type RaftCodec, UNWATCHED } from './connection.ts';

@@ -4,11 +4,11 @@
  * `connectionLost` is reported.
  */
 import type { NodeId } from '../../../src/base/ids.ts';
-import type { RaftInbox, Transport } from '../../../src/engine/driver/ports.ts';
 import { raftStreamOf } from '../../../src/net/peer/raft-messages.ts';
 import type { CorrelationId, ReplyTo } from '../../../src/raft/events.ts';
 import type { Endpoint } from '../../../src/raft/membership/voters.ts';
 import type { RaftRequest, RaftResponse } from '../../../src/raft/messages.ts';
+import type { RaftInbox, Transport } from '../../../src/raft/transport.ts';
 import { Connection, type NetworkTap, type Peer, type RaftCodec } from './connection.ts';
 import type { Links } from './links.ts';
 import type { SimProcess } from './process.ts';

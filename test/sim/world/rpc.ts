@@ -4,10 +4,10 @@
  * unknown outcome.
  */
 import { must } from '../../../src/base/assert.ts';
+import type { BrokerEvidence, FetchEvidence } from '../../../src/base/brokers/broker-evidence.ts';
 import { crc32c } from '../../../src/base/crc32c.ts';
 import { type ErrorCode, isFailure } from '../../../src/base/error.ts';
 import type { NodeId, OffsetAndEpoch } from '../../../src/base/ids.ts';
-import type { BrokerEvidence, FetchEvidence } from '../../../src/controller/brokers/broker-evidence.ts';
 import { BrokerConnection } from '../../../src/engine/driver/broker-connection.ts';
 import { Driver } from '../../../src/engine/driver/driver.ts';
 import type {

@@ -8,10 +8,10 @@
  * 3. A broker has at most one request in flight.
  */
 import type { BrokerRegistration } from '../../../metadata/brokers.ts';
+import type { LogEndFailure } from '../../../metadata/partitions/log-end.ts';
 import type { DiskReport } from '../../../planner/broker-space.ts';
 import { ByRegistration } from '../../brokers/by-registration.ts';
 import { RequestsInFlight } from '../../brokers/requests-in-flight.ts';
-import type { LogEndFailure } from '../../partitions/log-end-reports.ts';
 
 const REFRESH_MS = 1000;
 const MAX_REQUESTS_IN_FLIGHT = 8;

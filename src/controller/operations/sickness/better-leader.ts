@@ -13,7 +13,7 @@
  * 5. It comes well before the sessions end, or not at all. Once some have ended, the next controller could sideline the
  *    brokers that have just taken over from them.
  */
-import { OUT_OF_CONTACT_MS } from '../../../base/broker-silence.ts';
+import { OUT_OF_CONTACT_MS } from '../../../base/brokers/broker-silence.ts';
 import type { BrokerRegistration } from '../../../metadata/brokers.ts';
 import { maySidelineAll } from '../../brokers/common-faults.ts';
 import type { ControllerContext } from '../context.ts';

@@ -13,7 +13,7 @@
  * 7. A link may fail for all of `stallMs`, although the probes can make that seem longer.
  */
 
-import { FETCH_OVERDUE_MS } from '../../../base/broker-silence.ts';
+import { FETCH_OVERDUE_MS } from '../../../base/brokers/broker-silence.ts';
 import type { BrokerRegistration } from '../../../metadata/brokers.ts';
 import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
 import type { BrokerSighting } from '../../../schema/commands/commands.ts';

@@ -8,7 +8,7 @@
  */
 
 import { assertNever, must } from '../../../base/assert.ts';
-import { OUT_OF_CONTACT_MS } from '../../../base/broker-silence.ts';
+import { OUT_OF_CONTACT_MS } from '../../../base/brokers/broker-silence.ts';
 import type { BrokerRegistration } from '../../../metadata/brokers.ts';
 import { type Steps, type TickOutcome, unit } from '../../outcome.ts';
 import type { ControllerContext, Decision } from '../context.ts';

@@ -1,5 +1,5 @@
 /** Sorts the sightings in the nodes' reports by the broker that they are about. */
-import { HEARTBEAT_OVERDUE_MS } from '../../../base/broker-silence.ts';
+import { HEARTBEAT_OVERDUE_MS } from '../../../base/brokers/broker-silence.ts';
 import type { BrokerSighting } from '../../../schema/commands/commands.ts';
 import { NOTABLE, type Severity, severityOfLink } from './severity.ts';
 import { secondsText } from './symptoms.ts';

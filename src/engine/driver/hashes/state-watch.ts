@@ -12,11 +12,11 @@ import type { CorrelationId, RaftEffect } from '../../../raft/events.ts';
 import { matches } from '../../../raft/membership/voters.ts';
 import type { RaftRequest, RaftResponse } from '../../../raft/messages.ts';
 import type { Raft } from '../../../raft/raft.ts';
+import type { RaftInbox } from '../../../raft/transport.ts';
 import { type StateAlarm, stateAlarmText } from '../../../schema/state-alarm.ts';
 import type { DriverContext } from '../context.ts';
 import { ControllerLevels, isFetchOfOwnEpoch, type MembershipDependencies, membersOf } from '../controller-levels.ts';
 import { STATE_HASH_INTERVAL } from '../options.ts';
-import type { RaftInbox } from '../ports.ts';
 import { StateComparison } from './state-comparison.ts';
 import { StateHashes } from './state-hashes.ts';
 

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { HELD_AFTER_MS } from '../../../../src/controller/brokers/broker-evidence.ts';
+import { HELD_AFTER_MS } from '../../../../src/base/brokers/broker-evidence.ts';
 import { chooseSocketShutdown } from '../../../../src/node/supervisor/broker/socket-shutdown.ts';
 import { MAX_HELD } from '../../../../src/node/supervisor/broker/sockets/diversion.ts';
 import type { OffsetTarget } from '../../../../src/node/supervisor/broker/sockets/offset-probe.ts';

@@ -1,8 +1,8 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import { watchDefaults } from '../../src/brokers/file-watch.ts';
-import { topicConfigConflict } from '../../src/controller/configs/topic-conflicts.ts';
-import { changeSettings, startKafkaBroker, worldOf } from '../controller/requests.ts';
+import { topicConfigConflict } from '../../../src/controller/configs/topic-conflicts.ts';
+import { watchDefaults } from '../../../src/server/brokers/file-value-watch.ts';
+import { changeSettings, startKafkaBroker, worldOf } from '../../controller/requests.ts';
 
 type Configs = Readonly<Record<string, string>>;
 

@@ -1,10 +1,10 @@
 /** Sends the requests for the configs in use that `ConfigChecks` finds due. */
 
-import type { ConfigInUse } from '../base/settings/differing-configs.ts';
-import { ConfigChecks } from '../controller/configs/config-checks.ts';
-import type { BrokerRegistration } from '../metadata/brokers.ts';
-import type { StateView } from '../metadata/state-view.ts';
-import { requestFailure } from './broker-errors.ts';
+import type { ConfigInUse } from '../../base/settings/differing-configs.ts';
+import { requestFailure } from '../../brokers/broker-errors.ts';
+import { ConfigChecks } from '../../controller/configs/config-checks.ts';
+import type { BrokerRegistration } from '../../metadata/brokers.ts';
+import type { StateView } from '../../metadata/state-view.ts';
 
 export type RequestConfigs = (broker: BrokerRegistration, names: readonly string[]) => Promise<readonly ConfigInUse[]>;
 

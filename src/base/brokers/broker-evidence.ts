@@ -1,5 +1,5 @@
 /** What a controller observes about brokers' processes, apart from their heartbeats. */
-import type { Uuid } from '../../base/uuid.ts';
+import type { Uuid } from '../uuid.ts';
 
 /** One observation. Every controller makes its own, also while it is not the active one. */
 export type BrokerEvidence = ConnectionEvidence | ListenerEvidence | ProcessEvidence;

@@ -1,13 +1,13 @@
 /** Sends the requests for values in the brokers' files that a `FileValues` finds due. */
 
-import type { Log } from '../base/log.ts';
-import { type DefaultsInFile, FILE_DEFAULT_NAMES, withRetentionMs } from '../controller/configs/file-defaults.ts';
-import { FileValues } from '../controller/configs/file-values.ts';
-import type { BrokerRegistration } from '../metadata/brokers.ts';
-import { MIN_INSYNC_REPLICAS } from '../metadata/min-isr.ts';
-import type { StateView } from '../metadata/state-view.ts';
-import { requestFailure } from './broker-errors.ts';
-import type { RequestFileConfigs } from './request-file-configs.ts';
+import type { Log } from '../../base/log.ts';
+import { requestFailure } from '../../brokers/broker-errors.ts';
+import type { RequestFileConfigs } from '../../brokers/request-file-configs.ts';
+import { type DefaultsInFile, FILE_DEFAULT_NAMES, withRetentionMs } from '../../controller/configs/file-defaults.ts';
+import { FileValues } from '../../controller/configs/file-values.ts';
+import type { BrokerRegistration } from '../../metadata/brokers.ts';
+import { MIN_INSYNC_REPLICAS } from '../../metadata/min-isr.ts';
+import type { StateView } from '../../metadata/state-view.ts';
 
 /** The first requests may fail because the broker has not opened its listeners yet. This many take about 8 s. */
 const FAILURES_TO_LOG = 6;
