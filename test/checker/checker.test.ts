@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { ProcessEnd } from '../../src/checker/cluster/supervised-process.ts';
+import type { ProcessEnd } from '../../src/checker/cluster/checked-process.ts';
 import { check, type Enough } from '../../src/checker/history/checker.ts';
 import type { History } from '../../src/checker/history/history.ts';
 import { INVARIANTS, type Invariant } from '../../src/checker/history/invariants.ts';

@@ -4,8 +4,8 @@
  * work as before.
  */
 import { readFileSync } from 'node:fs';
+import type { CheckedProcess } from '../../src/checker/cluster/checked-process.ts';
 import { type BrokerValues, type Controller, FaultCluster } from '../../src/checker/cluster/fault-cluster.ts';
-import type { SupervisedProcess } from '../../src/checker/cluster/supervised-process.ts';
 import { Draw } from '../../src/checker/faults/draw.ts';
 import type { RunOptions } from '../../src/checker/run.ts';
 import { AdminClient } from '../../src/client/admin-client.ts';
@@ -159,7 +159,7 @@ class Pauses {
   }
 }
 
-type Loads = ReadonlyMap<SupervisedProcess, ReturnType<typeof loadOf>>;
+type Loads = ReadonlyMap<CheckedProcess, ReturnType<typeof loadOf>>;
 
 /** Processor time since the start of a process, and its memory, according to Linux. */
 function loadOf(pid: number): { readonly cpuMs: number; readonly memoryMb: number } {

@@ -11,8 +11,8 @@ import type { NodeStatus } from '../../schema/descriptions.ts';
 import { type PlaceOf, type ProxiedNode, ProxyNetwork } from '../network/proxy-network.ts';
 import { groupsAtOtherEnds } from '../network/socket-owners.ts';
 import type { RunOptions } from '../run.ts';
+import { CheckedProcess, type ProcessEnd, type ProcessOptions } from './checked-process.ts';
 import { lastingPort } from './lasting-ports.ts';
-import { type ProcessEnd, type ProcessOptions, SupervisedProcess } from './supervised-process.ts';
 
 /** What the command of a broker needs to know. */
 export type BrokerValues = Readonly<Record<'id' | 'bootstrap' | 'listener' | 'advertised' | 'dir', string>>;
@@ -37,7 +37,7 @@ export interface ClusterOptions {
 
 export interface Controller {
   readonly id: number;
-  readonly process: SupervisedProcess;
+  readonly process: CheckedProcess;
   /** The address at which it listens, without a proxy. */
   readonly address: string;
 }
@@ -51,13 +51,13 @@ const STATUS_TIMEOUT_MS = 1_000;
 export class FaultCluster {
   readonly clusterId: string;
   readonly controllers: readonly Controller[];
-  readonly brokers: readonly SupervisedProcess[];
+  readonly brokers: readonly CheckedProcess[];
   /** The addresses for clients: those of the proxies, if there are any. */
   readonly bootstrap: readonly string[];
   /** Processes that ended although no fault killed them. */
   readonly ends: ProcessEnd[] = [];
   readonly #run: RunOptions;
-  readonly #ids = new Map<SupervisedProcess, number>();
+  readonly #ids = new Map<CheckedProcess, number>();
   readonly #watcher: AdminClient;
   #network: ProxyNetwork | null = null;
 
@@ -121,7 +121,7 @@ export class FaultCluster {
     this.#watcher = AdminClient.connect({ bootstrap: this.controllers.map(({ address }) => address) });
   }
 
-  get processes(): readonly SupervisedProcess[] {
+  get processes(): readonly CheckedProcess[] {
     return [...this.#ids.keys()];
   }
 
@@ -133,7 +133,7 @@ export class FaultCluster {
     return must(this.#network, 'this cluster has proxies');
   }
 
-  idOf(process: SupervisedProcess): number {
+  idOf(process: CheckedProcess): number {
     return must(this.#ids.get(process), 'the process belongs to this cluster');
   }
 
@@ -142,7 +142,7 @@ export class FaultCluster {
     for (const process of this.processes) process.start();
   }
 
-  brokerOf(id: number): SupervisedProcess | undefined {
+  brokerOf(id: number): CheckedProcess | undefined {
     return this.brokers[id - FIRST_BROKER_ID];
   }
 
@@ -171,9 +171,9 @@ export class FaultCluster {
     for (const [a, b] of links) this.network.setBetween(a, b, { kind: 'hold' });
   }
 
-  #supervise(id: number, options: Pick<ProcessOptions, 'name' | 'command' | 'env' | 'mayEnd'>): SupervisedProcess {
+  #supervise(id: number, options: Pick<ProcessOptions, 'name' | 'command' | 'env' | 'mayEnd'>): CheckedProcess {
     const { dir, nowMs, report } = this.#run;
-    const supervised = new SupervisedProcess({
+    const supervised = new CheckedProcess({
       ...options,
       // The command of a broker may have relative paths.
       cwd: process.cwd(),

@@ -2,9 +2,9 @@
 
 import type { PartitionDescription } from '../../schema/commands/commands.ts';
 import { WORKLOAD_PARTITIONS } from '../clients/topics.ts';
+import type { CheckedProcess } from '../cluster/checked-process.ts';
 import { type ClusterView, unhealthy, type WorkloadPartition } from '../cluster/cluster-view.ts';
 import type { FaultCluster } from '../cluster/fault-cluster.ts';
-import type { SupervisedProcess } from '../cluster/supervised-process.ts';
 import type { Recorder } from '../history/recorder.ts';
 import { pause } from '../run.ts';
 import { type Fault, faultName, type Strike, type Target } from './fault.ts';
@@ -24,7 +24,7 @@ export class FaultInjector {
   readonly #view: ClusterView;
   readonly #recorder: Recorder;
   /** Processes to which a fault is being applied. */
-  readonly #busy = new Set<SupervisedProcess>();
+  readonly #busy = new Set<CheckedProcess>();
 
   constructor(cluster: FaultCluster, view: ClusterView, recorder: Recorder) {
     this.#cluster = cluster;
@@ -77,7 +77,7 @@ export class FaultInjector {
     return details;
   }
 
-  #hit(processes: readonly SupervisedProcess[], strike: Strike): Promise<readonly string[]> {
+  #hit(processes: readonly CheckedProcess[], strike: Strike): Promise<readonly string[]> {
     switch (strike.kind) {
       case 'pause':
         return this.#pause(processes, strike);
@@ -89,7 +89,7 @@ export class FaultInjector {
   }
 
   async #cut(
-    processes: readonly SupervisedProcess[],
+    processes: readonly CheckedProcess[],
     { from, forMs }: Extract<Strike, { kind: 'cut' }>,
   ): Promise<readonly string[]> {
     const cluster = this.#cluster;
@@ -109,7 +109,7 @@ export class FaultInjector {
   }
 
   async #pause(
-    processes: readonly SupervisedProcess[],
+    processes: readonly CheckedProcess[],
     { forMs }: { readonly forMs: number },
   ): Promise<readonly string[]> {
     const paused = processes.filter((process) => process.pause());
@@ -120,7 +120,7 @@ export class FaultInjector {
   }
 
   async #restart(
-    processes: readonly SupervisedProcess[],
+    processes: readonly CheckedProcess[],
     { stop, downMs }: Extract<Strike, { kind: 'restart' }>,
   ): Promise<readonly string[]> {
     const reached = await Promise.all(processes.map((process) => process.stop(stop)));
@@ -185,7 +185,7 @@ export class FaultInjector {
   /**
    * The processes that the target means now. If no process is known to have the role, the first process of this kind.
    */
-  async #resolve(target: Target): Promise<readonly SupervisedProcess[]> {
+  async #resolve(target: Target): Promise<readonly CheckedProcess[]> {
     const { brokers, processes } = this.#cluster;
     const controllers = this.#cluster.controllers.map(({ process }) => process);
     switch (target.kind) {
@@ -218,11 +218,11 @@ export class FaultInjector {
     return partition;
   }
 
-  #brokers(ids: readonly number[]): SupervisedProcess[] {
+  #brokers(ids: readonly number[]): CheckedProcess[] {
     return ids.flatMap((id) => this.#cluster.brokerOf(id) ?? []);
   }
 }
 
-function namesOf(processes: readonly SupervisedProcess[]): string {
+function namesOf(processes: readonly CheckedProcess[]): string {
   return processes.map(({ name }) => name).join(', ');
 }

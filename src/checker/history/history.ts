@@ -3,7 +3,7 @@
  * attempt has new ids, so that every id in a log belongs to one attempt. Times are milliseconds of one monotonic clock,
  * because one process sends all requests.
  */
-import type { ProcessEnd } from '../cluster/supervised-process.ts';
+import type { ProcessEnd } from '../cluster/checked-process.ts';
 
 /** `topic/number`. */
 export type PartitionName = string;

@@ -1,6 +1,6 @@
 /** The invariants of a run, each in one line, and how to report violations. */
 
-import type { ProcessEnd } from '../cluster/supervised-process.ts';
+import type { ProcessEnd } from '../cluster/checked-process.ts';
 import { seconds } from '../run.ts';
 
 export const INVARIANTS = {

@@ -1,6 +1,6 @@
 /** Records the history during a run. */
 
-import type { ProcessEnd } from '../cluster/supervised-process.ts';
+import type { ProcessEnd } from '../cluster/checked-process.ts';
 import type {
   AppliedFault,
   FinalTopic,

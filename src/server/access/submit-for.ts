@@ -4,7 +4,7 @@ import { type Failure, isFailure } from '../../base/error.ts';
 import type { Role } from '../../base/roles.ts';
 import { refusalOnAnyState } from '../../controller/access/authorize-command.ts';
 import type { Client } from '../../controller/access/client.ts';
-import type { BrokerConnection } from '../../engine/driver/broker-connection.ts';
+import type { ConnectedBroker } from '../../engine/driver/connected-broker.ts';
 import type { ReplyParts, Sender, ServiceForClients } from '../../engine/driver/ports.ts';
 import type { Command } from '../../schema/commands/commands.ts';
 import type { CommandResult, Origin } from '../../schema/descriptions.ts';
@@ -58,7 +58,7 @@ export function isPermittedHeartbeat(
   return command.kind === 'BrokerHeartbeat' && (caller === null || !isFailure(caller.authorizeParts(command)));
 }
 
-export function noteBroker(connection: BrokerConnection, caller: Caller | null, command: Command): void {
+export function noteBroker(connection: ConnectedBroker, caller: Caller | null, command: Command): void {
   if (!connection.isIdentified && isPermittedHeartbeat(caller, command)) connection.noteCommand(command);
 }
 

@@ -21,7 +21,7 @@ import type { LogEndResult } from '../../metadata/partitions/log-end.ts';
 import type { RestorePoint } from '../../metadata/partitions/restored-partitions.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { ConfigWatch } from './config-watch.ts';
-import { type FileWatch, minimumRequest, type RequestValue, watchDefaults } from './file-value-watch.ts';
+import { type FileValueWatch, minimumRequest, type RequestValue, watchDefaults } from './file-value-watch.ts';
 import { RestoreWatch } from './restore-watch.ts';
 
 const APPLY_WAIT_MS = 1_000;
@@ -41,7 +41,7 @@ export class BrokerAccess implements ReplicaLogs {
   /** null: all brokers may have the metadata. */
   readonly restore: RestoreWatch | null;
   readonly requestMinimum: RequestValue<number>;
-  readonly defaultsWatch: FileWatch<DefaultsInFile>;
+  readonly defaultsWatch: FileValueWatch<DefaultsInFile>;
   readonly configWatch: ConfigWatch;
   readonly #options: BrokerAccessOptions;
   readonly #brokers: BrokerQueries;

@@ -16,7 +16,7 @@ const FAILURES_TO_LOG = 6;
 export type RequestValue<T> = (broker: BrokerRegistration) => Promise<T | string>;
 type LogFailure = (failure: { readonly brokerId: number; readonly reason: string }) => void;
 
-export class FileWatch<T extends number | object> {
+export class FileValueWatch<T extends number | object> {
   readonly values: FileValues<T>;
   readonly #request: RequestValue<T>;
   readonly #logFailure: LogFailure | undefined;
@@ -40,8 +40,12 @@ export class FileWatch<T extends number | object> {
   }
 }
 
-export function watchMinimums(values: FileValues<number>, request: RequestValue<number>, log: Log): FileWatch<number> {
-  return new FileWatch(values, request, (failure) => log('warn', 'min-isr-unknown', failure));
+export function watchMinimums(
+  values: FileValues<number>,
+  request: RequestValue<number>,
+  log: Log,
+): FileValueWatch<number> {
+  return new FileValueWatch(values, request, (failure) => log('warn', 'min-isr-unknown', failure));
 }
 
 export function minimumRequest(request: RequestFileConfigs): RequestValue<number> {
@@ -51,6 +55,6 @@ export function minimumRequest(request: RequestFileConfigs): RequestValue<number
   };
 }
 
-export function watchDefaults(request: RequestFileConfigs): FileWatch<DefaultsInFile> {
-  return new FileWatch(new FileValues(), (broker) => request(broker, FILE_DEFAULT_NAMES).then(withRetentionMs));
+export function watchDefaults(request: RequestFileConfigs): FileValueWatch<DefaultsInFile> {
+  return new FileValueWatch(new FileValues(), (broker) => request(broker, FILE_DEFAULT_NAMES).then(withRetentionMs));
 }

@@ -19,6 +19,7 @@ import { withCommandLine } from './command-line.ts';
 import { ConsoleClient, type ConsoleReader } from './console-client.ts';
 import type { ControllerNode } from './console-node.ts';
 import { electionsView } from './elections-view.ts';
+import { HealthVerdicts } from './health-verdicts.ts';
 import { KafkaViews } from './kafka/kafka-views.ts';
 import { logPage } from './log-view.ts';
 import { JobPaceMeter } from './maintenance/job-pace.ts';
@@ -39,7 +40,6 @@ import { Slices } from './slices.ts';
 import { Ticks } from './ticks.ts';
 import { TopicOrder } from './topic-order.ts';
 import { TopicsView } from './topics-view.ts';
-import { Verdicts } from './verdicts.ts';
 
 const PAGE = ['offset', 'limit'] as const;
 const SEARCH = ['text', ...PAGE] as const;
@@ -111,7 +111,7 @@ export function metadataRoutes(
 function clusterRoutes(client: ConsoleReader, slices: Slices, kafka: KafkaViews): readonly Route[] {
   const { node } = client;
   const ticks = new Ticks(node);
-  const verdicts = new Verdicts(client, () => ticks.notifySoon());
+  const verdicts = new HealthVerdicts(client, () => ticks.notifySoon());
   const brokers = new BrokersView(client);
   /** For a view that is made of data which all users share. */
   const forUser = async <T>(request: HttpRequest, view: (visible: VisibleCounts | null) => Promise<T>): Promise<T> => {

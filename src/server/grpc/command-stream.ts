@@ -18,7 +18,7 @@
 import { totalLength } from '../../base/bytes.ts';
 import { type Failure, failure, isFailure } from '../../base/error.ts';
 import type { Limiter } from '../../base/limiter.ts';
-import { BrokerConnection } from '../../engine/driver/broker-connection.ts';
+import { ConnectedBroker } from '../../engine/driver/connected-broker.ts';
 import type { ServiceForClients } from '../../engine/driver/ports.ts';
 import { type Account, CHUNK_OVERHEAD_BYTES } from '../../net/budget/connection-budget.ts';
 import type { GrpcLimits } from '../../net/channel/options.ts';
@@ -70,7 +70,7 @@ export class CommandStream {
   readonly #name: CommandStreamName;
   readonly #call: CommandCall;
   readonly #service: ServiceForClients;
-  readonly #broker: BrokerConnection;
+  readonly #broker: ConnectedBroker;
   readonly #limits: GrpcLimits;
   readonly #caller: Caller | null;
   #origin: Origin;
@@ -109,7 +109,7 @@ export class CommandStream {
     this.#account = account;
     this.#call = call;
     this.#service = service;
-    this.#broker = new BrokerConnection(service);
+    this.#broker = new ConnectedBroker(service);
     this.#limits = limits;
     this.#caller = caller;
     this.#origin = { principal: caller?.name ?? null, address: call.getPeer() };

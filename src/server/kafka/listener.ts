@@ -6,7 +6,7 @@
 import type { Socket } from 'node:net';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import type { Log } from '../../base/log.ts';
-import { BrokerConnection } from '../../engine/driver/broker-connection.ts';
+import { ConnectedBroker } from '../../engine/driver/connected-broker.ts';
 import { followedWithoutSecrets } from '../../engine/driver/follow-without-secrets.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
 import { accountOf, mostIdle } from '../../net/budget/connection-budget.ts';
@@ -164,7 +164,7 @@ export class KafkaListener {
   #contextOf(peer: string, caller: Caller | null, own: OfConnection): Context & { close(): void } {
     const { service, node } = this.#options;
     const callerNow = (): Caller | null => own.sasl?.caller ?? caller;
-    const broker = new BrokerConnection(service);
+    const broker = new ConnectedBroker(service);
     let isOver = false;
     // Created on demand, because the client is not known before. Clients that may only read get batches of their own,
     // which have other bytes at the same offsets.

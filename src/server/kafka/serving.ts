@@ -5,7 +5,7 @@ import type { OffsetAndEpoch } from '../../base/ids.ts';
 import type { Role } from '../../base/roles.ts';
 import type { FetchAdmission } from '../../brokers/core/restore-guard.ts';
 import type { Address } from '../../config/address.ts';
-import type { BrokerConnection } from '../../engine/driver/broker-connection.ts';
+import type { ConnectedBroker } from '../../engine/driver/connected-broker.ts';
 import {
   type KafkaFetch,
   type ReplyParts,
@@ -60,7 +60,7 @@ export interface Context {
   /** The position of this connection's broker in the log. */
   readonly follower: BrokerFollower;
   /** Tells the controller which broker uses this connection. */
-  readonly broker: BrokerConnection;
+  readonly broker: ConnectedBroker;
   /** Decides about a broker's Fetch after a restore. If left out, each is served. */
   readonly admitFetch?:
     | ((brokerId: number, position: OffsetAndEpoch, quorumEpoch: number) => FetchAdmission)

@@ -10,7 +10,7 @@ import type { DefaultsInFile } from '../../controller/configs/file-defaults.ts';
 import type { FileMinimums } from '../../controller/configs/file-minimums.ts';
 import type { DriverInspection } from '../../engine/driver/inspection.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
-import { type FileWatch, type RequestValue, watchMinimums } from '../brokers/file-value-watch.ts';
+import { type FileValueWatch, type RequestValue, watchMinimums } from '../brokers/file-value-watch.ts';
 
 export interface MinimumLearnerParts {
   readonly minimums: FileMinimums;
@@ -18,7 +18,7 @@ export interface MinimumLearnerParts {
   /** The client for the active controller; null: this controller needs no values until it is active. */
   readonly client: { get(): Pick<AdminClient, 'execute'> } | null;
   /** The active controller also asks for the other defaults in the files. */
-  readonly defaultsWatch?: FileWatch<DefaultsInFile>;
+  readonly defaultsWatch?: FileValueWatch<DefaultsInFile>;
   readonly log: Log;
 }
 
@@ -28,7 +28,7 @@ type Node = Pick<DriverInspection, 'active' | 'state'> & {
 
 export class MinimumLearner {
   readonly #parts: MinimumLearnerParts;
-  readonly #watch: FileWatch<number>;
+  readonly #watch: FileValueWatch<number>;
   #epoch = -1;
 
   constructor(parts: MinimumLearnerParts) {

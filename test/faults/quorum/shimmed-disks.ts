@@ -1,6 +1,6 @@
 /** Puts the shim below the file calls of each controller, and knows which errors of its disk excuse its end. */
 import { join } from 'node:path';
-import type { ProcessOptions } from '../../../src/checker/cluster/supervised-process.ts';
+import type { ProcessOptions } from '../../../src/checker/cluster/checked-process.ts';
 import type { RunOptions } from '../../../src/checker/run.ts';
 import { type BuiltShim, buildShim, ShimSide } from '../shim/shim.ts';
 

@@ -2,7 +2,7 @@
 
 import { beforeEach, describe, expect, test } from 'vitest';
 import { ONE_UUID, type Uuid, ZERO_UUID } from '../../../src/base/uuid.ts';
-import { BrokerConnection } from '../../../src/engine/driver/broker-connection.ts';
+import { ConnectedBroker } from '../../../src/engine/driver/connected-broker.ts';
 import type { SecurityProtocol } from '../../../src/metadata/records.ts';
 import { AclTable } from '../../../src/metadata/security/acls.ts';
 import type { AclOperation, AclResourceType } from '../../../src/metadata/security/security-records.ts';
@@ -77,7 +77,7 @@ function ask<A extends ApiName>(
     isTokenAuthenticated: false,
     turns,
     positions: new BrokerPositions(() => 0),
-    broker: new BrokerConnection(service),
+    broker: new ConnectedBroker(service),
     listenerName: 'CONTROLLER',
     client: { software: { name: '', version: '' } },
     isSecure,

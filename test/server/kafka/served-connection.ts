@@ -1,4 +1,4 @@
-import { BrokerConnection } from '../../../src/engine/driver/broker-connection.ts';
+import { ConnectedBroker } from '../../../src/engine/driver/connected-broker.ts';
 import type { ControllerService } from '../../../src/engine/driver/ports.ts';
 import { BrokerFollower } from '../../../src/server/kafka/broker-follower.ts';
 import { BrokerPositions } from '../../../src/server/kafka/broker-positions.ts';
@@ -33,7 +33,7 @@ export class ServedConnection {
       origin: { principal: null, address: 'test' },
       client: { software: { name: 'apache-kafka-java', version: release } },
       positions: new BrokerPositions(() => turns.nowMs()),
-      broker: new BrokerConnection(service),
+      broker: new ConnectedBroker(service),
       listenerName: 'QUORATE',
       follower: new BrokerFollower(service, encoded, 'kafka test'),
       refused: (message) => this.refusals.push(message),

@@ -8,7 +8,7 @@ import type { BrokerEvidence, FetchEvidence } from '../../../src/base/brokers/br
 import { crc32c } from '../../../src/base/crc32c.ts';
 import { type ErrorCode, isFailure } from '../../../src/base/error.ts';
 import type { NodeId, OffsetAndEpoch } from '../../../src/base/ids.ts';
-import { BrokerConnection } from '../../../src/engine/driver/broker-connection.ts';
+import { ConnectedBroker } from '../../../src/engine/driver/connected-broker.ts';
 import { Driver } from '../../../src/engine/driver/driver.ts';
 import type {
   ControllerService,
@@ -167,7 +167,7 @@ export class RpcConnection {
   readonly #follows = new Set<FollowHandle>();
   #queue: (() => void)[] = [];
   #served: Served | null = null;
-  #broker: BrokerConnection | null = null;
+  #broker: ConnectedBroker | null = null;
   #hasAskedToFollow = false;
   #hasSentForBroker = false;
   #calls = 0;
@@ -207,7 +207,7 @@ export class RpcConnection {
   opened(served: Served): void {
     if (this.#ended) return;
     this.#served = served;
-    this.#broker = new BrokerConnection({
+    this.#broker = new ConnectedBroker({
       noteEvidence: (evidence) => {
         if (served.process.alive) this.#tap.evidenceSeen(this.#to, evidence);
         served.service.noteEvidence(evidence);

@@ -14,7 +14,7 @@ import { PeerErrors } from './peer-errors.ts';
 import type { SocketShutdown } from './socket-shutdown.ts';
 import type { ChildSockets } from './sockets/child-sockets.ts';
 import { OffsetProbe, type OffsetTarget } from './sockets/offset-probe.ts';
-import { LockOut } from './sockets/socket-lock-out.ts';
+import { SocketLockOut } from './sockets/socket-lock-out.ts';
 
 /** A slow name must not hold up the others, or end connections that are made much later. */
 const LOOK_UP_TIMEOUT_MS = 250;
@@ -38,7 +38,7 @@ export class BrokerProcess {
   readonly #options: BrokerProcessOptions;
   readonly #child: SupervisedProcess;
   readonly #sockets: ChildSockets;
-  readonly #lockOut: LockOut;
+  readonly #lockOut: SocketLockOut;
   readonly #offsetProbe: OffsetProbe;
   #killed: Promise<void> | null = null;
   #giveUpWaiting: () => void = () => {};
@@ -70,7 +70,12 @@ export class BrokerProcess {
     void this.#child.ended.then(stopDumps);
     const log: Log = (level, event, detail) => options.logger.log(level, event, detail);
     this.#sockets = options.sockets.socketsOf(this.#child, log);
-    this.#lockOut = new LockOut({ sockets: this.#sockets, ports: options.ports, means: options.sockets.means, log });
+    this.#lockOut = new SocketLockOut({
+      sockets: this.#sockets,
+      ports: options.ports,
+      means: options.sockets.means,
+      log,
+    });
     this.#offsetProbe = new OffsetProbe(this.#sockets, log);
   }
 

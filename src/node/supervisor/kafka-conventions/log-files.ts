@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import type { LogDetail } from '../../../base/log.ts';
 import type { Environment } from '../../../config/environment/placeholders.ts';
 import type { NodeLogger } from '../../../server/runtime/logger.ts';
-import { type LogFile, LogWriter } from './log-writer.ts';
+import { LineWriter, type LogFile } from './line-writer.ts';
 import { controllerLine, denialLine } from './log4j-lines.ts';
 
 export const MAX_FILE_BYTES: number = 32 * 1024 * 1024;
@@ -27,11 +27,11 @@ export function openLogFiles(
   logger: NodeLogger,
   env: Environment,
   hasBroker: boolean,
-): Pick<LogWriter, 'close'> | null {
+): Pick<LineWriter, 'close'> | null {
   if (!writesLogFiles(env)) return null;
   const dir = kafkaLogDirectory(env);
   let nextProblemMs = 0;
-  const writer = new LogWriter(dir, (problem) => {
+  const writer = new LineWriter(dir, (problem) => {
     if (performance.now() < nextProblemMs) return;
     nextProblemMs = performance.now() + PROBLEM_INTERVAL_MS;
     const advice = 'check that directory and its disk, or set another LOG_DIR, or CONTROLLER_LOG_FILES=false';

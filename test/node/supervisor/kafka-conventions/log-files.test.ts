@@ -10,12 +10,12 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { LineWriter } from '../../../../src/node/supervisor/kafka-conventions/line-writer.ts';
 import {
   MAX_FILE_BYTES,
   openLogFiles,
   writesLogFiles,
 } from '../../../../src/node/supervisor/kafka-conventions/log-files.ts';
-import { LogWriter } from '../../../../src/node/supervisor/kafka-conventions/log-writer.ts';
 import { logDenial } from '../../../../src/server/access/denial.ts';
 import { createLogger } from '../../../../src/server/runtime/logger.ts';
 import { until } from '../../../e2e/until.ts';
@@ -88,7 +88,7 @@ test.each([true, false])('rolls the full files that no broker rolls (with a brok
 });
 
 test('keeps nine old files', async () => {
-  const writer = new LogWriter(dir, () => {});
+  const writer = new LineWriter(dir, () => {});
   onTestFinished(() => writer.close());
   for (let count = 1; count <= 12; count++) writer.append({ name: 'a', maxBytes: 1 }, `line ${count}`);
   await textUpTo(join(dir, 'a'), 'line 12');

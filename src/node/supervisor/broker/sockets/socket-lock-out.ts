@@ -30,7 +30,7 @@ export interface LockOutOptions {
   readonly log: Log;
 }
 
-export class LockOut {
+export class SocketLockOut {
   readonly #options: LockOutOptions;
   #attempt: { readonly stop: AbortController; readonly result: Promise<boolean> } | null = null;
   #isActive = false;

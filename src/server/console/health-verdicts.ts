@@ -23,7 +23,7 @@ const COMMIT_TIMEOUT_MS = 3_000;
 const COMMIT_POLL_MS = 100;
 const MANY_PARTITIONS = 50_000;
 
-export class Verdicts {
+export class HealthVerdicts {
   readonly #client: ConsoleReader;
   readonly #made: () => void;
   #last: Verdict | null = null;

@@ -57,7 +57,7 @@ interface Incarnation {
   signal: 'SIGTERM' | 'SIGKILL' | null;
 }
 
-export class SupervisedProcess {
+export class CheckedProcess {
   readonly #options: ProcessOptions;
   #current: Incarnation | null = null;
   #wanted = false;

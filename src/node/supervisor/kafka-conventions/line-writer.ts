@@ -44,7 +44,7 @@ export interface LogFile {
   readonly maxBytes: number | null;
 }
 
-export class LogWriter {
+export class LineWriter {
   readonly #dir: string;
   readonly #onProblem: (problem: string) => void;
   /** For each file: how much more may be written before its size is checked. */

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { type ProcessEnd, SupervisedProcess } from '../../src/checker/cluster/supervised-process.ts';
+import { CheckedProcess, type ProcessEnd } from '../../src/checker/cluster/checked-process.ts';
 import { pause, until } from '../e2e/until.ts';
 import { scratchForEachTest } from '../fixtures/scratch.ts';
 
@@ -11,7 +11,7 @@ const COUNTS =
 
 const dir = scratchForEachTest();
 let ends: ProcessEnd[] = [];
-const processes: SupervisedProcess[] = [];
+const processes: CheckedProcess[] = [];
 
 beforeEach(() => {
   ends = [];
@@ -21,8 +21,8 @@ afterEach(async () => {
   await Promise.all(processes.splice(0).map((process) => process.stop('SIGKILL')));
 });
 
-function supervise(script: string, mayEnd = (_code: number | null, _lastWords: string) => false): SupervisedProcess {
-  const supervised = new SupervisedProcess({
+function supervise(script: string, mayEnd = (_code: number | null, _lastWords: string) => false): CheckedProcess {
+  const supervised = new CheckedProcess({
     ...{
       name: 'one',
       command: [process.execPath, '-e', script],

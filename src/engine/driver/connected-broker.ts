@@ -3,7 +3,7 @@ import type { Command } from '../../schema/commands/commands.ts';
 import type { CommandResult } from '../../schema/descriptions.ts';
 import type { ControllerService } from './ports.ts';
 
-export class BrokerConnection {
+export class ConnectedBroker {
   readonly #service: Pick<ControllerService, 'noteEvidence'>;
   /** null: no broker has used it yet. */
   #brokerId: number | null = null;
