@@ -6,19 +6,13 @@ import { must } from '../../../src/base/assert.ts';
 import type { BrokerEvidence } from '../../../src/base/brokers/broker-evidence.ts';
 import { SeededRandom } from '../../../src/base/random.ts';
 import type { Uuid } from '../../../src/base/uuid.ts';
-import { BrokerClients } from '../../../src/controller/brokers/broker-clients.ts';
 import { brokerHeartbeat } from '../../../src/controller/brokers/broker-heartbeat.ts';
 import type * as quorum from '../../../src/controller/context.ts';
 import { partitionAt } from '../../../src/controller/lookups.ts';
 import type { ControllerContext, Decision } from '../../../src/controller/operations/context.ts';
-import { OtherMovers } from '../../../src/controller/operations/healing/other-movers.ts';
-import { RecentDeletions } from '../../../src/controller/operations/kept/recent-deletions.ts';
 import type { SicknessView } from '../../../src/controller/operations-view.ts';
 import type { ControllerOptions } from '../../../src/controller/options.ts';
 import type { Now, Outcome, TickOutcome } from '../../../src/controller/outcome.ts';
-import { BusyTopics } from '../../../src/controller/partitions/busy-topics.ts';
-import { TokenHmacs } from '../../../src/controller/security/token-hmacs.ts';
-import { newContext } from '../../../src/controller/term.ts';
 import type { BrokerRegistration } from '../../../src/metadata/brokers.ts';
 import { NATIVE_BROKER_FEATURE } from '../../../src/metadata/brokers.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
@@ -32,6 +26,7 @@ import {
 import type { BrokerHeartbeatCommand } from '../../../src/schema/commands/commands.ts';
 import { partitionRecord, registerRecord, registrationChange } from '../../fixtures/records.ts';
 import { brokerEpochOf, heartbeat, kafkaFeatures, named } from '../requests.ts';
+import { termContext } from '../term-context.ts';
 import { activeWorld } from '../world.ts';
 
 export const SESSION_MS = 9_000;
@@ -59,22 +54,7 @@ export class BareTerm {
     const { state, options, crashes, endOffset } = activeWorld(settings);
     this.state = state;
     this.endOffset = endOffset;
-    const lasting = {
-      state,
-      options,
-      crashes,
-      random: new SeededRandom(1, 'controller'),
-      busyTopics: new BusyTopics(state, options),
-      brokerClients: new BrokerClients(state),
-      deletions: new RecentDeletions(state),
-      tokenHmacs: new TokenHmacs(),
-      otherMovers: new OtherMovers(0),
-      fileMinimums: null,
-      fileDefaults: null,
-      otherControllers: () => [],
-      isController: () => false,
-    };
-    this.context = newContext(lasting, this.nowMs);
+    this.context = termContext({ state, options, crashes, random: new SeededRandom(1, 'controller') }, this.nowMs);
     for (const brokerId of brokerIds) this.register(brokerId);
   }
 

@@ -1,24 +1,17 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { SeededRandom } from '../../../src/base/random.ts';
 import { BatchBuilder } from '../../../src/controller/batch-builder.ts';
-import { BrokerClients } from '../../../src/controller/brokers/broker-clients.ts';
 import { departureSteps } from '../../../src/controller/brokers/broker-moves.ts';
-import { CrashDetector } from '../../../src/controller/brokers/crash-detector.ts';
 import { partitionAt } from '../../../src/controller/lookups.ts';
-import { OtherMovers } from '../../../src/controller/operations/healing/other-movers.ts';
-import { RecentDeletions } from '../../../src/controller/operations/kept/recent-deletions.ts';
 import { AcceptableReplicas } from '../../../src/controller/partitions/acceptable-replicas.ts';
-import { BusyTopics } from '../../../src/controller/partitions/busy-topics.ts';
 import { buildPartitionChange, type Election, goalOf } from '../../../src/controller/partitions/partition-change.ts';
 import { RowElections } from '../../../src/controller/partitions/row-elections.ts';
-import { TokenHmacs } from '../../../src/controller/security/token-hmacs.ts';
-import { newContext } from '../../../src/controller/term.ts';
 import { expandRecord } from '../../../src/metadata/expand-record.ts';
 import { maskOf } from '../../../src/metadata/partitions/isr-mask.ts';
 import type { MetadataRecord, PartitionRecord } from '../../../src/metadata/records.ts';
 import { partitionRecord, registrationChange } from '../../fixtures/records.ts';
 import { brokerEpochOf, createTopics, named, startBroker, topic } from '../requests.ts';
+import { termContext } from '../term-context.ts';
 import { activeWorld, type World } from '../world.ts';
 
 const BROKERS = [1, 2, 3, 4, 5, 6];
@@ -130,25 +123,6 @@ function oneByOne(world: World, leaving: number, election: Election, uncleanTopi
   return changes;
 }
 
-function contextOf({ state, options }: World) {
-  const lasting = {
-    state,
-    options,
-    crashes: new CrashDetector(options),
-    busyTopics: new BusyTopics(state, options),
-    random: new SeededRandom(1),
-    otherControllers: () => [],
-    isController: () => false,
-    brokerClients: new BrokerClients(state),
-    deletions: new RecentDeletions(state),
-    tokenHmacs: new TokenHmacs(),
-    otherMovers: new OtherMovers(0),
-    fileMinimums: null,
-    fileDefaults: null,
-  };
-  return newContext(lasting, 0);
-}
-
 const scenario = fc.record({
   rows: fc.array(row, { minLength: 1, maxLength: 25 }),
   inactive: fc.subarray(BROKERS.slice(1), { maxLength: 4 }),
@@ -162,7 +136,7 @@ test('bulk elections after a broker leaves make the same changes as single elect
       const world = worldOf(rows, inactive, demoted, uncleanTopic);
       const broker = world.state.brokers.get(1);
       if (broker === undefined) throw new Error('broker 1 is registered');
-      const context = contextOf(world);
+      const context = termContext({ state: world.state, options: world.options });
       const steps = departureSteps(context, { broker, unclean: false, last: { kind: 'NoOp' } });
       const records = [...steps].flat();
       expect(byName(records.flatMap((record) => expandRecord(record)))).toEqual(
@@ -185,7 +159,7 @@ test('bulk elections of each kind make the same changes as single elections', ()
       fc.constantFrom<Election>('ONLINE', 'PREFERRED', 'UNCLEAN', 'HAND_OVER'),
       (given, election) => {
         const world = worldOf(given.rows, given.inactive, given.demoted, given.uncleanTopic);
-        const context = contextOf(world);
+        const context = termContext({ state: world.state, options: world.options });
         const builder = new BatchBuilder(world.options);
         const plan = { changed: null, leaving: -1, unclean: false, election };
         const out = new Int32Array(1000);

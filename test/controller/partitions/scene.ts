@@ -4,21 +4,14 @@
  */
 
 import { must } from '../../../src/base/assert.ts';
-import { SeededRandom } from '../../../src/base/random.ts';
-import { BrokerClients } from '../../../src/controller/brokers/broker-clients.ts';
-import { CrashDetector } from '../../../src/controller/brokers/crash-detector.ts';
 import type { ControllerContext, Decision, QueryContext } from '../../../src/controller/context.ts';
 import { partitionAt } from '../../../src/controller/lookups.ts';
 import { OtherMovers } from '../../../src/controller/operations/healing/other-movers.ts';
-import { RecentDeletions } from '../../../src/controller/operations/kept/recent-deletions.ts';
 import { SickBrokers } from '../../../src/controller/operations/sickness/sick-brokers.ts';
 import { type ControllerOptions, resolveControllerOptions } from '../../../src/controller/options.ts';
 import type { Outcome } from '../../../src/controller/outcome.ts';
 import { AcceptableReplicas } from '../../../src/controller/partitions/acceptable-replicas.ts';
-import { BusyTopics } from '../../../src/controller/partitions/busy-topics.ts';
 import { replicaLogs } from '../../../src/controller/partitions/log-end-choice.ts';
-import { TokenHmacs } from '../../../src/controller/security/token-hmacs.ts';
-import { newContext } from '../../../src/controller/term.ts';
 import { type BrokerRegistration, NATIVE_BROKER_FEATURE } from '../../../src/metadata/brokers.ts';
 import { ELR_FEATURE } from '../../../src/metadata/features.ts';
 import { MetadataState } from '../../../src/metadata/metadata-state.ts';
@@ -35,6 +28,7 @@ import type { Sickness } from '../../../src/schema/commands/commands.ts';
 import { partitionRecord, registerRecord } from '../../fixtures/records.ts';
 import { logTo } from '../../fixtures/reported-logs.ts';
 import { kafkaFeatures, named } from '../requests.ts';
+import { termContext } from '../term-context.ts';
 
 export type Fields = Partial<PartitionRecord>;
 /** By broker. A number is an offset in epoch 0. */
@@ -102,22 +96,7 @@ export class Scene {
       maxBatchOffsets: 64,
       ...given.options,
     });
-    const lasting = {
-      state,
-      options,
-      crashes: new CrashDetector(options),
-      busyTopics: new BusyTopics(state, options),
-      random: new SeededRandom(1),
-      otherControllers: () => [],
-      isController: () => false,
-      brokerClients: new BrokerClients(state),
-      deletions: new RecentDeletions(state),
-      tokenHmacs: new TokenHmacs(),
-      otherMovers: this.otherMovers,
-      fileMinimums: null,
-      fileDefaults: null,
-    };
-    const context = newContext(lasting, 0);
+    const context = termContext({ state, options, otherMovers: this.otherMovers });
     this.#context = { ...context, sickness: Object.assign(new GivenSickness(context, 0), { given }) };
     this.#given = given;
     if (given.hasElr) this.apply({ kind: 'FeatureLevel', name: ELR_FEATURE, level: 1 });

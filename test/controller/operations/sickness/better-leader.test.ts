@@ -6,7 +6,7 @@ import {
   HandOverLimit,
 } from '../../../../src/controller/operations/sickness/better-leader.ts';
 import { report, sighting, unreachable } from './evidence.ts';
-import { Scene, type SceneOptions } from './scene.ts';
+import { SickScene, type SickSceneOptions } from './scene.ts';
 
 function voter(id: number, msSinceLastFetch: number | null, isVoter = true): OtherController {
   return { id, isVoter, msSinceLastFetch, directoryId: null, newestMetadataVersion: null, newestQuorateVersion: null };
@@ -14,7 +14,7 @@ function voter(id: number, msSinceLastFetch: number | null, isVoter = true): Oth
 
 /** The link between zone a and the active controller 12 in zone b is cut. Controller 13 reaches both zones. */
 const CUT = {
-  options: { size: 4, racks: 'abca' } as SceneOptions,
+  options: { size: 4, racks: 'abca' } as SickSceneOptions,
   others: [voter(11, 1_000), voter(13, 999)],
   silentForMs: 1_000,
   seenByOwn: [unreachable(1, 900), sighting(2), sighting(3), unreachable(4, 900)],
@@ -30,7 +30,7 @@ function betterLeaderWith(changes: Partial<typeof CUT>): BetterLeader | null {
     ...CUT,
     ...changes,
   };
-  const scene = new Scene([], options);
+  const scene = new SickScene([], options);
   for (const id of supervised) scene.context.machines.note(scene.broker(id), 0, {});
   scene.silent.add(1).add(4);
   scene.pass(silentForMs - ageMs);

@@ -8,14 +8,14 @@ import type { Finding, Symptom } from '../../../../src/controller/operations/sic
 import { resolveControllerOptions } from '../../../../src/controller/options.ts';
 import type { Now } from '../../../../src/controller/outcome.ts';
 import { dependents, finding, ONE_PARTITION } from './evidence.ts';
-import { Scene } from './scene.ts';
+import { SickScene } from './scene.ts';
 
 const SIDELINED: Treatment = { stage: 'SIDELINED', stayWellMs: 5_000 };
 const REPORTED: Treatment = { stage: 'REPORTED', restraint: 'TOO_MANY' };
 const at = (monotonicMs: number): Now => ({ monotonicMs, wallMs: 1_000_000.5 + monotonicMs });
 
 function newCase(symptom: Symptom, treatment = SIDELINED, isFenced = false): SickCase {
-  const scene = new Scene([], { size: 1 });
+  const scene = new SickScene([], { size: 1 });
   if (isFenced) scene.fence(1);
   return new SickCase(scene.context, 0, finding(symptom), treatment, at(10_000));
 }

@@ -9,9 +9,9 @@ import type { WatchReport } from '../../../../src/controller/operations/sickness
 import type { MetadataRecord } from '../../../../src/metadata/records.ts';
 import { registrationChange } from '../../../fixtures/records.ts';
 import { report, sighting, unreachable } from './evidence.ts';
-import { Scene } from './scene.ts';
+import { SickScene } from './scene.ts';
 
-function around(scene: Scene, memory: Partial<Memory> = {}, limitFactor = 1): Circumstances {
+function around(scene: SickScene, memory: Partial<Memory> = {}, limitFactor = 1): Circumstances {
   return circumstancesOf(
     scene.context,
     { isSick: () => false, isSidelined: () => false, past: new RecentPast(0), ...memory },
@@ -21,7 +21,7 @@ function around(scene: Scene, memory: Partial<Memory> = {}, limitFactor = 1): Ci
 }
 
 test('a broker is gone when it shuts down, has been allowed to stop, or has crashed', () => {
-  const scene = new Scene([], { size: 4 });
+  const scene = new SickScene([], { size: 4 });
   const { context, nowMs } = scene;
   scene.beginShutdown(1);
   context.sessions.touch(2, nowMs).ended = true;
@@ -31,7 +31,7 @@ test('a broker is gone when it shuts down, has been allowed to stop, or has cras
 });
 
 test('a fenced broker counts as running only if it is sick, has a session and wants to serve', () => {
-  const scene = new Scene();
+  const scene = new SickScene();
   scene.silent.add(2);
   scene.pass(9_000);
   scene.context.sessions.touch(3, scene.nowMs).wantFence = true;
@@ -42,7 +42,7 @@ test('a fenced broker counts as running only if it is sick, has a session and wa
 });
 
 test('only its own node is believed about a fenced broker, and only once that process has responded', () => {
-  const scene = new Scene();
+  const scene = new SickScene();
   scene.fence(1);
   const { weigh, checksDisks } = around(scene);
   expect([weigh(unreachable(1), true), weigh(unreachable(1), false)]).toEqual([unreachable(1), null]);
@@ -53,7 +53,7 @@ test('only its own node is believed about a fenced broker, and only once that pr
 });
 
 test('a delay counts only from the unfencing on, unless the broker is sick', () => {
-  const [scene, past] = [new Scene(), new RecentPast(0)];
+  const [scene, past] = [new SickScene(), new RecentPast(0)];
   past.noteArrival(1, scene.nowMs - 500);
   const seen = sighting(1, { waitingMs: 5_000, slowForMs: 6_000 });
   expect(around(scene, { past }).weigh(seen, false)).toMatchObject({ waitingMs: 500, slowForMs: 500 });
@@ -61,14 +61,14 @@ test('a delay counts only from the unfencing on, unless the broker is sick', () 
 });
 
 test('a new process gets a session to open its ports', () => {
-  const { weigh } = around(new Scene());
+  const { weigh } = around(new SickScene());
   expect(
     [8_999, 9_000].filter((waitingMs) => weigh(sighting(1, { waitingMs, hasResponded: false }), false) !== null),
   ).toEqual([9_000]);
 });
 
 test('an overload lengthens the limit for a hang, unless the broker is fenced for it', () => {
-  const scene = new Scene();
+  const scene = new SickScene();
   for (const id of [1, 3]) scene.fence(id);
   const overloaded = around(scene, { isSidelined: (id) => id < 3 }, 5);
   expect([1, 2, 3].map(overloaded.ownStallMs)).toEqual([2_000, 10_000, 10_000]);
@@ -85,7 +85,7 @@ test.each([
 ])(
   'after %i ms a new controller counts the silence of all brokers but one that may still look for it',
   (ms, lifelessMs, hasMissed) => {
-    const scene = new Scene([], { size: 4, isNew: true });
+    const scene = new SickScene([], { size: 4, isNew: true });
     const [{ sessions }, past] = [scene.context, new RecentPast(scene.nowMs)];
     sessions.inherit([1, 2, 3], scene.nowMs);
     sessions.touch(1, scene.nowMs);
@@ -99,11 +99,11 @@ test.each([
 
 describe('a broker that sends heartbeats but does not fetch', () => {
   function stalled(brokerSessionTimeoutMs = 9_000): {
-    scene: Scene;
+    scene: SickScene;
     signs: OutsideSigns;
     beatAfter(ms: number): boolean;
   } {
-    const scene = new Scene([], { brokerSessionTimeoutMs });
+    const scene = new SickScene([], { brokerSessionTimeoutMs });
     const signs = new OutsideSigns(scene.context);
     scene.context.sessions.noteFetch(1, scene.nowMs);
     const beatAfter = (ms: number): boolean => {

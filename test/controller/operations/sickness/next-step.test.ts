@@ -9,7 +9,7 @@ import {
 import type { Attempt } from '../../../../src/controller/operations/sickness/removal.ts';
 import type { Finding, Symptom } from '../../../../src/controller/operations/sickness/symptoms.ts';
 import { comparisonAt, dependents, finding, LEADERSHIP, ONE_PARTITION, report } from './evidence.ts';
-import { Scene } from './scene.ts';
+import { SickScene } from './scene.ts';
 
 const NEEDED = { needing: ONE_PARTITION };
 const LEADS = { leaderships: [LEADERSHIP] };
@@ -55,19 +55,19 @@ test.each<[string, Finding, Partial<Dependents>, Step]>([
     'compare',
   ],
 ])('%s', (_, found, counts, step) => {
-  const scene = new Scene();
+  const scene = new SickScene();
   expect(nextStep(scene.decision, scene.sideline(found), dependents(counts))).toBe(step);
 });
 
 test('takes no leadership from a hung broker whose node cannot lock clients out', () => {
-  const scene = new Scene();
+  const scene = new SickScene();
   const sick = scene.sideline(finding('FROZEN'));
   scene.store(report(1, { canLockOut: false }));
   expect(nextStep(scene.decision, sick, dependents(LEADS))).toBe('rest');
 });
 
 test('does not count on the node of a lost broker', () => {
-  const scene = new Scene();
+  const scene = new SickScene();
   expect(readsLeader(scene.decision, scene.sideline(finding('LOST')))).toBe(false);
 });
 
@@ -75,7 +75,7 @@ test.each<[Symptom, Step]>([
   ['FROZEN', 'rest'],
   ['UNREACHABLE', 'fence'],
 ])('if the lock-out for %s does not come in time, the step is "%s"', (symptom, step) => {
-  const scene = new Scene();
+  const scene = new SickScene();
   const sick = scene.sideline(finding(symptom));
   sick.removal.comparison = comparisonAt(scene.nowMs);
   expect(nextStep(scene.decision, sick, dependents(LEADS))).toBe('wait');
@@ -84,7 +84,7 @@ test.each<[Symptom, Step]>([
 });
 
 test('locks clients out again only if the conditions have changed, or the broker is fenced', () => {
-  const scene = new Scene();
+  const scene = new SickScene();
   const sick = scene.sideline(finding('FROZEN'));
   const stepAfter = (earlier: Partial<Attempt>, wasFenced = false): Step => {
     sick.removal.attempt = { ...attemptOf(sick, dependents(LEADS)), ...earlier };
@@ -100,14 +100,14 @@ test.each([
   ['CLIENTS', 600, 'fence'],
   ['REPLICAS', 0, 'fence'],
 ] as const)('at a blocked port for %s, the step %i ms after a change is "%s"', (blocked, ms, step) => {
-  const scene = new Scene();
+  const scene = new SickScene();
   const sick = scene.sideline(finding('UNREACHABLE', { blocked }));
   sick.removal.changedMs = scene.nowMs - ms;
   expect(nextStep(scene.decision, sick, dependents())).toBe(step);
 });
 
 test('waits while the busy topics have their head start', () => {
-  const scene = new Scene();
+  const scene = new SickScene();
   scene.context.departures.add(1, scene.nowMs + 500, 'headStart');
   expect(nextStep(scene.decision, scene.sideline(finding('LOST')), dependents(LEADS))).toBe('wait');
 });

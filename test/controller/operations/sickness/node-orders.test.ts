@@ -13,24 +13,24 @@ import type { WatchReport } from '../../../../src/controller/operations/sickness
 import { startBroker } from '../../requests.ts';
 import { activeWorld } from '../../world.ts';
 import { append, comparisonAt, finding, report, TAIL } from './evidence.ts';
-import { Scene } from './scene.ts';
+import { SickScene } from './scene.ts';
 
 const idsOf = (brokers: readonly { brokerId: number }[] = []): number[] => brokers.map(({ brokerId }) => brokerId);
-const locksOut = (scene: Scene): boolean => nodeOrders(scene.decision, report(1)).lockOutEpoch !== undefined;
+const locksOut = (scene: SickScene): boolean => nodeOrders(scene.decision, report(1)).lockOutEpoch !== undefined;
 /** For each node, the brokers that it must disconnect from. */
-const disconnections = (scene: Scene): number[][] =>
+const disconnections = (scene: SickScene): number[][] =>
   [1, 2, 3].map((id) => idsOf(nodeOrders(scene.decision, report(id)).disconnectFrom));
 
 test('while all is well, a node only learns what to do when it is cut off, if the controller may act at all', () => {
-  expect(nodeOrders(new Scene().decision, report(1))).toEqual({ end: null, cutOffAfterMs: 3_000 });
-  expect(nodeOrders(new Scene([], { fastFencing: false }).decision, report(1))).toEqual({ end: null });
+  expect(nodeOrders(new SickScene().decision, report(1))).toEqual({ end: null, cutOffAfterMs: 3_000 });
+  expect(nodeOrders(new SickScene([], { fastFencing: false }).decision, report(1))).toEqual({ end: null });
 });
 
 test.each<[Symptom, boolean]>([
   ['FROZEN', true],
   ['UNREACHABLE', false],
 ])('keeps the clients out of a fenced broker with %s only while that is a hang (%s)', (symptom, isLockedOut) => {
-  const scene = new Scene();
+  const scene = new SickScene();
   const sick = scene.sideline(finding(symptom));
   expect(locksOut(scene)).toBe(false);
   scene.fence(1);
@@ -40,7 +40,7 @@ test.each<[Symptom, boolean]>([
 });
 
 test('passes on the orders of a comparison, beside another one that has none for the node', () => {
-  const scene = new Scene([], { size: 6 });
+  const scene = new SickScene([], { size: 6 });
   scene.sideline(finding('UNREACHABLE', { brokerId: 4 })).removal.comparison = comparisonAt(scene.nowMs);
   const { removal } = scene.sideline(finding('UNREACHABLE'));
   removal.comparison = comparisonAt(scene.nowMs, false);
@@ -59,7 +59,7 @@ test.each([
   ['briefly if the node has confirmed that', 250, [250, 599]],
   ['until they time out if the node has only confirmed an earlier lock-out', 249, [250, 599, 600, 29_999]],
 ])('after a move from their blocked port, locks the clients out %s', (_, confirmedMs, lockedOutMs) => {
-  const scene = new Scene();
+  const scene = new SickScene();
   const sick = scene.sideline(finding('UNREACHABLE', { blocked: 'CLIENTS' }));
   sick.removal.changedMs = scene.nowMs;
   sick.removal.lockedOutMs = scene.nowMs + confirmedMs;
@@ -73,7 +73,7 @@ test.each([
 });
 
 test('lets clients in when the broker has applied the change, or the whole log if the change is not known', () => {
-  const scene = new Scene();
+  const scene = new SickScene();
   const letInAt = (metadataEndOffset: number): unknown => {
     scene.context.sessions.touch(1, scene.nowMs).metadataEndOffset = metadataEndOffset;
     return nodeOrders({ ...scene.decision, nextOffset: 50 }, report(1, { lockOutId: 1 })).letIn;
@@ -92,7 +92,7 @@ test.each<[string, Finding, number[][]]>([
   ['nobody disconnects from a hung broker', finding('FROZEN'), [[], [], []]],
   ['nobody disconnects without a mandate', finding('UNREACHABLE', { mandate: 'NOTHING' }), [[], [], []]],
 ])('for 5 s after a move, %s', (_, found, expected) => {
-  const scene = new Scene();
+  const scene = new SickScene();
   scene.sideline(found).removal.changedMs = scene.nowMs;
   scene.fence(1);
   scene.pass(4_999);
@@ -108,11 +108,11 @@ test.each([
   [12, 11, [7, 8, 9, 10, 11, 12, 1, 2, 3]],
   [3, 4, []],
 ])('of %i brokers in a ring, node %i probes %j', (size, nodeId, ids) => {
-  expect(idsOf(watchedBy(new Scene([], { size }).state.brokers, report(nodeId)))).toEqual(ids);
+  expect(idsOf(watchedBy(new SickScene([], { size }).state.brokers, report(nodeId)))).toEqual(ids);
 });
 
 test('each node probes brokers in all racks, also if they are numbered rack by rack', () => {
-  const { brokers } = new Scene([], { size: 60, racks: 'a'.repeat(25) + 'b'.repeat(20) + 'c'.repeat(15) }).state;
+  const { brokers } = new SickScene([], { size: 60, racks: 'a'.repeat(25) + 'b'.repeat(20) + 'c'.repeat(15) }).state;
   const reports = [report(99, { hasBroker: false }), ...brokers.all().map(({ brokerId }) => report(brokerId))];
   const racksSeen = reports.map((one) => new Set(watchedBy(brokers, one).map(({ rack }) => rack)).size);
   expect(new Set(racksSeen)).toEqual(new Set([3]));
@@ -122,12 +122,12 @@ test.each([
   [3, 1_000, 50],
   [50, 2_000, 100],
 ])('%i nodes report every %i ms, or every %i ms while they expect orders', (size, ...intervalsMs) => {
-  const { brokers } = new Scene([], { size }).state;
+  const { brokers } = new SickScene([], { size }).state;
   expect([reportIntervalMs(brokers), hurriedIntervalMs(brokers)]).toEqual(intervalsMs);
 });
 
 test("keeps only the reports of the cluster's nodes, and gives orders only to those with brokers", () => {
-  const scene = new Scene();
+  const scene = new SickScene();
   const decision = { ...scene.decision, isController: (id: number) => id === 8 };
   const reports = [report(1), report(7), report(8, { hasBroker: false }), report(9, { hasBroker: false })];
   expect(reports.filter((each) => 'letIn' in watchOrders(decision, { ...each, lockOutId: 1 }))).toEqual([report(1)]);
@@ -135,12 +135,14 @@ test("keeps only the reports of the cluster's nodes, and gives orders only to th
 });
 
 test('has nothing probed if the setting is off', () => {
-  const scene = new Scene([], { sickBrokers: { enabled: false, reportOnly: false, stallMs: 2_000, endAfterMs: 0 } });
+  const scene = new SickScene([], {
+    sickBrokers: { enabled: false, reportOnly: false, stallMs: 2_000, endAfterMs: 0 },
+  });
   expect(watchOrders(scene.decision, report(1))).toEqual({ isEnabled: false, watched: [], end: null });
 });
 
 test('a fenced broker is probed until its session ends, and then only by its own node or while it is sick', () => {
-  const scene = new Scene();
+  const scene = new SickScene();
   scene.sideline(finding('DISK_HUNG'));
   for (const id of [1, 2]) scene.fence(id);
   const probedBy = (each: WatchReport): number[] => idsOf(watchOrders(scene.decision, each).watched);
@@ -155,14 +157,14 @@ test('a fenced broker is probed until its session ends, and then only by its own
 });
 
 test('a broker that has crashed is not probed', () => {
-  const scene = new Scene();
+  const scene = new SickScene();
   scene.crash(1);
   scene.fence(1);
   expect(idsOf(watchOrders(scene.decision, report(3)).watched)).toEqual([2, 3]);
 });
 
 test('a node that sees a delay learns whether its broker shows life', () => {
-  const scene = new Scene();
+  const scene = new SickScene();
   scene.silent.add(2);
   scene.pass(700);
   const reports = [report(1, { disks: [append(200)] }), report(2, { disks: [append(200)] }), report(3)];

@@ -5,30 +5,23 @@
 
 import { must } from '../../../../src/base/assert.ts';
 import { LOSSLESS_TOPICS } from '../../../../src/base/lossless-topics.ts';
-import { SeededRandom } from '../../../../src/base/random.ts';
 import { ONE_UUID } from '../../../../src/base/uuid.ts';
-import { BrokerClients } from '../../../../src/controller/brokers/broker-clients.ts';
-import { CrashDetector } from '../../../../src/controller/brokers/crash-detector.ts';
 import type { ControllerContext, Decision } from '../../../../src/controller/operations/context.ts';
-import { OtherMovers } from '../../../../src/controller/operations/healing/other-movers.ts';
-import { RecentDeletions } from '../../../../src/controller/operations/kept/recent-deletions.ts';
 import type { SickBrokers } from '../../../../src/controller/operations/sickness/sick-brokers.ts';
 import type { SickCase } from '../../../../src/controller/operations/sickness/sick-case.ts';
 import type { Finding } from '../../../../src/controller/operations/sickness/symptoms.ts';
 import type { WatchReport } from '../../../../src/controller/operations/sickness/watch-report.ts';
 import { type ControllerOptions, resolveControllerOptions } from '../../../../src/controller/options.ts';
 import type { Now } from '../../../../src/controller/outcome.ts';
-import { BusyTopics } from '../../../../src/controller/partitions/busy-topics.ts';
-import { TokenHmacs } from '../../../../src/controller/security/token-hmacs.ts';
-import { newContext } from '../../../../src/controller/term.ts';
 import type { BrokerRegistration } from '../../../../src/metadata/brokers.ts';
 import { MetadataState } from '../../../../src/metadata/metadata-state.ts';
 import { type MetadataRecord, type PartitionRecord, totalOffsetSpan } from '../../../../src/metadata/records.ts';
 import { partitionRecord, registerRecord, registrationChange } from '../../../fixtures/records.ts';
 import { kafkaFeatures, named } from '../../requests.ts';
+import { termContext } from '../../term-context.ts';
 import { append, report } from './evidence.ts';
 
-export interface SceneOptions extends Partial<ControllerOptions> {
+export interface SickSceneOptions extends Partial<ControllerOptions> {
   /** How many Kafka brokers there are, from id 1 on. */
   readonly size?: number;
   /** The controller has just become active, and has heard from no broker. */
@@ -37,7 +30,7 @@ export interface SceneOptions extends Partial<ControllerOptions> {
   readonly racks?: string;
 }
 
-export class Scene {
+export class SickScene {
   readonly state = new MetadataState({ undo: true, chunkBits: 4 });
   readonly context: ControllerContext;
   readonly sickness: SickBrokers;
@@ -49,19 +42,11 @@ export class Scene {
   /** `partitions`: of the topic t, by default on brokers 1, 2 and 3 and led by the first. The minimum is 2. */
   constructor(
     partitions: readonly Partial<PartitionRecord>[] = [],
-    { size = 3, isNew = false, racks, ...given }: SceneOptions = {},
+    { size = 3, isNew = false, racks, ...given }: SickSceneOptions = {},
   ) {
     const { state } = this;
     const options = resolveControllerOptions({ clusterId: 'test', minInsyncReplicas: 2, ...given });
-    this.context = newContext(
-      {
-        ...{ state, options, random: new SeededRandom(1), crashes: new CrashDetector(options) },
-        ...{ busyTopics: new BusyTopics(state, options), brokerClients: new BrokerClients(state) },
-        ...{ deletions: new RecentDeletions(state), tokenHmacs: new TokenHmacs(), otherMovers: new OtherMovers(0) },
-        ...{ fileMinimums: null, fileDefaults: null, otherControllers: () => [], isController: () => false },
-      },
-      isNew ? this.nowMs : 0,
-    );
+    this.context = termContext({ state, options }, isNew ? this.nowMs : 0);
     this.sickness = this.context.sickness;
     this.write(...options.bootstrapRecords);
     for (let brokerId = 1; brokerId <= size; brokerId++) this.register(brokerId, 0, racks?.[brokerId - 1]);

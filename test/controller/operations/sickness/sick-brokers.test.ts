@@ -5,7 +5,7 @@ import type { Restraint, Treatment } from '../../../../src/controller/operations
 import { isOnLinks, type Mandate, type Symptom } from '../../../../src/controller/operations/sickness/symptoms.ts';
 import type { WatchReport } from '../../../../src/controller/operations/sickness/watch-report.ts';
 import { append, comparisonAt, dependents, finding, report, sighting, unreachable } from './evidence.ts';
-import { Scene, type SceneOptions } from './scene.ts';
+import { SickScene, type SickSceneOptions } from './scene.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
 const SETTINGS = { enabled: true, reportOnly: false, stallMs: 2_000, endAfterMs: 0 };
@@ -14,32 +14,32 @@ const slowDisk = (nodeId: number): WatchReport => report(nodeId, { disks: [appen
 const missing = (brokerId: number): WatchReport => report(2, { brokers: [unreachable(brokerId)] });
 
 /** For example "1 SIDELINED", or "2 TOO_MANY" for a case that is only reported. */
-function casesOf({ sickness }: Scene): string[] {
+function casesOf({ sickness }: SickScene): string[] {
   return [...sickness.cases.values()].map(
     ({ brokerId, treatment }) =>
       `${brokerId} ${treatment.stage === 'REPORTED' ? treatment.restraint : treatment.stage}`,
   );
 }
 
-function examineAfter(scene: Scene, ms: number, ...reports: WatchReport[]): string[] {
+function examineAfter(scene: SickScene, ms: number, ...reports: WatchReport[]): string[] {
   scene.pass(ms);
   scene.examine(...reports);
   return casesOf(scene);
 }
 
 describe('the limit', () => {
-  test.each<[string, SceneOptions, WatchReport[], string[]]>([
+  test.each<[string, SickSceneOptions, WatchReport[], string[]]>([
     ['lets one of two brokers be sidelined', { size: 2 }, [hung(1)], ['1 SIDELINED']],
     ['lets two of six be sidelined', { size: 6 }, [hung(1), hung(2)], ['1 SIDELINED', '2 SIDELINED']],
     ['is exceeded by two of five', { size: 5 }, [hung(1), hung(2)], ['1 TOO_MANY', '2 TOO_MANY']],
     ['spares the only broker', { size: 1 }, [hung(1)], ['1 ONLY_BROKER']],
     ['does not matter for a slow broker', {}, [slowDisk(1)], ['1 ONLY_SLOW']],
   ])('%s', (_, options, reports, cases) => {
-    expect(examineAfter(new Scene([], options), 0, ...reports)).toEqual(cases);
+    expect(examineAfter(new SickScene([], options), 0, ...reports)).toEqual(cases);
   });
 
   test('counts a hint at another broker only while it lasts', () => {
-    const scene = new Scene();
+    const scene = new SickScene();
     expect(examineAfter(scene, 0, hung(1), hung(2, 1_000))).toEqual(['1 TOO_MANY']);
     expect(scene.sickness.sidelinedIds).toEqual([]);
     expect(examineAfter(scene, 0, report(2))).toEqual(['1 SIDELINED']);
@@ -47,7 +47,7 @@ describe('the limit', () => {
   });
 
   test('holds for 2 s after a common fault', () => {
-    const scene = new Scene();
+    const scene = new SickScene();
     scene.examine(hung(1), hung(2));
     expect(examineAfter(scene, 1_999, hung(1), report(2))).toEqual(['1 TOO_MANY']);
     expect(examineAfter(scene, 1)).toEqual(['1 SIDELINED']);
@@ -58,20 +58,20 @@ describe('the limit', () => {
     [3, ['2 TOO_MANY'], []],
     [6, ['2 SIDELINED'], ['1 RECOVERING']],
   ])('of %i brokers releases a recovering one early only if another needs its place', (size, meanwhile, kept) => {
-    const scene = new Scene([], { size });
+    const scene = new SickScene([], { size });
     scene.sideline(finding('UNREACHABLE'));
     expect(examineAfter(scene, 999, hung(2))).toEqual(['1 SIDELINED', ...meanwhile]);
     expect(examineAfter(scene, 1)).toEqual([...kept, '2 SIDELINED']);
   });
 
   test('does not count a reported symptom that has just gone', () => {
-    const scene = new Scene();
+    const scene = new SickScene();
     scene.examine(slowDisk(1));
     expect(examineAfter(scene, 0, report(1), hung(2))).toEqual(['1 ONLY_SLOW', '2 SIDELINED']);
   });
 
   test('releases only a recovering broker when the cluster shrinks', () => {
-    const scene = new Scene([], { size: 6 });
+    const scene = new SickScene([], { size: 6 });
     scene.examine(hung(1), hung(2));
     scene.examine(hung(3));
     scene.beginShutdown(6);
@@ -89,25 +89,25 @@ describe('the limit', () => {
     ['does not count one whose session has expired', true, hung(1), ['1 SIDELINED', '2 ONLY_BROKER']],
     ['does not count one that is only slow', false, slowDisk(1), ['1 ONLY_SLOW', '2 ONLY_BROKER']],
   ])('%s', (_, wasHeard, own, cases) => {
-    const scene = new Scene([], { size: 2, isNew: !wasHeard });
+    const scene = new SickScene([], { size: 2, isNew: !wasHeard });
     scene.fence(1);
     scene.silent.add(1);
     expect(examineAfter(scene, 9_000, { ...own, brokers: [sighting(1)] }, hung(2))).toEqual(cases);
   });
 });
 
-test.each<[Restraint, SceneOptions]>([
+test.each<[Restraint, SickSceneOptions]>([
   ['REPORT_ONLY', { sickBrokers: { ...SETTINGS, reportOnly: true } }],
   ['NO_FAST_FENCING', { fastFencing: false }],
 ])('with %s a symptom affects nothing else', (restraint, options) => {
-  const scene = new Scene([], options);
+  const scene = new SickScene([], options);
   expect(examineAfter(scene, 0, hung(1))).toEqual([`1 ${restraint}`]);
   expect([scene.sickness.showsSymptom(1), scene.sickness.expectsOrders(scene.nowMs)]).toEqual([false, false]);
 });
 
 describe('an examination', () => {
   test('is not due while all is well, and is due four times a second while a broker is sick', () => {
-    const { sickness, now, nowMs } = new Scene();
+    const { sickness, now, nowMs } = new SickScene();
     for (const each of [report(1), hung(1, 200), report(1)]) sickness.noteReport(each, now);
     sickness.notePromotion(1, nowMs);
     expect(sickness.dueMs).toBe(NEVER);
@@ -118,7 +118,7 @@ describe('an examination', () => {
   });
 
   test('by a new controller waits for all reports, while a broker that is locked out stays fenced', () => {
-    const scene = new Scene([], { isNew: true });
+    const scene = new SickScene([], { isNew: true });
     const { sickness, now, nowMs } = scene;
     sickness.noteReport(report(1, { lockOutId: 1 }), now);
     expect([sickness.dueMs, sickness.isHeldFenced(1), sickness.isHeldFenced(2)]).toEqual([nowMs + 300, true, false]);
@@ -132,7 +132,7 @@ describe('an examination', () => {
     ['does not follow it for another symptom', [missing(1)], 150],
     ['does not follow it for a hang that is only reported', [hung(1), hung(2)], 150],
   ])('%s', (_, reports, nextInMs) => {
-    const scene = new Scene();
+    const scene = new SickScene();
     scene.examine(...reports);
     scene.pass(100);
     scene.sickness.noteReport(report(1), scene.now);
@@ -140,14 +140,14 @@ describe('an examination', () => {
   });
 
   test('forgets what a node could do when its report has expired', () => {
-    const scene = new Scene();
+    const scene = new SickScene();
     scene.store(report(1, { canLockOut: true }));
     examineAfter(scene, 3_000);
     expect(scene.sickness.reports.canLockOut(1)).toBe(false);
   });
 
   test('remembers that a broker has just been silent', () => {
-    const scene = new Scene();
+    const scene = new SickScene();
     scene.nowMs += 700;
     scene.examine();
     examineAfter(scene, 1_499, missing(1));
@@ -158,7 +158,7 @@ describe('an examination', () => {
 });
 
 test('nodes expect orders from the first hint until all cases are at rest', () => {
-  const scene = new Scene([], { size: 6 });
+  const scene = new SickScene([], { size: 6 });
   const { sickness } = scene;
   scene.examine(hung(1, 1_000));
   expect(sickness.expectsOrders(scene.nowMs)).toBe(true);
@@ -174,7 +174,7 @@ test('nodes expect orders from the first hint until all cases are at rest', () =
 });
 
 test('only new evidence from a node with a broker makes a survey due', () => {
-  const scene = new Scene();
+  const scene = new SickScene();
   const { removal } = scene.sideline(finding('UNREACHABLE'));
   removal.comparison = comparisonAt(scene.nowMs);
   removal.dueMs = NEVER;
@@ -186,8 +186,8 @@ test('only new evidence from a node with a broker makes a survey due', () => {
 });
 
 describe('stalled fetches', () => {
-  function stalledFor(ms: number, enabled = true): Scene {
-    const scene = new Scene([], { sickBrokers: { ...SETTINGS, enabled } });
+  function stalledFor(ms: number, enabled = true): SickScene {
+    const scene = new SickScene([], { sickBrokers: { ...SETTINGS, enabled } });
     scene.context.sessions.noteFetch(1, scene.nowMs - ms);
     scene.sickness.noteHeartbeat(scene.broker(1), scene.nowMs);
     return scene;
@@ -222,14 +222,14 @@ describe('stalled fetches', () => {
 });
 
 describe('during a lock-out', () => {
-  function lockOut(scene: Scene, ...reports: WatchReport[]): void {
+  function lockOut(scene: SickScene, ...reports: WatchReport[]): void {
     scene.store(...reports);
     scene.sickness.noteReport(report(1, { lockOutId: 1 }), scene.now);
     scene.examine(...reports);
   }
 
   test.each([0, 700])('failed probes start no case, after a silence of %i ms', (ms) => {
-    const scene = new Scene();
+    const scene = new SickScene();
     scene.nowMs += ms;
     lockOut(scene, missing(1));
     expect(casesOf(scene)).toEqual([]);
@@ -241,14 +241,14 @@ describe('during a lock-out', () => {
     ['a hint does not end a symptom on the links', 'UNREACHABLE', hung(1, 1_000), 'MOVES', true],
     ['a hang replaces a symptom on the links', 'UNREACHABLE', hung(1), 'AFTER_LOCK_OUT', true],
   ])('%s', (_, symptom, seen, mandate, hasSymptom) => {
-    const scene = new Scene();
+    const scene = new SickScene();
     const sick = scene.sideline(finding(symptom));
     lockOut(scene, seen);
     expect(sick).toMatchObject({ mandate, hasSymptom });
   });
 
   test('failed probes cause no relapse', () => {
-    const scene = new Scene();
+    const scene = new SickScene();
     scene.sideline(finding('UNREACHABLE'));
     examineAfter(scene, 1_000);
     lockOut(scene, missing(1));
@@ -268,7 +268,7 @@ test.each<[string, WatchReport, number, boolean, Mandate]>([
   ['the missed session of a fenced broker changes nothing', hung(1), 9_000, true, 'AFTER_LOCK_OUT'],
   ['the missed session of a slow broker changes nothing', slowDisk(1), 9_000, false, 'NOTHING'],
 ])('%s', (_, own, silentForMs, isFenced, mandate) => {
-  const scene = new Scene();
+  const scene = new SickScene();
   scene.silent.add(1);
   if (isFenced) scene.fence(1);
   examineAfter(scene, silentForMs, { ...own, brokers: [sighting(1)] });
@@ -276,13 +276,13 @@ test.each<[string, WatchReport, number, boolean, Mandate]>([
 });
 
 describe('the end of a case', () => {
-  test.each<[string, (scene: Scene) => void, Symptom[]]>([
+  test.each<[string, (scene: SickScene) => void, Symptom[]]>([
     ['a new registration', (scene) => scene.register(1, 50), []],
     ['a shutdown', (scene) => scene.beginShutdown(1), ['DISK_HUNG']],
     ['the end of the session', (scene) => scene.fence(1), ['DISK_HUNG', 'FROZEN']],
   ])('comes with %s, unless the symptom can outlast that', (_, end, lasting) => {
     const outlasts = (symptom: Symptom): boolean => {
-      const scene = new Scene();
+      const scene = new SickScene();
       scene.nowMs += 9_000;
       scene.sideline(finding(symptom));
       end(scene);
@@ -293,7 +293,7 @@ describe('the end of a case', () => {
   });
 
   test('for a stopped broker waits until its disk works, and is no recovery', () => {
-    const scene = new Scene();
+    const scene = new SickScene();
     scene.examine(hung(1));
     scene.beginShutdown(1);
     expect(examineAfter(scene, 5_000, hung(1))).toEqual(['1 SIDELINED']);
@@ -311,7 +311,7 @@ describe('the end of a case', () => {
       [1],
     ],
   ])('%s', (_, symptom, { autoLeaderRebalance, isPromoted }, ready) => {
-    const scene = new Scene([], { autoLeaderRebalance });
+    const scene = new SickScene([], { autoLeaderRebalance });
     scene.sideline(finding(symptom));
     if (isPromoted) scene.sickness.notePromotion(1, scene.nowMs);
     expect(examineAfter(scene, 5_000)).toEqual([]);
@@ -320,7 +320,7 @@ describe('the end of a case', () => {
   });
 
   test('that was only reported lets the returns of other brokers go on', () => {
-    const scene = new Scene();
+    const scene = new SickScene();
     const { returns } = scene.context;
     returns.notePromotion(2, scene.nowMs);
     returns.beginSearch(scene.nowMs);
@@ -330,7 +330,7 @@ describe('the end of a case', () => {
   });
 
   test('makes the next one longer, unless an operator has promoted the broker', () => {
-    const scene = new Scene();
+    const scene = new SickScene();
     const relapse = (): Treatment => {
       expect(examineAfter(scene, 5_000)).toEqual([]);
       scene.examine(hung(1));

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { noDependents } from '../../../../src/controller/operations/sickness/dependents.ts';
 import { SickCase } from '../../../../src/controller/operations/sickness/sick-case.ts';
 import { type Finding, observation } from '../../../../src/controller/operations/sickness/symptoms.ts';
-import { Scene } from './scene.ts';
+import { SickScene } from './scene.ts';
 
 const HANG: Finding = { ...observation(1, 'FROZEN', 60_000, []), mandate: 'MOVES', hungMs: 60_000 };
 const SAFE = { replicas: [2, 3], isFenced: true, wasFenced: true, complete: 0, limitFactor: 1, stillHangs: true };
@@ -17,7 +17,7 @@ test.each<[string, Partial<typeof SAFE>, boolean]>([
   ['ends no broker that has woken up', { stillHangs: false }, false],
 ])('%s', (_, changes, isEnded) => {
   const { replicas, isFenced, wasFenced, complete, limitFactor, stillHangs } = { ...SAFE, ...changes };
-  const scene = new Scene([{ replicas }]);
+  const scene = new SickScene([{ replicas }]);
   if (isFenced) scene.fence(1);
   const { context, now } = scene;
   const sick = new SickCase(context, 1, HANG, { stage: 'SIDELINED', stayWellMs: 5_000 }, now);

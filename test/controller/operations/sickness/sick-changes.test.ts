@@ -19,18 +19,18 @@ import {
   TAIL,
   unreachable,
 } from './evidence.ts';
-import { Scene, type SceneOptions } from './scene.ts';
+import { SickScene, type SickSceneOptions } from './scene.ts';
 
 const FOLLOWS = { replicas: [2, 1, 3] };
 const OFFLINE = { leader: -1, isr: [1] };
 
-function surveyOf(scene: Scene): Dependents {
+function surveyOf(scene: SickScene): Dependents {
   const steps = survey(scene.decision, scene.caseOf(1));
   for (let next = steps.next(); ; next = steps.next()) if (next.done === true) return next.value;
 }
 
 /** Gives the case a comparison that is over. `ends`: of the logs of t-0 on brokers 1, 2 and 3. */
-function compare(scene: Scene, ends: readonly number[] = []): LogComparison {
+function compare(scene: SickScene, ends: readonly number[] = []): LogComparison {
   const comparison = comparisonAt(0);
   for (const [i, end] of ends.entries())
     comparison.noteReport(report(i + 1, { lockOutId: 1, logEnds: { orderId: 7, ends: [logEnd(end)] } }), scene.nowMs);
@@ -41,16 +41,16 @@ function compare(scene: Scene, ends: readonly number[] = []): LogComparison {
 function sceneWith(
   symptom: Symptom,
   partitions: readonly Partial<PartitionRecord>[],
-  options: SceneOptions = {},
-): Scene {
-  const scene = new Scene(partitions, options);
+  options: SickSceneOptions = {},
+): SickScene {
+  const scene = new SickScene(partitions, options);
   scene.sideline(finding(symptom));
   compare(scene);
   return scene;
 }
 
 /** Returns the sizes of the batches that it has written. */
-function take(scene: Scene, step: 'fence' | 'move'): number[] {
+function take(scene: SickScene, step: 'fence' | 'move'): number[] {
   const batches = [...removalSteps(scene.decision, scene.broker(1), scene.caseOf(1), step)];
   scene.write(...batches.flat());
   return batches.map((batch) => totalOffsetSpan(batch));
@@ -72,7 +72,7 @@ test.each<[Partial<PartitionRecord>, string[]]>([
 });
 
 test('prefers a demoted successor to one that is cut off, and takes none with a symptom', () => {
-  const scene = new Scene([{ replicas: [1, 2, 3, 4, 5] }], { size: 6 });
+  const scene = new SickScene([{ replicas: [1, 2, 3, 4, 5] }], { size: 6 });
   scene.write({ kind: 'BrokerDemotion', brokerId: 3, demotion: { by: 'OPERATOR', reason: '', sinceTimestampMs: 0 } });
   scene.examine(report(4, { disks: [append(0, { slowForMs: 5_000 })] }));
   scene.sideline(finding('LINK_BROKEN'));
@@ -158,8 +158,8 @@ test('a move without a fencing has no head start', () => {
 
 describe('at a broken link between brokers 1 and 2', () => {
   /** No leadership may move, and the nodes in `cutOff` can connect to no broker. */
-  function cut(cutOff: readonly number[], fields: Partial<Finding> = {}): Scene {
-    const scene = new Scene([{}, FOLLOWS, { replicas: [3, 1, 2] }, { isr: [1, 2] }]);
+  function cut(cutOff: readonly number[], fields: Partial<Finding> = {}): SickScene {
+    const scene = new SickScene([{}, FOLLOWS, { replicas: [3, 1, 2] }, { isr: [1, 2] }]);
     scene.makeLossless('t');
     scene.sideline(finding('LINK_BROKEN', fields));
     scene.store(...cutOff.map((id) => report(id, { brokers: [1, 2, 3].map((other) => unreachable(other)) })));
@@ -186,7 +186,7 @@ describe('at a broken link between brokers 1 and 2', () => {
 });
 
 test('the delays from before an unfencing do not count against the broker', () => {
-  const scene = new Scene();
+  const scene = new SickScene();
   scene.fence(1);
   for (const batch of unfencingSteps(scene.decision, scene.broker(1))) scene.write(...batch);
   scene.examine(report(2, { brokers: [unreachable(1)] }));

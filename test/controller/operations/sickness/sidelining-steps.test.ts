@@ -11,18 +11,22 @@ import type { WatchReport } from '../../../../src/controller/operations/sickness
 import type { PartitionRecord } from '../../../../src/metadata/records.ts';
 import { partitionChange, registrationChange } from '../../../fixtures/records.ts';
 import { append, comparisonAt, finding, logEnd, report, TAIL, unreachable } from './evidence.ts';
-import { Scene, type SceneOptions } from './scene.ts';
+import { SickScene, type SickSceneOptions } from './scene.ts';
 
 interface Running {
-  readonly scene: Scene;
+  readonly scene: SickScene;
   readonly sick: SickCase;
   /** Does the work that is due, and returns the time until the next survey. */
   work(): number;
 }
 
 /** The finding stays until the test changes it, because no examination is ever due. */
-function running(found: Finding, partitions: readonly Partial<PartitionRecord>[], options: SceneOptions = {}): Running {
-  const scene = new Scene(partitions, options);
+function running(
+  found: Finding,
+  partitions: readonly Partial<PartitionRecord>[],
+  options: SickSceneOptions = {},
+): Running {
+  const scene = new SickScene(partitions, options);
   const sick = scene.sideline(found);
   vi.spyOn(scene.sickness, 'dueMs', 'get').mockReturnValue(Number.POSITIVE_INFINITY);
   const task = new Sidelining(scene.context);
@@ -53,7 +57,7 @@ const FOLLOWS = { replicas: [2, 1, 3] };
 const ONLY_COPY = { replicas: [1] };
 
 test('examines the reports when that is due, and surveys no broker that is only reported', () => {
-  const scene = new Scene();
+  const scene = new SickScene();
   const task = new Sidelining(scene.context);
   scene.examine(report(1, { disks: [append(0, { slowForMs: 5_000 })] }));
   for (const [ms, dueInMs] of [
@@ -128,7 +132,7 @@ test('surveys many partitions in steps, and fences the broker in a transaction',
 });
 
 test('has nothing to write if a partition has come to need the broker during the survey', () => {
-  const scene = new Scene([FOLLOWS], { maxScanRowsPerStep: 100 });
+  const scene = new SickScene([FOLLOWS], { maxScanRowsPerStep: 100 });
   const task = new Sidelining(scene.context);
   scene.sideline(finding('UNREACHABLE'));
   task.tick(scene.decision);

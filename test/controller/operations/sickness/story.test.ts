@@ -8,9 +8,9 @@ import { storyOf } from '../../../../src/controller/operations/sickness/story.ts
 import type { Finding } from '../../../../src/controller/operations/sickness/symptoms.ts';
 import type { Sickness } from '../../../../src/schema/commands/commands.ts';
 import { comparisonAt, dependents, finding, ONE_PARTITION } from './evidence.ts';
-import { Scene } from './scene.ts';
+import { SickScene } from './scene.ts';
 
-type Change = (sick: SickCase, scene: Scene) => void;
+type Change = (sick: SickCase, scene: SickScene) => void;
 const DEMOTE = 'quorate brokers demote 1';
 const unchanged: Change = () => {};
 const fenced: Change = (_, scene) => scene.fence(1);
@@ -26,7 +26,7 @@ const promoted: Change = (sick) => sick.notePromotion();
 
 /** `counts` null: no survey has ended. */
 function storyWith(found: Finding, counts: Partial<Dependents> | null, ...changes: Change[]): Sickness {
-  const scene = new Scene();
+  const scene = new SickScene();
   const sick = scene.sideline(found);
   if (counts !== null) sick.noteSurvey(dependents(counts), true);
   for (const change of changes) change(sick, scene);
@@ -130,7 +130,7 @@ test('suspects the limit of connections only if a broker shows life but does not
 });
 
 test('logs each chapter once, when the controller has done what it can', () => {
-  const [scene, notices] = [new Scene(), new SicknessNotices()];
+  const [scene, notices] = [new SickScene(), new SicknessNotices()];
   const sick = scene.sideline(finding('FROZEN'));
   const loggedAfter = (...changes: Change[]): number => {
     for (const change of changes) change(sick, scene);
@@ -150,7 +150,7 @@ test('logs each chapter once, when the controller has done what it can', () => {
 });
 
 test('logs the start of a recovery, although nothing else has changed', () => {
-  const [scene, notices] = [new Scene(), new SicknessNotices()];
+  const [scene, notices] = [new SickScene(), new SicknessNotices()];
   const sick = scene.sideline(finding('UNREACHABLE'));
   sick.noteSurvey(dependents(), true);
   sick.removal.dueMs = scene.nowMs + 1_000;
