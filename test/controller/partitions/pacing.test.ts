@@ -1,10 +1,17 @@
 /** The parts that decide how many partitions change at a time, and which go first. */
+import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { BatchBuilder } from '../../../src/controller/batch-builder.ts';
 import { leaderAndIsrBytes } from '../../../src/controller/kafka-size.ts';
 import type { ControllerOptions } from '../../../src/controller/options.ts';
 import { BrokerBacklog } from '../../../src/controller/partitions/broker-backlog.ts';
-import { lastBatch, leaderlessOrLedBy, ledByOthers, visitRows } from '../../../src/controller/partitions/row-scan.ts';
+import {
+  lastBatch,
+  leaderlessOrLedBy,
+  ledByOthers,
+  type Scan,
+  visitRows,
+} from '../../../src/controller/partitions/row-scan.ts';
 import { StepBudget } from '../../../src/controller/partitions/step-budget.ts';
 import { MAX_REPLICAS } from '../../../src/metadata/partitions/isr-mask.ts';
 import { type Given, LEADERLESS, Scene, times } from './scene.ts';
@@ -12,16 +19,24 @@ import { type Given, LEADERLESS, Scene, times } from './scene.ts';
 /** Five partitions count as many, and two go first. */
 const options = { maxChangesPerBroker: 1 };
 
-test.each([
-  [false, [false, false, true, true], 10],
-  [true, [false, false, false, false], 0],
-])('a step ends when one broker has its share of changes, unless it is native (%s)', (isNative, spent, pauseMs) => {
-  const budget = new StepBudget(new Scene({ isNative, options: { maxChangesPerBroker: 2 } }).context);
-  const isSpentAfter = (brokerId: number): boolean => {
-    budget.charge(brokerId);
-    return budget.isSpent;
-  };
-  expect([[1, 2, 1, 3].map(isSpentAfter), budget.pauseMs]).toEqual([spent, pauseMs]);
+describe('the budget of a step, with two changes for each broker', () => {
+  function budgetAfter(brokerIds: readonly number[], isNative = false): StepBudget {
+    const budget = new StepBudget(new Scene({ isNative, options: { maxChangesPerBroker: 2 } }).context);
+    for (const brokerId of brokerIds) budget.charge(brokerId);
+    return budget;
+  }
+
+  test('lasts while no broker has its share', () => {
+    expect(budgetAfter([1, 2, 3]).isSpent).toBe(false);
+  });
+
+  test('is spent once one broker has its share, and a pause follows', () => {
+    expect(budgetAfter([1, 2, 1, 3])).toMatchObject({ isSpent: true, pauseMs: 10 });
+  });
+
+  test('has no limit for native brokers', () => {
+    expect(budgetAfter([1, 1, 1], true)).toMatchObject({ isSpent: false, pauseMs: 0 });
+  });
 });
 
 describe('work that has time', () => {
@@ -108,54 +123,79 @@ describe('a scan of rows', () => {
     }
   });
 
-  /**
-   * In `rows`, an x is a row to visit, which adds one record. Reading a row costs 4, and a visit 16. The result has an
-   * x for each visit, and the size of each batch, which is 0 for a pause.
-   */
-  function trace(rows: string, limits: Partial<ControllerOptions>): string {
-    const { context } = new Scene({ options: limits }, ...[...rows].map((row) => ({ leader: row === 'x' ? 2 : 1 })));
-    const builder = new BatchBuilder(context.options);
-    const search = { ...leaderlessOrLedBy(context.state.partitions, [2], 16), rowCost: 4 };
-    let text = '';
-    const steps = visitRows(context, builder, search, (_, count) => {
-      for (let at = 0; at < count; at++) builder.add({ kind: 'NoOp' });
-      text += 'x'.repeat(count);
-    });
-    for (const batch of steps) text += batch.length;
-    expect(builder.isFull, 'the caller may add a record').toBe(false);
-    for (const batch of lastBatch(builder)) text += batch.length;
-    return text;
+  const ROW_COST = 4;
+  const VISIT_COST = 16;
+  const LARGEST_CHANGE = leaderAndIsrBytes(MAX_REPLICAS);
+
+  interface Step {
+    read: number;
+    visited: number[];
+    /** How many records it has yielded. */
+    records: number;
   }
 
-  test.each<[string, string, Partial<ControllerOptions>, string]>([
-    ['does nothing if nothing is expected', '....', { maxScanRowsPerStep: 4 }, ''],
-    [
-      'pauses after the rows of one step, and ends with the last expected row',
-      '....x......',
-      { maxScanRowsPerStep: 8 },
-      '00x01',
-    ],
-    ['pauses after the visits of one step', 'xxxxx', { maxScanRowsPerStep: 32 }, 'xx0xx0x5'],
-    ['yields a batch that the last row fills', 'xxxxxxxx', { maxBatchOffsets: 8 }, 'xxxxxxxx8'],
-    [
-      'begins a new step after a full batch',
-      'xxxxxxxxxx',
-      { maxBatchOffsets: 8, maxScanRowsPerStep: 160 },
-      'xxxxxxxx8xx2',
-    ],
-    [
-      'ends a batch that the largest change would overfill',
-      'xxx',
-      { maxBatchBytes: leaderAndIsrBytes(MAX_REPLICAS), maxScanRowsPerStep: 40 },
-      'x1x1x1',
-    ],
-    [
-      'adds up the work of several searches in one step',
-      'xxxx',
-      { maxBatchBytes: 3 * leaderAndIsrBytes(MAX_REPLICAS) - 1, maxScanRowsPerStep: 56 },
-      'xxx0x4',
-    ],
-  ])('%s', (_, rows, limits, expected) => {
-    expect(trace(rows, limits)).toBe(expected);
+  /** Each wanted row adds one record. The last step is what remains when the search has ended. */
+  function stepsOf(areWanted: readonly boolean[], limits: Partial<ControllerOptions>): readonly Step[] {
+    const { context } = new Scene({ options: limits }, ...areWanted.map((isWanted) => ({ leader: isWanted ? 2 : 1 })));
+    const builder = new BatchBuilder(context.options);
+    const search = leaderlessOrLedBy(context.state.partitions, [2], VISIT_COST);
+    const steps: Step[] = [];
+    let step: Step = { read: 0, visited: [], records: 0 };
+    const scan: Scan = (from, max, out) => {
+      const result = search.scan(from, max, out);
+      step.read += result.nextRow - from;
+      return result;
+    };
+    const visit = (rows: Int32Array, count: number): void => {
+      expect(count, 'the largest changes must fit').toBeLessThanOrEqual(builder.capacityFor(LARGEST_CHANGE));
+      step.visited.push(...rows.subarray(0, count));
+      for (let at = 0; at < count; at++) builder.add({ kind: 'NoOp' });
+    };
+    for (const batch of visitRows(context, builder, { ...search, scan, rowCost: ROW_COST }, visit)) {
+      steps.push({ ...step, records: batch.length });
+      step = { read: 0, visited: [], records: 0 };
+    }
+    expect(builder.isFull, 'the caller may add a record').toBe(false);
+    return [...steps, { ...step, records: [...lastBatch(builder)].flat().length }];
+  }
+
+  const tables = fc.array(fc.boolean(), { minLength: 1, maxLength: 40, size: 'max' });
+  const limits = fc.record({
+    maxScanRowsPerStep: fc.integer({ min: 4, max: 200 }),
+    maxBatchOffsets: fc.integer({ min: 8, max: 16 }),
+    maxBatchBytes: fc.integer({ min: LARGEST_CHANGE, max: 20 * LARGEST_CHANGE }),
+  });
+
+  test('visits each wanted row once and in order, and loses no record', () => {
+    fc.assert(
+      fc.property(tables, limits, (areWanted, given) => {
+        const steps = stepsOf(areWanted, given);
+        const wanted = areWanted.flatMap((isWanted, row) => (isWanted ? [row] : []));
+        expect(steps.flatMap(({ visited }) => visited)).toEqual(wanted);
+        expect(steps.reduce((sum, { records }) => sum + records, 0)).toBe(wanted.length);
+      }),
+    );
+  });
+
+  test('exceeds the budget in no step, and pauses only when it is spent', () => {
+    fc.assert(
+      fc.property(tables, limits, (areWanted, given) => {
+        const budget = given.maxScanRowsPerStep;
+        const steps = stepsOf(areWanted, given);
+        for (const { read, visited, records } of steps) {
+          expect(read, 'rows that are read').toBeLessThanOrEqual(Math.ceil(budget / ROW_COST));
+          expect(visited.length, 'visits').toBeLessThanOrEqual(Math.ceil(budget / VISIT_COST));
+          expect(records, 'records').toBeLessThanOrEqual(given.maxBatchOffsets);
+        }
+        for (const { read, visited } of steps.slice(0, -1).filter(({ records }) => records === 0))
+          expect(read * ROW_COST + visited.length * VISIT_COST).toBeGreaterThanOrEqual(budget);
+      }),
+    );
+  });
+
+  test.each([0, 5])('reads no further than the last of %i wanted rows at the start of a table', (count) => {
+    const areWanted = Array.from({ length: 30 }, (_, row) => row < count);
+    const steps = stepsOf(areWanted, { maxScanRowsPerStep: ROW_COST });
+    expect(steps.reduce((sum, { read }) => sum + read, 0)).toBe(count);
   });
 });

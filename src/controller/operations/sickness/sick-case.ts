@@ -47,6 +47,9 @@ export type Treatment =
   | { readonly stage: 'SIDELINED'; readonly stayWellMs: number }
   | { readonly stage: 'RECOVERING'; readonly stayWellMs: number };
 
+/** The gap between two surveys at rest. */
+const REST_MS = 1_000;
+
 /** The partitions whose new leaders may lack messages, and when the last one was. */
 export type Risk = Readonly<Partitions> & { readonly untilTimestampMs: number; readonly areAllSaved: boolean };
 
@@ -176,6 +179,11 @@ export class SickCase {
     this.#treatment = { stage: this.#treatment.stage, stayWellMs: 0 };
     if (this.stage === 'SIDELINED') this.stepBack.notePromotion(this.#finding);
     this.removal.dueMs = 0;
+  }
+
+  /** Whatever changes from now on makes the next survey due at once. */
+  beginSurvey(nowMs: number): void {
+    this.removal.dueMs = nowMs + REST_MS;
   }
 
   noteSurvey(dependents: Dependents, isAtRest: boolean): void {

@@ -21,8 +21,7 @@ import { removalSteps, unfencingSteps } from './sick-changes.ts';
 import type { Measure } from './step-back.ts';
 import { type Survey, survey } from './survey.ts';
 
-/** The gaps between two surveys: at rest, and while a removal is under way. */
-const REST_MS = 1_000;
+/** The gap between two surveys while a removal is under way. */
 const POLL_MS = 100;
 /** The gap between two steps of a survey, so that commands can run. */
 const STEP_GAP_MS = 2;
@@ -67,7 +66,7 @@ export class Sidelining {
   #surveySome(decision: Decision, sick: SickCase): Dependents | null {
     const nowMs = decision.now.monotonicMs;
     const running = this.#surveys.get(sick);
-    if (running === undefined) sick.removal.dueMs = nowMs + REST_MS;
+    if (running === undefined) sick.beginSurvey(nowMs);
     const steps = running?.steps ?? survey(decision, sick);
     const step = steps.next();
     if (step.done === true) this.#surveys.delete(sick);

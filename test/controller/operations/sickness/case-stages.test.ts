@@ -21,8 +21,8 @@ function newCase(symptom: Symptom, treatment = SIDELINED, isFenced = false): Sic
 }
 
 function rest(sick: SickCase, found: Partial<Dependents> = {}): void {
+  sick.beginSurvey(10_000);
   sick.noteSurvey(dependents(found), true);
-  sick.removal.dueMs = 11_000;
 }
 
 test('a case dates from the start of its symptom', () => {

@@ -165,7 +165,7 @@ test('nodes expect orders from the first hint until all cases are at rest', () =
   examineAfter(scene, 5_000, hung(1, 6_000), slowDisk(2));
   expect([sickness.expectsOrders(scene.nowMs), sickness.hasHungDisk(1)]).toEqual([true, false]);
   scene.caseOf(1).noteSurvey(dependents(), true);
-  scene.caseOf(1).removal.dueMs = scene.nowMs + 1_000;
+  scene.caseOf(1).beginSurvey(scene.nowMs);
   expect([sickness.expectsOrders(scene.nowMs), sickness.hasHungDisk(1), sickness.hasHungDisk(2)]).toEqual([
     false,
     true,

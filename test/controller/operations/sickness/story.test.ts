@@ -135,7 +135,7 @@ test('logs each chapter once, when the controller has done what it can', () => {
   const loggedAfter = (...changes: Change[]): number => {
     for (const change of changes) change(sick, scene);
     sick.noteSurvey(dependents(), true);
-    sick.removal.dueMs = scene.nowMs + 1_000;
+    sick.beginSurvey(scene.nowMs);
     return notices.take(scene.context).length;
   };
   expect(notices.take(scene.context)).toEqual([]);
@@ -153,7 +153,7 @@ test('logs the start of a recovery, although nothing else has changed', () => {
   const [scene, notices] = [new SickScene(), new SicknessNotices()];
   const sick = scene.sideline(finding('UNREACHABLE'));
   sick.noteSurvey(dependents(), true);
-  sick.removal.dueMs = scene.nowMs + 1_000;
+  sick.beginSurvey(scene.nowMs);
   notices.take(scene.context);
   recovering(sick, scene);
   expect(notices.take(scene.context)).toMatchObject([{ brokerId: 1, sickness: { stage: 'RECOVERING' } }]);
