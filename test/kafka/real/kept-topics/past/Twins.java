@@ -89,6 +89,11 @@ public class Twins {
       case "group" -> admin.alterConsumerGroupOffsets(name + "-" + parts.get(2), commitsAt(number)).all().get();
       case "group-in-transaction" ->
           transactional.sendOffsetsToTransaction(commitsAt(number), new ConsumerGroupMetadata(name + "-" + parts.get(2)));
+      case "share-group" -> moveShareGroup(number);
+      case "await-tiering" -> await(() -> {
+        write(plain(), 1, 0); // Only a write rolls a segment.
+        return offsets(both, OffsetSpec.earliestLocal()).values().stream().allMatch(start -> start > 0);
+      });
       case "add-partitions" -> addPartitions(number);
       case "reassign" -> reassign(number % partitions, parts.subList(2, parts.size()));
       case "shift" -> shift(number % partitions);
@@ -182,6 +187,31 @@ public class Twins {
     return found;
   }
 
+  /** Kafka 3.9 has no share groups, and this file must compile with its classes too. */
+  static Object call(Object target, String name, Object... values) throws Exception {
+    for (var method : (target instanceof Admin ? Admin.class : target.getClass()).getMethods())
+      if (method.getName().equals(name) && method.getParameterCount() == values.length) return method.invoke(target, values);
+    throw new NoSuchMethodException(name);
+  }
+
+  void moveShareGroup(int percent) throws Exception {
+    var offsets = offsetsAt(percent);
+    await(() -> ((Future<?>) call(call(admin, "alterShareGroupOffsets", name + "-workers", offsets), "all")).get() == null);
+  }
+
+  /** Where the group goes on in this partition; -1: it has no position. */
+  static long sharePosition(String group, TopicPartition partition) throws Exception {
+    Object spec = Class.forName("org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec").getConstructor().newInstance();
+    long[] position = {-1};
+    await(() -> {
+      Object result = call(admin, "listShareGroupOffsets", Map.of(group, call(spec, "topicPartitions", List.of(partition))));
+      Object info = ((Map<?, ?>) ((Future<?>) call(result, "partitionsToOffsetInfo", group)).get()).get(partition);
+      if (info != null) position[0] = (Long) call(info, "startOffset");
+      return true;
+    });
+    return position[0];
+  }
+
   void reassign(int partition, List<String> brokerIds) throws Exception {
     var replicas = Optional.of(new NewPartitionReassignment(brokerIds.stream().map(Integer::valueOf).toList()));
     admin.alterPartitionReassignments(both.stream().collect(Collectors.toMap(topic -> new TopicPartition(topic, partition), topic -> replicas))).all().get();
@@ -264,7 +294,7 @@ public class Twins {
     }
   }
 
-  /** Takes the topic, and the groups. Returns what applications see of it, as the type Reading in compare.ts. */
+  /** Takes the topic, the share group or nothing, and the groups. Returns what applications see of it, as the type Reading in compare.ts. */
   static String read(String[] words) throws Exception {
     String topic = words[0];
     Map<String, Object> configs = Map.of("bootstrap.servers", brokers, "isolation.level", "read_committed",
@@ -272,7 +302,7 @@ public class Twins {
     var logs = new ArrayList<String>();
     try (var consumer = new KafkaConsumer<>(configs, new StringDeserializer(), new StringDeserializer())) {
       var commits = new TreeMap<String, Map<TopicPartition, OffsetAndMetadata>>();
-      for (String group : Arrays.copyOfRange(words, 1, words.length))
+      for (String group : Arrays.copyOfRange(words, 2, words.length))
         commits.put(group, admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get());
       for (var described : admin.describeTopics(List.of(topic)).allTopicNames().get().get(topic).partitions()) {
         var partition = new TopicPartition(topic, described.partition());
@@ -287,8 +317,9 @@ public class Twins {
         });
         var groups = commits.entrySet().stream().filter(each -> each.getValue().get(partition) != null)
             .map(each -> "\"%s\":%d".formatted(each.getKey(), each.getValue().get(partition).offset()));
-        logs.add("{\"start\":%d,\"end\":%d,\"replicas\":%d,\"messages\":%s,\"groups\":{%s}}"
-            .formatted(start, end, described.replicas().size(), messages, groups.collect(Collectors.joining(","))));
+        long shared = words[1].isEmpty() ? -1 : sharePosition(words[1], partition);
+        logs.add("{\"start\":%d,\"end\":%d,\"shareGroup\":%d,\"replicas\":%d,\"messages\":%s,\"groups\":{%s}}"
+            .formatted(start, end, shared, described.replicas().size(), messages, groups.collect(Collectors.joining(","))));
       }
     }
     var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);

@@ -1,6 +1,8 @@
 /** Three nodes that begin on Kafka 3.9 with its own controllers, and to which things happen later. */
-import { appendFileSync, readdirSync, rmSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { appendFileSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { kafkaClassPath } from '../../../../../src/jvm/kafka-release.ts';
 import { until } from '../../../../e2e/until.ts';
 import { installKafka } from '../../kafka-home.ts';
 import { CLUSTER_ID, MigratingCluster, RARE_SNAPSHOTS, STEP_MS } from '../../migrating-cluster.ts';
@@ -8,12 +10,13 @@ import type { Dice } from '../../random-log/write/dice.ts';
 import { UndoCluster } from '../undo-cluster.ts';
 
 const OLD_RELEASE = '3.9.2';
-/** Kafka's defaults, except that its cleaners look more often. */
+/** Kafka's defaults, except that its cleaners look more often, and that share groups have fewer coordinators. */
 const LINES = [
   RARE_SNAPSHOTS,
   'log.retention.check.interval.ms=2000',
   'log.initial.task.delay.ms=1000',
   'log.cleaner.backoff.ms=1000',
+  'share.coordinator.state.topic.num.partitions=3',
 ];
 const SHAPE = { quorum: 'static', lines: LINES, heap: '512m' } as const;
 const JVM = [
@@ -50,11 +53,13 @@ export class AgedCluster extends UndoCluster {
     for (const id of nodes.ids) await nodes.quorate('adopt', nodes.file(id));
   }
 
-  /** Nodes 2 and 3 also get a second log directory. */
+  /** Nodes 2 and 3 also get a second log directory, and all get tiered storage. */
   async startOnQuorate(version: string): Promise<void> {
     const { nodes } = this;
     await installKafka(this.#home, version, [...JVM, '$KAFKA_OPTS']);
+    const tiering = await this.#installTier(version);
     for (const id of nodes.ids) {
+      appendFileSync(nodes.file(id), tiering);
       appendFileSync(nodes.file(id), `log.dirs=${this.dirsOf(id).join()}\nmetadata.log.dir=${nodes.logDir(id)}\n`);
       await nodes.quorate('storage', 'format', '-t', CLUSTER_ID, '--ignore-formatted', '-c', nodes.file(id));
     }
@@ -80,6 +85,23 @@ export class AgedCluster extends UndoCluster {
     this.#launch(id, clockMs);
     await this.#untilWhole();
     return `node ${id}: ${signal}, removed [${caches.join(' ')}], clock ${clockMs / 1000} s`;
+  }
+
+  /** Returns the lines for each node's file. */
+  async #installTier(version: string): Promise<string> {
+    const classes = join(this.nodes.dir, 'tier-classes');
+    const folder = join(this.nodes.dir, 'tier');
+    mkdirSync(folder);
+    const source = join(import.meta.dirname, 'SharedFolderTier.java');
+    execFileSync('javac', ['-proc:none', '-cp', await kafkaClassPath(version), '-d', classes, source]);
+    return `remote.log.storage.system.enable=true
+remote.log.storage.manager.class.name=SharedFolderTier
+remote.log.storage.manager.class.path=${classes}
+rsm.config.folder=${folder}
+remote.log.metadata.manager.listener.name=PLAINTEXT
+rlmm.config.remote.log.metadata.topic.num.partitions=1
+remote.log.manager.task.interval.ms=500
+`;
   }
 
   #launch(id: number, clockMs: number): void {

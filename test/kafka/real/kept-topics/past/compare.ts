@@ -11,6 +11,8 @@ interface Message {
 interface PartitionReading {
   readonly start: number;
   readonly end: number;
+  /** Where the share group goes on; −1: it has no position. */
+  readonly shareGroup: number;
   readonly replicas: number;
   /** Those that a consumer with read_committed gets. */
   readonly messages: readonly Message[];
@@ -28,6 +30,9 @@ export interface Difference {
   readonly codes: readonly string[];
 }
 
+/** No gap has this code. The test adds it if the list of kept topics has warned of share groups. */
+export const SHARE_GROUPS = 'share-groups';
+const TIERING = /^(remote|local)\./;
 const LOSSES = ['no-log', 'damaged', 'out-of-sync', 'no-leader-log', 'no-early-segments', 'unknown-transaction'];
 
 export function differences(restored: Reading, twin: Reading, past: Past): readonly Difference[] {
@@ -40,7 +45,9 @@ export function differences(restored: Reading, twin: Reading, past: Past): reado
       found.push({ text: `${what}: ${JSON.stringify(got)}, and the twin has ${JSON.stringify(wanted)}`, codes });
   };
   for (const name of Object.keys({ ...restored.configs, ...twin.configs }))
-    compare(name, restored.configs[name], twin.configs[name], [`dropped-config:${name}`]);
+    compare(name, restored.configs[name], twin.configs[name], [
+      TIERING.test(name) ? 'no-tiering' : `dropped-config:${name}`,
+    ]);
   compare('partitions', restored.partitions.length, twin.partitions.length);
   twin.partitions.forEach((wanted, index) => {
     const got = restored.partitions[index];
@@ -60,6 +67,7 @@ export function differences(restored: Reading, twin: Reading, past: Past): reado
     const isEmptyBefore = isCompacted && got.start < wanted.start && got.messages.every(({ offset }) => offset >= from);
     if (!isEmptyBefore) compare(`start of ${index}`, got.start, wanted.start, startCodes);
     if (!mayHaveMoreMarkers || got.end > wanted.end) compare(`end of ${index}`, got.end, wanted.end, losses);
+    compare(`share group of ${index}`, got.shareGroup, wanted.shareGroup, [SHARE_GROUPS]);
     compare(`replicas of ${index}`, got.replicas, wanted.replicas);
     compare(`messages of ${index}`, read(got), read(wanted), losses);
     compare(`groups of ${index}`, positions(got), positions(wanted), ['unread-offsets', 'unclear-offsets', ...losses]);

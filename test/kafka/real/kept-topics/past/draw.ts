@@ -11,11 +11,15 @@ const CONFIGS_OF_KAFKA_3 = [
 ];
 /** So that the few messages of a test fill several segments, and are compacted. */
 const EAGER = ['segment.ms=200', 'min.cleanable.dirty.ratio=0.01'];
+const TIERED = ['remote.storage.enable=true', 'local.retention.bytes=1'];
 
 export interface Past {
   readonly name: string;
   readonly restoredAs: string;
   readonly isCompacted: boolean;
+  /** Its oldest messages are only in tiered storage. */
+  readonly isTiered: boolean;
+  readonly hasShareGroup: boolean;
   /** On Kafka 3.9, with its own controllers; null: the topic is younger. */
   readonly oldSteps: readonly string[] | null;
   /** Something happens to a node after each round. */
@@ -24,15 +28,26 @@ export interface Past {
   readonly lastSteps: readonly string[];
 }
 
-export function drawPast(dice: Dice, name: string, rounds: number, mayBeOld: boolean): Past {
+/** The run that a past is drawn for. */
+export interface Circumstances {
+  readonly version: string;
+  readonly rounds: number;
+  /** The cluster begins on Kafka 3.9. */
+  readonly isOld: boolean;
+}
+
+export function drawPast(dice: Dice, name: string, { version, rounds, isOld: mayBeOld }: Circumstances): Past {
   const policy = dice.pick(['delete', 'delete', 'delete', 'compact', 'compact,delete']);
   const isOld = mayBeOld && dice.chance(25);
+  const isTiered = policy === 'delete' && !isOld && dice.chance(25);
+  const hasShareGroup = !version.startsWith('3.') && dice.chance(25);
   const configs = [
     `cleanup.policy=${policy}`,
-    ...(policy !== 'delete' || dice.chance(40) ? EAGER : []),
+    ...(policy !== 'delete' || isTiered || dice.chance(40) ? EAGER : []),
+    ...(isTiered ? TIERED : []),
     ...(isOld ? dice.some(CONFIGS_OF_KAFKA_3, dice.between(1, 2)) : []),
   ];
-  const expires = policy === 'delete' && dice.chance(30);
+  const expires = policy === 'delete' && !isTiered && dice.chance(30);
   const birth = [
     ['create', dice.between(1, 2), dice.pick([1, 2, 3, 3]), ...configs].join('/'),
     ...(expires ? [`write-expired/${dice.between(1, 5)}`] : []),
@@ -40,11 +55,18 @@ export function drawPast(dice: Dice, name: string, rounds: number, mayBeOld: boo
   ];
   const steps = (): readonly string[] =>
     Array.from({ length: dice.between(1, 3) }, () => drawSteps(dice, policy)).flat();
-  const first = [...(isOld ? [] : birth), ...(expires ? ['await-retention'] : [])];
+  const first = [
+    ...(isOld ? [] : birth),
+    ...(expires ? ['await-retention'] : []),
+    ...(isTiered ? ['await-tiering'] : []),
+    ...(hasShareGroup ? [`share-group/${dice.between(0, 100)}`] : []),
+  ];
   return {
     name,
     restoredAs: dice.chance(70) ? name : `${name}-again`,
     isCompacted: policy !== 'delete',
+    isTiered,
+    hasShareGroup,
     oldSteps: isOld ? [...birth, 'close'] : null,
     rounds: Array.from({ length: rounds }, (_, round) => [...(round === 0 ? first : []), ...steps(), 'close']),
     lastSteps: [...(rounds === 0 ? [...first, ...steps()] : []), ...steps(), ...drawDeletion(dice), 'close'],

@@ -10,7 +10,7 @@ import { ClientProcess } from '../../load/client-process.ts';
 import { destroyAfterTest } from '../../migration-fixture.ts';
 import { Dice } from '../../random-log/write/dice.ts';
 import { AgedCluster } from './aged-cluster.ts';
-import { differences, differencesOfValues, type Reading } from './compare.ts';
+import { differences, differencesOfValues, type Reading, SHARE_GROUPS } from './compare.ts';
 import { drawPast, GROUPS, type Past } from './draw.ts';
 
 const SEED = Number(process.env.PAST_SEED ?? 1);
@@ -55,21 +55,26 @@ async function restore(
   pasts: readonly Past[],
   apart: readonly Past[],
 ): Promise<readonly Outcome[]> {
+  const kept = await cluster.kept();
   const replies = await Promise.all(
     pasts.map(({ name, restoredAs }) =>
       cluster.topics('restore', '--topic', name, '--as', restoredAs, '--yes', '--output', 'json'),
     ),
   );
-  const words = pasts.flatMap(({ name, restoredAs }) =>
-    [restoredAs, `${name}-twin`].map((topic) => [topic, ...GROUPS.map((group) => `${name}-${group}`)].join(';')),
-  );
+  const words = pasts.flatMap(({ name, restoredAs, hasShareGroup }) => {
+    const groups = [hasShareGroup ? `${name}-workers` : '', ...GROUPS.map((group) => `${name}-${group}`)];
+    return [restoredAs, `${name}-twin`].map((topic) => [topic, ...groups].join(';'));
+  });
   const readings = await twins.execute('read', ...words);
   return pasts.map((past, index) => {
     const { gapCodes, isChecked } = JSON.parse(replies[index] ?? '');
     expect(isChecked).toBe(true);
     const [restored, twin] = readings.slice(2 * index) as [Reading, Reading];
     const found = apart.includes(past) ? differencesOfValues(restored, twin) : differences(restored, twin, past);
-    const unnamed = found.filter(({ codes }) => !codes.some((code) => gapCodes.includes(code)));
+    const warnings = kept.find(({ name }) => name === past.name)?.notKept?.join() ?? '';
+    expect.soft(warnings.includes('tiered storage'), `the warning for ${past.name}`).toBe(past.isTiered);
+    const named = warnings.includes('share groups') ? [...gapCodes, SHARE_GROUPS] : gapCodes;
+    const unnamed = found.filter(({ codes }) => !codes.some((code) => named.includes(code)));
     return { past, gapCodes, isSame: found.length === 0, unnamed: unnamed.map(({ text }) => text) };
   });
 }
@@ -82,7 +87,8 @@ interface Outcome {
 }
 
 /** Whether a broker has written down a recent DeleteRecords depends on the second. A lost cache looks the same. */
-function isExpected(code: string, { name, rounds, lastSteps }: Past, cluster: AgedCluster): boolean {
+function isExpected(code: string, { name, rounds, lastSteps, isTiered }: Past, cluster: AgedCluster): boolean {
+  if (/^no-(tiering|early-segments)/.test(code)) return isTiered;
   const deletesRecords = [...rounds.flat(), ...lastSteps].some((step) => step.startsWith('delete-records'));
   if (code.startsWith('unknown-start:')) return deletesRecords || cluster.withoutEpochs.has(name);
   return code.startsWith('dropped-config:');
@@ -99,7 +105,10 @@ describe.skipIf(kafkaProblem() !== null)('topics with a past', () => {
   test.for(RUNS)('come back as they were, on Kafka $version', { timeout: 3_600_000 }, async (run) => {
     const { version, topics, rounds, isOld } = run;
     const dice = new Dice(SEED, version);
-    const pasts = Array.from({ length: topics }, (_, index) => drawPast(dice, `past-${index}`, rounds, isOld));
+    const pasts = Array.from({ length: topics }, (_, index) => drawPast(dice, `past-${index}`, run));
+    const tiered = pasts.filter(({ isTiered }) => isTiered);
+    const shared = pasts.filter(({ hasShareGroup }) => hasShareGroup);
+    console.info(`${tiered.length} topics are tiered, and ${shared.length} have a share group`);
     const cluster = await (isOld ? AgedCluster.startOnKafka() : AgedCluster.format());
     destroyAfterTest(cluster.nodes);
     const twins = await startTwins(cluster, version);
