@@ -9,4 +9,4 @@ lint:
     - grpc
 breaking:
   use:
-    - WIRE_JSON
+    - FILE

@@ -9,11 +9,9 @@ import { expect, test } from 'vitest';
 import { scratchForEachTest } from '../fixtures/scratch.ts';
 import { GOLDEN_DATA, releasesWith } from '../golden-data/releases.ts';
 
-const STRICTEST = JSON.stringify({ version: 'v2', breaking: { use: ['FILE'] } });
-
 /** '': there are none. */
 function breaks(folder: string, release: string): string {
-  const against = ['--against', join(GOLDEN_DATA, release, 'proto'), '--config', STRICTEST];
+  const against = ['--against', join(GOLDEN_DATA, release, 'proto')];
   const { status, stdout, stderr } = spawnSync('node_modules/.bin/buf', ['breaking', folder, ...against]);
   return status === 0 ? '' : `exit code ${status}: ${stdout}${stderr}`;
 }

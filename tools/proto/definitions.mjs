@@ -1,4 +1,4 @@
-// Turns declared messages into the definitions of a .proto file: gives them names, nests them, and finds their comments.
+// Turns declared messages into the definitions of a .proto file: names them, nests them, and finds their comments.
 import { declarationOf, propertiesNamed } from './interfaces.mjs';
 import { literalOf } from './notation.mjs';
 
@@ -16,12 +16,16 @@ import { literalOf } from './notation.mjs';
  * @property {string} [oneof]
  */
 
-/** The name of a nested one is `Outer.Inner`. @typedef {{ kind: 'message' | 'enum', name: string, comment: string, members: Member[] }} Definition */
+/**
+ * The name of a nested one is `Outer.Inner`.
+ * @typedef {{ kind: 'message' | 'enum', name: string, comment: string, members: Member[] }} Definition
+ */
 
 /**
  * @typedef {object} Names What differs from the names that would be derived.
  * @property {Readonly<Record<string, string>>} types By the derived name.
- * @property {Readonly<Record<string, Readonly<Record<number, Partial<Member>>>>>} members By message or enum, and number.
+ * @property {Readonly<Record<string, Readonly<Record<number, Partial<Member>>>>>} members By message or enum, and
+ * number.
  */
 
 export class Definitions {
@@ -33,7 +37,11 @@ export class Definitions {
   #names;
   #imported;
 
-  /** @param {import('./source-files.mjs').SourceFiles} sources @param {Names} names @param {ReadonlySet<string>} imported What other files define. */
+  /**
+   * @param {import('./source-files.mjs').SourceFiles} sources
+   * @param {Names} names
+   * @param {ReadonlySet<string>} imported What other files define.
+   */
   constructor(sources, names, imported) {
     this.#sources = sources;
     this.#names = names;
@@ -142,7 +150,12 @@ export class Definitions {
   }
 }
 
-/** Two declarations may share a name. Each then has some members of the whole. @param {Definition} first @param {Definition} second @returns {Definition} */
+/**
+ * Two declarations may share a name. Each then has some members of the whole.
+ * @param {Definition} first
+ * @param {Definition} second
+ * @returns {Definition}
+ */
 function merged(first, second) {
   const members = new Map(first.members.map((member) => [member.number, member]));
   for (const member of second.members) {
@@ -160,7 +173,11 @@ function numbersOf({ values }) {
   return `${[...values].map(([name, { value }]) => `${literalOf(value)}: ${name}`).join('; ')}.`;
 }
 
-/** Where a property is −1, its field is left out. @param {string} comment @param {import('./notation.mjs').FieldType} type */
+/**
+ * Where a property is −1, its field is left out.
+ * @param {string} comment
+ * @param {import('./notation.mjs').FieldType} type
+ */
 function withAbsence(comment, type) {
   return type.kind === 'optional' && type.none === -1 ? comment.replace(/[−-]1\b/g, 'null') : comment;
 }

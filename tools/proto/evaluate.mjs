@@ -10,7 +10,12 @@ import { commentOf, nameOf } from './source-files.mjs';
 /** A declaration that cannot be evaluated. The message says where it is. */
 class DeclarationError extends Error {}
 
-/** @param {SourceFiles} sources @param {string} from A file that declares or imports it. @param {string} name @returns {Value} */
+/**
+ * @param {SourceFiles} sources
+ * @param {string} from A file that declares or imports it.
+ * @param {string} name
+ * @returns {Value}
+ */
 export function valueOfName(sources, from, name) {
   if (name === 'undefined') return { kind: 'literal', value: undefined };
   const declaration = sources.find(from, name);
@@ -75,7 +80,11 @@ function entriesIn(property, later) {
   ];
 }
 
-/** The value of a function is that of its last statement. @param {import('@babel/types').FunctionDeclaration} node @param {Scope} scope */
+/**
+ * The value of a function is that of its last statement.
+ * @param {import('@babel/types').FunctionDeclaration} node
+ * @param {Scope} scope
+ */
 function callOf({ params, body }, scope) {
   const last = body.body.at(-1);
   /** @type {import('./notation.mjs').Call} */
@@ -86,7 +95,12 @@ function callOf({ params, body }, scope) {
   };
 }
 
-/** Notes the first constant that holds a message or an enum. @param {{ name: string, comment: string }} constant @param {Value} value @returns {Value} */
+/**
+ * Notes the first constant that holds a message or an enum.
+ * @param {{ name: string, comment: string }} constant
+ * @param {Value} value
+ * @returns {Value}
+ */
 function heldBy(constant, value) {
   return value.kind === 'message' || value.kind === 'enum' ? { constant, ...value } : value;
 }

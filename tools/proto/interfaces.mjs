@@ -41,7 +41,11 @@ function propertiesOf(sources, { file, node }) {
   }
 }
 
-/** The name and the comment of a type that is written as a plain name. @param {SourceFiles} sources @param {TypeInFile} type */
+/**
+ * The name and the comment of a type that is written as a plain name.
+ * @param {SourceFiles} sources
+ * @param {TypeInFile} type
+ */
 export function declarationOf(sources, { file, node }) {
   const isPlain = node.type === 'TSTypeReference' && !node.typeParameters;
   return isPlain ? sources.find(file, nameOf(node.typeName)) : null;

@@ -19,7 +19,8 @@
  * @typedef {Named & { kind: 'message', fields: readonly Field[] }} MessageType
  * @typedef {Named & { kind: 'enum', values: Entries, zero: string }} EnumType
  * @typedef {{ kind: 'scalar', name: string, hint?: string } | MessageType | EnumType} ValueType
- * @typedef {ValueType | { kind: 'repeated', inner: ValueType } | { kind: 'optional', inner: ValueType, none: unknown }} FieldType
+ * @typedef {{ kind: 'optional', inner: ValueType, none: unknown }} OptionalType
+ * @typedef {ValueType | OptionalType | { kind: 'repeated', inner: ValueType }} FieldType
  */
 
 /**
@@ -159,7 +160,11 @@ export function literalOf(value) {
   return found.value;
 }
 
-/** A codec that is spread into an object passes on its type. @param {(() => Value) | undefined} value @returns {Entries} */
+/**
+ * A codec that is spread into an object passes on its type.
+ * @param {(() => Value) | undefined} value
+ * @returns {Entries}
+ */
 export function entriesOf(value) {
   const found = evaluated(value);
   return found.kind === 'object' ? found.entries : new Map([['proto', { value: () => typeOf(found), comment: '' }]]);

@@ -82,7 +82,11 @@ function messageNamesIn(text) {
   return [...text.matchAll(/^(?:message|enum) (\w+)/gm)].map(([, name = '']) => name);
 }
 
-/** @param {SourceFiles} sources @param {{ kind: string, file: string, constant: string }} command @returns {[string, MessageType][]} */
+/**
+ * @param {SourceFiles} sources
+ * @param {{ kind: string, file: string, constant: string }} command
+ * @returns {[string, MessageType][]}
+ */
 function messagesOf(sources, { kind, file, constant }) {
   const parts = entriesOf(() => valueOfName(sources, `src/schema/commands/${file}`, constant));
   return [

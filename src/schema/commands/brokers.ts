@@ -65,7 +65,7 @@ export interface RegisterBrokerCommand {
   readonly listeners: readonly BrokerListener[];
   /**
    * The features that the broker supports. Each range must contain the cluster's level. A native broker that follows
-   * with `unfolded` may name none. It then gets a no-op in place of each record from number 100 on.
+   * with single records may name none. It then gets a no-op in place of each record from number 100 on.
    */
   readonly features: readonly FeatureRange[];
   /** null: the broker has no rack. */

@@ -26,7 +26,7 @@ const (
 // How much a node uses of a limit of its machine.
 type LimitUse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Such as broker-files. Later releases may add names.
+	// Such as `broker-files`. Later releases may add names.
 	Name string `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
 	// In bytes for memory, and otherwise a count.
 	Used          uint64 `protobuf:"varint,2,opt,name=used,proto3" json:"used,omitempty"`
@@ -174,44 +174,52 @@ func (x *DescribeClusterRequest) GetContext() *RequestContext {
 	return nil
 }
 
+// A controller's description of itself.
 type DescribeClusterResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Empty: a shadow that was not given it.
 	ClusterId string `protobuf:"bytes,1,opt,name=cluster_id,json=clusterId,proto3" json:"cluster_id,omitempty"`
-	// The controller that answers; -1: a shadow.
-	NodeId      int32  `protobuf:"varint,2,opt,name=node_id,json=nodeId,proto3" json:"node_id,omitempty"`
+	// -1: a shadow.
+	NodeId int32 `protobuf:"varint,2,opt,name=node_id,json=nodeId,proto3" json:"node_id,omitempty"`
+	// The id that its data directory got when it was formatted.
 	DirectoryId []byte `protobuf:"bytes,3,opt,name=directory_id,json=directoryId,proto3" json:"directory_id,omitempty"`
-	// "unattached", "prospective", "candidate", "follower", "leader" or "resigned".
-	Role  string `protobuf:"bytes,4,opt,name=role,proto3" json:"role,omitempty"`
+	// One of "unattached", "prospective", "candidate", "follower", "leader", "resigned".
+	Role string `protobuf:"bytes,4,opt,name=role,proto3" json:"role,omitempty"`
+	// The newest epoch of the quorum that it knows.
 	Epoch uint64 `protobuf:"varint,5,opt,name=epoch,proto3" json:"epoch,omitempty"`
-	// Who leads, as far as the answering controller knows (itself included).
+	// The leader that this node knows, which may be itself; left out: it knows no leader.
 	Leader *LeaderAddress `protobuf:"bytes,6,opt,name=leader,proto3" json:"leader,omitempty"`
-	// The answering controller is the active one.
-	Active        bool    `protobuf:"varint,7,opt,name=active,proto3" json:"active,omitempty"`
+	// This node is the active controller: it leads, and has applied everything before its epoch.
+	Active bool `protobuf:"varint,7,opt,name=active,proto3" json:"active,omitempty"`
+	// The end of the committed records; left out: not known yet.
 	HighWatermark *uint64 `protobuf:"varint,8,opt,name=high_watermark,json=highWatermark,proto3,oneof" json:"high_watermark,omitempty"`
-	LogEndOffset  uint64  `protobuf:"varint,9,opt,name=log_end_offset,json=logEndOffset,proto3" json:"log_end_offset,omitempty"`
-	// The end of what brokers may see.
-	StableOffset  uint64                           `protobuf:"varint,10,opt,name=stable_offset,json=stableOffset,proto3" json:"stable_offset,omitempty"`
-	AppliedOffset uint64                           `protobuf:"varint,11,opt,name=applied_offset,json=appliedOffset,proto3" json:"applied_offset,omitempty"`
-	Bounds        []*DescribeClusterResponse_Bound `protobuf:"bytes,12,rep,name=bounds,proto3" json:"bounds,omitempty"`
-	// 99th percentile of how long its disk took for the last flushes of the log, in milliseconds. Left out: not known.
+	// The end of its log, including records that are not committed yet.
+	LogEndOffset uint64 `protobuf:"varint,9,opt,name=log_end_offset,json=logEndOffset,proto3" json:"log_end_offset,omitempty"`
+	// The end of the committed records outside of an open transaction, which brokers may see.
+	StableOffset uint64 `protobuf:"varint,10,opt,name=stable_offset,json=stableOffset,proto3" json:"stable_offset,omitempty"`
+	// The end of the records that it has applied to its state.
+	AppliedOffset uint64 `protobuf:"varint,11,opt,name=applied_offset,json=appliedOffset,proto3" json:"applied_offset,omitempty"`
+	// All its limits and their use; empty: its release does not report them.
+	Bounds []*DescribeClusterResponse_Bound `protobuf:"bytes,12,rep,name=bounds,proto3" json:"bounds,omitempty"`
+	// The 99th percentile of the duration of the last flushes of the log; left out: not reported.
 	FlushP99Ms *float64 `protobuf:"fixed64,13,opt,name=flush_p99_ms,json=flushP99Ms,proto3,oneof" json:"flush_p99_ms,omitempty"`
-	// It can neither write nor vote until there is space again.
+	// It can neither write nor vote until there is free space.
 	DiskIsFull bool `protobuf:"varint,14,opt,name=disk_is_full,json=diskIsFull,proto3" json:"disk_is_full,omitempty"`
-	// After a restore: the brokers that came to this process with metadata that is newer than the restored one.
+	// After a restore: the brokers that came to this process with newer metadata than the restored one.
 	BrokersWithNewerMetadata []int32 `protobuf:"varint,15,rep,packed,name=brokers_with_newer_metadata,json=brokersWithNewerMetadata,proto3" json:"brokers_with_newer_metadata,omitempty"`
-	// It is a shadow or a stand-in. Epoch, leader and offsets are those of Kafka's controllers.
+	// It is a shadow or a stand-in, and no member of a quorum of Quorate's. Epoch, leader and offsets are those of
+	// Kafka's controllers.
 	FollowsKafka bool `protobuf:"varint,16,opt,name=follows_kafka,json=followsKafka,proto3" json:"follows_kafka,omitempty"`
 	// Why its last scheduled backup has failed. Left out if that has succeeded, or if it saves none.
 	BackupProblem *string `protobuf:"bytes,17,opt,name=backup_problem,json=backupProblem,proto3,oneof" json:"backup_problem,omitempty"`
 	// Why the Kafka broker that this node runs does not serve. Left out if it serves, or if the node runs none.
 	BrokerProblem *string `protobuf:"bytes,18,opt,name=broker_problem,json=brokerProblem,proto3,oneof" json:"broker_problem,omitempty"`
-	// Why its requests to the leader fail. Left out if they do not.
-	PeerProblem *string `protobuf:"bytes,30,opt,name=peer_problem,json=peerProblem,proto3,oneof" json:"peer_problem,omitempty"`
-	// Which of its Java plug-ins fail, and why. Left out if none does.
-	PluginProblem *string `protobuf:"bytes,20,opt,name=plugin_problem,json=pluginProblem,proto3,oneof" json:"plugin_problem,omitempty"`
 	// The limits of its machine that the node is near. Left out: none is known.
 	NearLimits *LimitUses `protobuf:"bytes,19,opt,name=near_limits,json=nearLimits,proto3" json:"near_limits,omitempty"`
+	// Which of its Java plug-ins fail, and why. Left out if none does.
+	PluginProblem *string `protobuf:"bytes,20,opt,name=plugin_problem,json=pluginProblem,proto3,oneof" json:"plugin_problem,omitempty"`
+	// Why its requests to the leader fail, as a predicate. Left out if they do not.
+	PeerProblem *string `protobuf:"bytes,30,opt,name=peer_problem,json=peerProblem,proto3,oneof" json:"peer_problem,omitempty"`
 	// Why it is held back: it neither votes nor copies the log until an operator acts.
 	LostRecords *DescribeClusterResponse_LostRecords `protobuf:"bytes,40,opt,name=lost_records,json=lostRecords,proto3" json:"lost_records,omitempty"`
 	// Files that were removed from its directory, until it has written their content again.
@@ -378,11 +386,11 @@ func (x *DescribeClusterResponse) GetBrokerProblem() string {
 	return ""
 }
 
-func (x *DescribeClusterResponse) GetPeerProblem() string {
-	if x != nil && x.PeerProblem != nil {
-		return *x.PeerProblem
+func (x *DescribeClusterResponse) GetNearLimits() *LimitUses {
+	if x != nil {
+		return x.NearLimits
 	}
-	return ""
+	return nil
 }
 
 func (x *DescribeClusterResponse) GetPluginProblem() string {
@@ -392,11 +400,11 @@ func (x *DescribeClusterResponse) GetPluginProblem() string {
 	return ""
 }
 
-func (x *DescribeClusterResponse) GetNearLimits() *LimitUses {
-	if x != nil {
-		return x.NearLimits
+func (x *DescribeClusterResponse) GetPeerProblem() string {
+	if x != nil && x.PeerProblem != nil {
+		return *x.PeerProblem
 	}
-	return nil
+	return ""
 }
 
 func (x *DescribeClusterResponse) GetLostRecords() *DescribeClusterResponse_LostRecords {
@@ -420,27 +428,34 @@ func (x *DescribeClusterResponse) GetOtherHistories() *DescribeClusterResponse_O
 	return nil
 }
 
-type DescribeClusterResponse_OtherHistories struct {
-	state         protoimpl.MessageState                  `protogen:"open.v1"`
-	Brokers       []*DescribeClusterResponse_OtherHistory `protobuf:"bytes,1,rep,name=brokers,proto3" json:"brokers,omitempty"`
+// How much of a limit is in use. Cheap enough to be read every second.
+type DescribeClusterResponse_Bound struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// A stable name, also used in metrics, such as `waiting_commands`. docs/settings.md lists the names.
+	Name string `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	// Items or bytes in use now. For a limit per stream or peer, the value of the fullest one.
+	InUse uint64 `protobuf:"varint,2,opt,name=in_use,json=inUse,proto3" json:"in_use,omitempty"`
+	Limit uint64 `protobuf:"varint,3,opt,name=limit,proto3" json:"limit,omitempty"`
+	// How often this limit rejected something since the process started.
+	Refused       uint64 `protobuf:"varint,4,opt,name=refused,proto3" json:"refused,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
-func (x *DescribeClusterResponse_OtherHistories) Reset() {
-	*x = DescribeClusterResponse_OtherHistories{}
+func (x *DescribeClusterResponse_Bound) Reset() {
+	*x = DescribeClusterResponse_Bound{}
 	mi := &file_quorate_v1_admin_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
 
-func (x *DescribeClusterResponse_OtherHistories) String() string {
+func (x *DescribeClusterResponse_Bound) String() string {
 	return protoimpl.X.MessageStringOf(x)
 }
 
-func (*DescribeClusterResponse_OtherHistories) ProtoMessage() {}
+func (*DescribeClusterResponse_Bound) ProtoMessage() {}
 
-func (x *DescribeClusterResponse_OtherHistories) ProtoReflect() protoreflect.Message {
+func (x *DescribeClusterResponse_Bound) ProtoReflect() protoreflect.Message {
 	mi := &file_quorate_v1_admin_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
@@ -452,86 +467,35 @@ func (x *DescribeClusterResponse_OtherHistories) ProtoReflect() protoreflect.Mes
 	return mi.MessageOf(x)
 }
 
-// Deprecated: Use DescribeClusterResponse_OtherHistories.ProtoReflect.Descriptor instead.
-func (*DescribeClusterResponse_OtherHistories) Descriptor() ([]byte, []int) {
+// Deprecated: Use DescribeClusterResponse_Bound.ProtoReflect.Descriptor instead.
+func (*DescribeClusterResponse_Bound) Descriptor() ([]byte, []int) {
 	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{3, 0}
 }
 
-func (x *DescribeClusterResponse_OtherHistories) GetBrokers() []*DescribeClusterResponse_OtherHistory {
+func (x *DescribeClusterResponse_Bound) GetName() string {
 	if x != nil {
-		return x.Brokers
-	}
-	return nil
-}
-
-// A broker that gets no records, because its metadata has another history than the controllers' log.
-type DescribeClusterResponse_OtherHistory struct {
-	state protoimpl.MessageState `protogen:"open.v1"`
-	// The id that it names. It need not be registered.
-	BrokerId int32 `protobuf:"varint,1,opt,name=broker_id,json=brokerId,proto3" json:"broker_id,omitempty"`
-	// "kafka" or "native".
-	BrokerKind string `protobuf:"bytes,2,opt,name=broker_kind,json=brokerKind,proto3" json:"broker_kind,omitempty"`
-	// The end of its copy of the metadata, and the epoch of its last record.
-	EndOffset     uint64 `protobuf:"varint,3,opt,name=end_offset,json=endOffset,proto3" json:"end_offset,omitempty"`
-	Epoch         uint64 `protobuf:"varint,4,opt,name=epoch,proto3" json:"epoch,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *DescribeClusterResponse_OtherHistory) Reset() {
-	*x = DescribeClusterResponse_OtherHistory{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[5]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *DescribeClusterResponse_OtherHistory) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*DescribeClusterResponse_OtherHistory) ProtoMessage() {}
-
-func (x *DescribeClusterResponse_OtherHistory) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[5]
-	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
-	}
-	return mi.MessageOf(x)
-}
-
-// Deprecated: Use DescribeClusterResponse_OtherHistory.ProtoReflect.Descriptor instead.
-func (*DescribeClusterResponse_OtherHistory) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{3, 1}
-}
-
-func (x *DescribeClusterResponse_OtherHistory) GetBrokerId() int32 {
-	if x != nil {
-		return x.BrokerId
-	}
-	return 0
-}
-
-func (x *DescribeClusterResponse_OtherHistory) GetBrokerKind() string {
-	if x != nil {
-		return x.BrokerKind
+		return x.Name
 	}
 	return ""
 }
 
-func (x *DescribeClusterResponse_OtherHistory) GetEndOffset() uint64 {
+func (x *DescribeClusterResponse_Bound) GetInUse() uint64 {
 	if x != nil {
-		return x.EndOffset
+		return x.InUse
 	}
 	return 0
 }
 
-func (x *DescribeClusterResponse_OtherHistory) GetEpoch() uint64 {
+func (x *DescribeClusterResponse_Bound) GetLimit() uint64 {
 	if x != nil {
-		return x.Epoch
+		return x.Limit
+	}
+	return 0
+}
+
+func (x *DescribeClusterResponse_Bound) GetRefused() uint64 {
+	if x != nil {
+		return x.Refused
 	}
 	return 0
 }
@@ -539,14 +503,16 @@ func (x *DescribeClusterResponse_OtherHistory) GetEpoch() uint64 {
 // The witness has committed records that a leader lacks.
 type DescribeClusterResponse_LostRecords struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// "controller". Only release 0.7.0 also sends "kafka-broker" and "native-broker".
+	// Only release 0.7.0 holds a controller back for a broker. One of "kafka-broker", "native-broker", "controller".
 	Witness   string `protobuf:"bytes,1,opt,name=witness,proto3" json:"witness,omitempty"`
 	WitnessId int32  `protobuf:"varint,2,opt,name=witness_id,json=witnessId,proto3" json:"witness_id,omitempty"`
-	LeaderId  int32  `protobuf:"varint,3,opt,name=leader_id,json=leaderId,proto3" json:"leader_id,omitempty"`
-	// The records from this offset on are missing at the leader, and perhaps earlier ones too.
+	// The leader that lacks the records.
+	LeaderId int32 `protobuf:"varint,3,opt,name=leader_id,json=leaderId,proto3" json:"leader_id,omitempty"`
+	// The records from this offset on are missing there, and perhaps earlier ones too.
 	StartOffset uint64 `protobuf:"varint,4,opt,name=start_offset,json=startOffset,proto3" json:"start_offset,omitempty"`
-	// The end of the records that the witness has, and the epoch of the last one.
-	EndOffset     uint64 `protobuf:"varint,5,opt,name=end_offset,json=endOffset,proto3" json:"end_offset,omitempty"`
+	// The end of the records that the witness has.
+	EndOffset uint64 `protobuf:"varint,5,opt,name=end_offset,json=endOffset,proto3" json:"end_offset,omitempty"`
+	// The epoch of the last of them.
 	Epoch         uint64 `protobuf:"varint,6,opt,name=epoch,proto3" json:"epoch,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -554,7 +520,7 @@ type DescribeClusterResponse_LostRecords struct {
 
 func (x *DescribeClusterResponse_LostRecords) Reset() {
 	*x = DescribeClusterResponse_LostRecords{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[6]
+	mi := &file_quorate_v1_admin_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -566,7 +532,7 @@ func (x *DescribeClusterResponse_LostRecords) String() string {
 func (*DescribeClusterResponse_LostRecords) ProtoMessage() {}
 
 func (x *DescribeClusterResponse_LostRecords) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[6]
+	mi := &file_quorate_v1_admin_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -579,7 +545,7 @@ func (x *DescribeClusterResponse_LostRecords) ProtoReflect() protoreflect.Messag
 
 // Deprecated: Use DescribeClusterResponse_LostRecords.ProtoReflect.Descriptor instead.
 func (*DescribeClusterResponse_LostRecords) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{3, 2}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{3, 1}
 }
 
 func (x *DescribeClusterResponse_LostRecords) GetWitness() string {
@@ -624,7 +590,6 @@ func (x *DescribeClusterResponse_LostRecords) GetEpoch() uint64 {
 	return 0
 }
 
-// Paths within the directory of a controller.
 type DescribeClusterResponse_MissingFiles struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Paths         []string               `protobuf:"bytes,1,rep,name=paths,proto3" json:"paths,omitempty"`
@@ -634,7 +599,7 @@ type DescribeClusterResponse_MissingFiles struct {
 
 func (x *DescribeClusterResponse_MissingFiles) Reset() {
 	*x = DescribeClusterResponse_MissingFiles{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[7]
+	mi := &file_quorate_v1_admin_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -646,7 +611,7 @@ func (x *DescribeClusterResponse_MissingFiles) String() string {
 func (*DescribeClusterResponse_MissingFiles) ProtoMessage() {}
 
 func (x *DescribeClusterResponse_MissingFiles) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[7]
+	mi := &file_quorate_v1_admin_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -659,7 +624,7 @@ func (x *DescribeClusterResponse_MissingFiles) ProtoReflect() protoreflect.Messa
 
 // Deprecated: Use DescribeClusterResponse_MissingFiles.ProtoReflect.Descriptor instead.
 func (*DescribeClusterResponse_MissingFiles) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{3, 3}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{3, 2}
 }
 
 func (x *DescribeClusterResponse_MissingFiles) GetPaths() []string {
@@ -669,32 +634,79 @@ func (x *DescribeClusterResponse_MissingFiles) GetPaths() []string {
 	return nil
 }
 
-// A bound of the answering controller on what it takes on at once. docs/settings.md lists the names.
-type DescribeClusterResponse_Bound struct {
-	state protoimpl.MessageState `protogen:"open.v1"`
-	Name  string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
-	InUse uint64                 `protobuf:"varint,2,opt,name=in_use,json=inUse,proto3" json:"in_use,omitempty"`
-	Limit uint64                 `protobuf:"varint,3,opt,name=limit,proto3" json:"limit,omitempty"`
-	// Since its process started.
-	Refused       uint64 `protobuf:"varint,4,opt,name=refused,proto3" json:"refused,omitempty"`
+type DescribeClusterResponse_OtherHistories struct {
+	state         protoimpl.MessageState                  `protogen:"open.v1"`
+	Brokers       []*DescribeClusterResponse_OtherHistory `protobuf:"bytes,1,rep,name=brokers,proto3" json:"brokers,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
-func (x *DescribeClusterResponse_Bound) Reset() {
-	*x = DescribeClusterResponse_Bound{}
+func (x *DescribeClusterResponse_OtherHistories) Reset() {
+	*x = DescribeClusterResponse_OtherHistories{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[7]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DescribeClusterResponse_OtherHistories) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DescribeClusterResponse_OtherHistories) ProtoMessage() {}
+
+func (x *DescribeClusterResponse_OtherHistories) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[7]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DescribeClusterResponse_OtherHistories.ProtoReflect.Descriptor instead.
+func (*DescribeClusterResponse_OtherHistories) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{3, 3}
+}
+
+func (x *DescribeClusterResponse_OtherHistories) GetBrokers() []*DescribeClusterResponse_OtherHistory {
+	if x != nil {
+		return x.Brokers
+	}
+	return nil
+}
+
+// A broker that gets no records, because its metadata has another history than the controllers' log.
+type DescribeClusterResponse_OtherHistory struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The id that it names. It need not be registered.
+	BrokerId int32 `protobuf:"varint,1,opt,name=broker_id,json=brokerId,proto3" json:"broker_id,omitempty"`
+	// Only a Kafka broker keeps its copy of the metadata on disk. One of "kafka", "native".
+	BrokerKind string `protobuf:"bytes,2,opt,name=broker_kind,json=brokerKind,proto3" json:"broker_kind,omitempty"`
+	// The end of its copy.
+	EndOffset uint64 `protobuf:"varint,3,opt,name=end_offset,json=endOffset,proto3" json:"end_offset,omitempty"`
+	// The epoch of its last record.
+	Epoch         uint64 `protobuf:"varint,4,opt,name=epoch,proto3" json:"epoch,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DescribeClusterResponse_OtherHistory) Reset() {
+	*x = DescribeClusterResponse_OtherHistory{}
 	mi := &file_quorate_v1_admin_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
 
-func (x *DescribeClusterResponse_Bound) String() string {
+func (x *DescribeClusterResponse_OtherHistory) String() string {
 	return protoimpl.X.MessageStringOf(x)
 }
 
-func (*DescribeClusterResponse_Bound) ProtoMessage() {}
+func (*DescribeClusterResponse_OtherHistory) ProtoMessage() {}
 
-func (x *DescribeClusterResponse_Bound) ProtoReflect() protoreflect.Message {
+func (x *DescribeClusterResponse_OtherHistory) ProtoReflect() protoreflect.Message {
 	mi := &file_quorate_v1_admin_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
@@ -706,35 +718,35 @@ func (x *DescribeClusterResponse_Bound) ProtoReflect() protoreflect.Message {
 	return mi.MessageOf(x)
 }
 
-// Deprecated: Use DescribeClusterResponse_Bound.ProtoReflect.Descriptor instead.
-func (*DescribeClusterResponse_Bound) Descriptor() ([]byte, []int) {
+// Deprecated: Use DescribeClusterResponse_OtherHistory.ProtoReflect.Descriptor instead.
+func (*DescribeClusterResponse_OtherHistory) Descriptor() ([]byte, []int) {
 	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{3, 4}
 }
 
-func (x *DescribeClusterResponse_Bound) GetName() string {
+func (x *DescribeClusterResponse_OtherHistory) GetBrokerId() int32 {
 	if x != nil {
-		return x.Name
+		return x.BrokerId
+	}
+	return 0
+}
+
+func (x *DescribeClusterResponse_OtherHistory) GetBrokerKind() string {
+	if x != nil {
+		return x.BrokerKind
 	}
 	return ""
 }
 
-func (x *DescribeClusterResponse_Bound) GetInUse() uint64 {
+func (x *DescribeClusterResponse_OtherHistory) GetEndOffset() uint64 {
 	if x != nil {
-		return x.InUse
+		return x.EndOffset
 	}
 	return 0
 }
 
-func (x *DescribeClusterResponse_Bound) GetLimit() uint64 {
+func (x *DescribeClusterResponse_OtherHistory) GetEpoch() uint64 {
 	if x != nil {
-		return x.Limit
-	}
-	return 0
-}
-
-func (x *DescribeClusterResponse_Bound) GetRefused() uint64 {
-	if x != nil {
-		return x.Refused
+		return x.Epoch
 	}
 	return 0
 }
@@ -775,23 +787,19 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x1bbrokers_with_newer_metadata\x18\x0f \x03(\x05R\x18brokersWithNewerMetadata\x12#\n" +
 	"\rfollows_kafka\x18\x10 \x01(\bR\ffollowsKafka\x12*\n" +
 	"\x0ebackup_problem\x18\x11 \x01(\tH\x02R\rbackupProblem\x88\x01\x01\x12*\n" +
-	"\x0ebroker_problem\x18\x12 \x01(\tH\x03R\rbrokerProblem\x88\x01\x01\x12&\n" +
-	"\fpeer_problem\x18\x1e \x01(\tH\x04R\vpeerProblem\x88\x01\x01\x12*\n" +
-	"\x0eplugin_problem\x18\x14 \x01(\tH\x05R\rpluginProblem\x88\x01\x01\x126\n" +
+	"\x0ebroker_problem\x18\x12 \x01(\tH\x03R\rbrokerProblem\x88\x01\x01\x126\n" +
 	"\vnear_limits\x18\x13 \x01(\v2\x15.quorate.v1.LimitUsesR\n" +
-	"nearLimits\x12R\n" +
+	"nearLimits\x12*\n" +
+	"\x0eplugin_problem\x18\x14 \x01(\tH\x04R\rpluginProblem\x88\x01\x01\x12&\n" +
+	"\fpeer_problem\x18\x1e \x01(\tH\x05R\vpeerProblem\x88\x01\x01\x12R\n" +
 	"\flost_records\x18( \x01(\v2/.quorate.v1.DescribeClusterResponse.LostRecordsR\vlostRecords\x12U\n" +
 	"\rmissing_files\x18) \x01(\v20.quorate.v1.DescribeClusterResponse.MissingFilesR\fmissingFiles\x12[\n" +
-	"\x0fother_histories\x18* \x01(\v22.quorate.v1.DescribeClusterResponse.OtherHistoriesR\x0eotherHistories\x1a\\\n" +
-	"\x0eOtherHistories\x12J\n" +
-	"\abrokers\x18\x01 \x03(\v20.quorate.v1.DescribeClusterResponse.OtherHistoryR\abrokers\x1a\x81\x01\n" +
-	"\fOtherHistory\x12\x1b\n" +
-	"\tbroker_id\x18\x01 \x01(\x05R\bbrokerId\x12\x1f\n" +
-	"\vbroker_kind\x18\x02 \x01(\tR\n" +
-	"brokerKind\x12\x1d\n" +
-	"\n" +
-	"end_offset\x18\x03 \x01(\x04R\tendOffset\x12\x14\n" +
-	"\x05epoch\x18\x04 \x01(\x04R\x05epoch\x1a\xbb\x01\n" +
+	"\x0fother_histories\x18* \x01(\v22.quorate.v1.DescribeClusterResponse.OtherHistoriesR\x0eotherHistories\x1ab\n" +
+	"\x05Bound\x12\x12\n" +
+	"\x04name\x18\x01 \x01(\tR\x04name\x12\x15\n" +
+	"\x06in_use\x18\x02 \x01(\x04R\x05inUse\x12\x14\n" +
+	"\x05limit\x18\x03 \x01(\x04R\x05limit\x12\x18\n" +
+	"\arefused\x18\x04 \x01(\x04R\arefused\x1a\xbb\x01\n" +
 	"\vLostRecords\x12\x18\n" +
 	"\awitness\x18\x01 \x01(\tR\awitness\x12\x1d\n" +
 	"\n" +
@@ -802,18 +810,22 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"end_offset\x18\x05 \x01(\x04R\tendOffset\x12\x14\n" +
 	"\x05epoch\x18\x06 \x01(\x04R\x05epoch\x1a$\n" +
 	"\fMissingFiles\x12\x14\n" +
-	"\x05paths\x18\x01 \x03(\tR\x05paths\x1ab\n" +
-	"\x05Bound\x12\x12\n" +
-	"\x04name\x18\x01 \x01(\tR\x04name\x12\x15\n" +
-	"\x06in_use\x18\x02 \x01(\x04R\x05inUse\x12\x14\n" +
-	"\x05limit\x18\x03 \x01(\x04R\x05limit\x12\x18\n" +
-	"\arefused\x18\x04 \x01(\x04R\arefusedB\x11\n" +
+	"\x05paths\x18\x01 \x03(\tR\x05paths\x1a\\\n" +
+	"\x0eOtherHistories\x12J\n" +
+	"\abrokers\x18\x01 \x03(\v20.quorate.v1.DescribeClusterResponse.OtherHistoryR\abrokers\x1a\x81\x01\n" +
+	"\fOtherHistory\x12\x1b\n" +
+	"\tbroker_id\x18\x01 \x01(\x05R\bbrokerId\x12\x1f\n" +
+	"\vbroker_kind\x18\x02 \x01(\tR\n" +
+	"brokerKind\x12\x1d\n" +
+	"\n" +
+	"end_offset\x18\x03 \x01(\x04R\tendOffset\x12\x14\n" +
+	"\x05epoch\x18\x04 \x01(\x04R\x05epochB\x11\n" +
 	"\x0f_high_watermarkB\x0f\n" +
 	"\r_flush_p99_msB\x11\n" +
 	"\x0f_backup_problemB\x11\n" +
-	"\x0f_broker_problemB\x0f\n" +
-	"\r_peer_problemB\x11\n" +
-	"\x0f_plugin_problem2j\n" +
+	"\x0f_broker_problemB\x11\n" +
+	"\x0f_plugin_problemB\x0f\n" +
+	"\r_peer_problem2j\n" +
 	"\fAdminService\x12Z\n" +
 	"\x0fDescribeCluster\x12\".quorate.v1.DescribeClusterRequest\x1a#.quorate.v1.DescribeClusterResponseB\x9d\x01\n" +
 	"\x0ecom.quorate.v1B\n" +
@@ -839,11 +851,11 @@ var file_quorate_v1_admin_proto_goTypes = []any{
 	(*LimitUses)(nil),                              // 1: quorate.v1.LimitUses
 	(*DescribeClusterRequest)(nil),                 // 2: quorate.v1.DescribeClusterRequest
 	(*DescribeClusterResponse)(nil),                // 3: quorate.v1.DescribeClusterResponse
-	(*DescribeClusterResponse_OtherHistories)(nil), // 4: quorate.v1.DescribeClusterResponse.OtherHistories
-	(*DescribeClusterResponse_OtherHistory)(nil),   // 5: quorate.v1.DescribeClusterResponse.OtherHistory
-	(*DescribeClusterResponse_LostRecords)(nil),    // 6: quorate.v1.DescribeClusterResponse.LostRecords
-	(*DescribeClusterResponse_MissingFiles)(nil),   // 7: quorate.v1.DescribeClusterResponse.MissingFiles
-	(*DescribeClusterResponse_Bound)(nil),          // 8: quorate.v1.DescribeClusterResponse.Bound
+	(*DescribeClusterResponse_Bound)(nil),          // 4: quorate.v1.DescribeClusterResponse.Bound
+	(*DescribeClusterResponse_LostRecords)(nil),    // 5: quorate.v1.DescribeClusterResponse.LostRecords
+	(*DescribeClusterResponse_MissingFiles)(nil),   // 6: quorate.v1.DescribeClusterResponse.MissingFiles
+	(*DescribeClusterResponse_OtherHistories)(nil), // 7: quorate.v1.DescribeClusterResponse.OtherHistories
+	(*DescribeClusterResponse_OtherHistory)(nil),   // 8: quorate.v1.DescribeClusterResponse.OtherHistory
 	(*RequestContext)(nil),                         // 9: quorate.v1.RequestContext
 	(*LeaderAddress)(nil),                          // 10: quorate.v1.LeaderAddress
 }
@@ -851,12 +863,12 @@ var file_quorate_v1_admin_proto_depIdxs = []int32{
 	0,  // 0: quorate.v1.LimitUses.uses:type_name -> quorate.v1.LimitUse
 	9,  // 1: quorate.v1.DescribeClusterRequest.context:type_name -> quorate.v1.RequestContext
 	10, // 2: quorate.v1.DescribeClusterResponse.leader:type_name -> quorate.v1.LeaderAddress
-	8,  // 3: quorate.v1.DescribeClusterResponse.bounds:type_name -> quorate.v1.DescribeClusterResponse.Bound
+	4,  // 3: quorate.v1.DescribeClusterResponse.bounds:type_name -> quorate.v1.DescribeClusterResponse.Bound
 	1,  // 4: quorate.v1.DescribeClusterResponse.near_limits:type_name -> quorate.v1.LimitUses
-	6,  // 5: quorate.v1.DescribeClusterResponse.lost_records:type_name -> quorate.v1.DescribeClusterResponse.LostRecords
-	7,  // 6: quorate.v1.DescribeClusterResponse.missing_files:type_name -> quorate.v1.DescribeClusterResponse.MissingFiles
-	4,  // 7: quorate.v1.DescribeClusterResponse.other_histories:type_name -> quorate.v1.DescribeClusterResponse.OtherHistories
-	5,  // 8: quorate.v1.DescribeClusterResponse.OtherHistories.brokers:type_name -> quorate.v1.DescribeClusterResponse.OtherHistory
+	5,  // 5: quorate.v1.DescribeClusterResponse.lost_records:type_name -> quorate.v1.DescribeClusterResponse.LostRecords
+	6,  // 6: quorate.v1.DescribeClusterResponse.missing_files:type_name -> quorate.v1.DescribeClusterResponse.MissingFiles
+	7,  // 7: quorate.v1.DescribeClusterResponse.other_histories:type_name -> quorate.v1.DescribeClusterResponse.OtherHistories
+	8,  // 8: quorate.v1.DescribeClusterResponse.OtherHistories.brokers:type_name -> quorate.v1.DescribeClusterResponse.OtherHistory
 	2,  // 9: quorate.v1.AdminService.DescribeCluster:input_type -> quorate.v1.DescribeClusterRequest
 	3,  // 10: quorate.v1.AdminService.DescribeCluster:output_type -> quorate.v1.DescribeClusterResponse
 	10, // [10:11] is the sub-list for method output_type

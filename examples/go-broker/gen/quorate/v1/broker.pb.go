@@ -23,11 +23,11 @@ const (
 	_ = protoimpl.EnforceVersion(protoimpl.MaxVersion - 20)
 )
 
-// Which protocol a broker speaks to the controllers; the first registration decides for the cluster.
+// The protocol of a broker. The first registration decides for the cluster.
 type BrokerKind int32
 
 const (
-	// Read as native.
+	// Read as NATIVE.
 	BrokerKind_BROKER_KIND_UNSPECIFIED BrokerKind = 0
 	BrokerKind_BROKER_KIND_NATIVE      BrokerKind = 1
 	BrokerKind_BROKER_KIND_KAFKA       BrokerKind = 2
@@ -74,7 +74,7 @@ func (BrokerKind) EnumDescriptor() ([]byte, []int) {
 	return file_quorate_v1_broker_proto_rawDescGZIP(), []int{0}
 }
 
-// How clients speak to a broker's listener. Quorate only hands it on.
+// How clients connect to a broker's listener. Quorate only passes it on.
 type ListenerSecurity int32
 
 const (
@@ -522,13 +522,14 @@ func (*BrokerAnswer_AssignReplicasToDirs) isBrokerAnswer_Outcome() {}
 
 func (*BrokerAnswer_Error) isBrokerAnswer_Outcome() {}
 
-// Where a broker serves its clients.
+// An address at which a broker accepts clients.
 type BrokerEndpoint struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
-	Host          string                 `protobuf:"bytes,2,opt,name=host,proto3" json:"host,omitempty"`
-	Port          uint32                 `protobuf:"varint,3,opt,name=port,proto3" json:"port,omitempty"`
-	Security      ListenerSecurity       `protobuf:"varint,4,opt,name=security,proto3,enum=quorate.v1.ListenerSecurity" json:"security,omitempty"`
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// For example `PLAINTEXT` or `INTERNAL`.
+	Name          string           `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	Host          string           `protobuf:"bytes,2,opt,name=host,proto3" json:"host,omitempty"`
+	Port          uint32           `protobuf:"varint,3,opt,name=port,proto3" json:"port,omitempty"`
+	Security      ListenerSecurity `protobuf:"varint,4,opt,name=security,proto3,enum=quorate.v1.ListenerSecurity" json:"security,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -591,12 +592,13 @@ func (x *BrokerEndpoint) GetSecurity() ListenerSecurity {
 	return ListenerSecurity_LISTENER_SECURITY_UNSPECIFIED
 }
 
-// The levels of a feature that a broker can run at.
+// The levels of a feature that a broker supports. Both ends are included.
 type SupportedFeature struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
-	MinVersion    uint32                 `protobuf:"varint,2,opt,name=min_version,json=minVersion,proto3" json:"min_version,omitempty"`
-	MaxVersion    uint32                 `protobuf:"varint,3,opt,name=max_version,json=maxVersion,proto3" json:"max_version,omitempty"`
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// For example `metadata.version`.
+	Name          string `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	MinVersion    uint32 `protobuf:"varint,2,opt,name=min_version,json=minVersion,proto3" json:"min_version,omitempty"`
+	MaxVersion    uint32 `protobuf:"varint,3,opt,name=max_version,json=maxVersion,proto3" json:"max_version,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -655,22 +657,23 @@ func (x *SupportedFeature) GetMaxVersion() uint32 {
 type RegisterBrokerRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Kind  BrokerKind             `protobuf:"varint,1,opt,name=kind,proto3,enum=quorate.v1.BrokerKind" json:"kind,omitempty"`
-	// As AdminService.DescribeCluster says it, at any controller.
+	// Must be the id of this cluster, which any controller gives in its response to DescribeCluster.
 	ClusterId string `protobuf:"bytes,2,opt,name=cluster_id,json=clusterId,proto3" json:"cluster_id,omitempty"`
-	// 0 or more, chosen by the operator, one for each broker.
+	// 0 or more. The operator chooses one for each broker.
 	BrokerId int32 `protobuf:"varint,3,opt,name=broker_id,json=brokerId,proto3" json:"broker_id,omitempty"`
-	// 16 bytes, new with every start of the broker's process.
+	// New with every start of the broker's process.
 	IncarnationId []byte `protobuf:"bytes,4,opt,name=incarnation_id,json=incarnationId,proto3" json:"incarnation_id,omitempty"`
-	// Handed on to whoever follows the metadata, as they are.
+	// They are passed on unchanged to all that follow the metadata.
 	Listeners []*BrokerEndpoint `protobuf:"bytes,5,rep,name=listeners,proto3" json:"listeners,omitempty"`
-	// Those that the broker depends on; each must hold the cluster's level. A native broker may leave all of them out,
-	// if it follows with `unfolded`. It then gets a NoOpRecord in place of each record from number 100 on.
+	// The features that the broker supports. Each range must contain the cluster's level. A native broker that follows
+	// with single records may name none. It then gets a no-op in place of each record from number 100 on.
 	Features []*SupportedFeature `protobuf:"bytes,6,rep,name=features,proto3" json:"features,omitempty"`
-	Rack     *string             `protobuf:"bytes,7,opt,name=rack,proto3,oneof" json:"rack,omitempty"`
-	// The ids of its data directories, 16 bytes each, kept with the directories. A native broker may leave them out: its
-	// replicas then count as online whenever it is.
+	// Left out: the broker has no rack.
+	Rack *string `protobuf:"bytes,7,opt,name=rack,proto3,oneof" json:"rack,omitempty"`
+	// The ids of its online log directories, which it keeps with them. A native broker may name none: its replicas then
+	// count as online whenever it is.
 	LogDirs [][]byte `protobuf:"bytes,8,rep,name=log_dirs,json=logDirs,proto3" json:"log_dirs,omitempty"`
-	// The epoch of the incarnation that shut down cleanly before this one. Left out: unknown or unclean.
+	// The broker epoch of the last incarnation, if that shut down cleanly; left out: unknown or unclean.
 	PreviousBrokerEpoch *uint64         `protobuf:"varint,9,opt,name=previous_broker_epoch,json=previousBrokerEpoch,proto3,oneof" json:"previous_broker_epoch,omitempty"`
 	Context             *RequestContext `protobuf:"bytes,15,opt,name=context,proto3" json:"context,omitempty"`
 	unknownFields       protoimpl.UnknownFields
@@ -779,9 +782,9 @@ func (x *RegisterBrokerRequest) GetContext() *RequestContext {
 
 type RegisterBrokerResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// To be sent with every later request of this incarnation.
+	// Identifies the registration. The broker sends it with every later command.
 	BrokerEpoch uint64 `protobuf:"varint,1,opt,name=broker_epoch,json=brokerEpoch,proto3" json:"broker_epoch,omitempty"`
-	// How often the broker is asked to send heartbeats, in milliseconds. 0: not said, by an older controller; take 2000.
+	// The interval at which the broker should send heartbeats. An older controller sends 0: use 2000 then.
 	HeartbeatIntervalMs uint32 `protobuf:"varint,2,opt,name=heartbeat_interval_ms,json=heartbeatIntervalMs,proto3" json:"heartbeat_interval_ms,omitempty"`
 	unknownFields       protoimpl.UnknownFields
 	sizeCache           protoimpl.SizeCache
@@ -835,15 +838,15 @@ type BrokerHeartbeatRequest struct {
 	state       protoimpl.MessageState `protogen:"open.v1"`
 	BrokerId    int32                  `protobuf:"varint,1,opt,name=broker_id,json=brokerId,proto3" json:"broker_id,omitempty"`
 	BrokerEpoch uint64                 `protobuf:"varint,2,opt,name=broker_epoch,json=brokerEpoch,proto3" json:"broker_epoch,omitempty"`
-	// The end offset of the metadata that the broker has applied: every record below, transactions that have ended
-	// included. A broker in controlled shutdown waits for the others to say here that they know of it.
+	// The end offset of what the broker has applied: it has seen every record below. A broker in a controlled shutdown
+	// waits until the others report here that they know of it.
 	MetadataEndOffset uint64 `protobuf:"varint,3,opt,name=metadata_end_offset,json=metadataEndOffset,proto3" json:"metadata_end_offset,omitempty"`
-	// Stay fenced, or become so: the broker cannot serve yet. False: unfence as soon as it has caught up.
+	// The broker cannot serve yet, and asks to be fenced or to stay so. False: it is unfenced when it has caught up.
 	WantFence bool `protobuf:"varint,4,opt,name=want_fence,json=wantFence,proto3" json:"want_fence,omitempty"`
-	// To be repeated until `should_shut_down`; it cannot be taken back. Together with want_fence the broker is fenced at
-	// once, without waiting for the others.
+	// The broker asks for a controlled shutdown. It repeats this until `should_shut_down`, and cannot take it back.
+	// Together with `want_fence`, it is fenced at once, without waiting for the others.
 	WantShutDown bool `protobuf:"varint,5,opt,name=want_shut_down,json=wantShutDown,proto3" json:"want_shut_down,omitempty"`
-	// Of the registered log_dirs those that failed, 16 bytes each.
+	// Those of its registered log directories that have failed.
 	OfflineLogDirs [][]byte        `protobuf:"bytes,6,rep,name=offline_log_dirs,json=offlineLogDirs,proto3" json:"offline_log_dirs,omitempty"`
 	Context        *RequestContext `protobuf:"bytes,15,opt,name=context,proto3" json:"context,omitempty"`
 	unknownFields  protoimpl.UnknownFields
@@ -931,10 +934,10 @@ func (x *BrokerHeartbeatRequest) GetContext() *RequestContext {
 
 type BrokerHeartbeatResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// The broker has seen its own registration: metadata_end_offset is beyond the RegisterBrokerRecord.
+	// The broker has seen its own registration.
 	IsCaughtUp bool `protobuf:"varint,1,opt,name=is_caught_up,json=isCaughtUp,proto3" json:"is_caught_up,omitempty"`
 	IsFenced   bool `protobuf:"varint,2,opt,name=is_fenced,json=isFenced,proto3" json:"is_fenced,omitempty"`
-	// The broker leads nothing any more and may stop.
+	// The broker leads nothing any more, and may stop.
 	ShouldShutDown bool `protobuf:"varint,3,opt,name=should_shut_down,json=shouldShutDown,proto3" json:"should_shut_down,omitempty"`
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
@@ -993,10 +996,10 @@ func (x *BrokerHeartbeatResponse) GetShouldShutDown() bool {
 
 type AlterPartitionRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// The sender, which must lead each partition.
+	// The sender, which must be the leader of each partition.
 	BrokerId    int32  `protobuf:"varint,1,opt,name=broker_id,json=brokerId,proto3" json:"broker_id,omitempty"`
 	BrokerEpoch uint64 `protobuf:"varint,2,opt,name=broker_epoch,json=brokerEpoch,proto3" json:"broker_epoch,omitempty"`
-	// A topic may stand here more than once, a partition may not.
+	// A topic may occur more than once, but a partition may not.
 	Topics        []*AlterPartitionRequest_Topic `protobuf:"bytes,3,rep,name=topics,proto3" json:"topics,omitempty"`
 	Context       *RequestContext                `protobuf:"bytes,15,opt,name=context,proto3" json:"context,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -1063,8 +1066,7 @@ func (x *AlterPartitionRequest) GetContext() *RequestContext {
 
 type AlterPartitionResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// In the order of the request, but the partitions of each in ascending order. Refusals of single partitions stand here,
-	// not in the call's status.
+	// In the order of the request, but the partitions of each in ascending order. Each fails or succeeds by itself.
 	Topics        []*AlterPartitionResponse_Topic `protobuf:"bytes,1,rep,name=topics,proto3" json:"topics,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1167,13 +1169,14 @@ func (x *AllocateProducerIdsRequest) GetContext() *RequestContext {
 	return nil
 }
 
-// The ids from producer_id_start to producer_id_start + producer_id_len - 1.
 type AllocateProducerIdsResponse struct {
-	state           protoimpl.MessageState `protogen:"open.v1"`
-	ProducerIdStart uint64                 `protobuf:"varint,1,opt,name=producer_id_start,json=producerIdStart,proto3" json:"producer_id_start,omitempty"`
-	ProducerIdLen   uint32                 `protobuf:"varint,2,opt,name=producer_id_len,json=producerIdLen,proto3" json:"producer_id_len,omitempty"`
-	unknownFields   protoimpl.UnknownFields
-	sizeCache       protoimpl.SizeCache
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The first id of the block.
+	ProducerIdStart uint64 `protobuf:"varint,1,opt,name=producer_id_start,json=producerIdStart,proto3" json:"producer_id_start,omitempty"`
+	// The number of ids in the block.
+	ProducerIdLen uint32 `protobuf:"varint,2,opt,name=producer_id_len,json=producerIdLen,proto3" json:"producer_id_len,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *AllocateProducerIdsResponse) Reset() {
@@ -1290,7 +1293,7 @@ func (x *AssignReplicasToDirsRequest) GetContext() *RequestContext {
 
 type AssignReplicasToDirsResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// In the order of the request. Refusals of single partitions stand here, not in the call's status.
+	// In the order of the request.
 	Directories   []*AssignReplicasToDirsResponse_Directory `protobuf:"bytes,1,rep,name=directories,proto3" json:"directories,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1333,16 +1336,17 @@ func (x *AssignReplicasToDirsResponse) GetDirectories() []*AssignReplicasToDirsR
 	return nil
 }
 
+// The gRPC request of a follower.
 type FollowRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// The end of what the follower has, and the epoch of its last record. Left out: it has nothing.
+	// The end of the follower's log, and the epoch of its last record; left out: it is empty.
 	Position *LogPosition `protobuf:"bytes,1,opt,name=position,proto3,oneof" json:"position,omitempty"`
-	// Who asks, for logs. May be empty.
+	// The name of the follower, for logs.
 	FollowerName string `protobuf:"bytes,2,opt,name=follower_name,json=followerName,proto3" json:"follower_name,omitempty"`
-	// Send single records as typed messages (`records`, `snapshot_records`) instead of stored bytes.
+	// The follower wants single records as typed messages, instead of stored bytes.
 	Unfolded bool `protobuf:"varint,3,opt,name=unfolded,proto3" json:"unfolded,omitempty"`
-	// The id of the broker that follows. Give it only with a position that a controller of this cluster has sent:
-	// a leader that lacks the position takes that as proof that it has lost committed records, and stops leading.
+	// The follower is this broker. Give it only with a position that a controller of this cluster has sent. If the leader
+	// lacks that position, health reports that the broker has another history.
 	BrokerId      *int32          `protobuf:"varint,4,opt,name=broker_id,json=brokerId,proto3,oneof" json:"broker_id,omitempty"`
 	Context       *RequestContext `protobuf:"bytes,15,opt,name=context,proto3" json:"context,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -1414,7 +1418,7 @@ func (x *FollowRequest) GetContext() *RequestContext {
 	return nil
 }
 
-// In order: at most one snapshot (begin, content, end), then batches or records for ever.
+// A message of a follow stream. At most one snapshot comes first, and then batches or records without end.
 type FollowResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Types that are valid to be assigned to Event:
@@ -1526,26 +1530,35 @@ type isFollowResponse_Event interface {
 }
 
 type FollowResponse_SnapshotBegin_ struct {
+	// What the follower had is void. The snapshot that follows stands for everything below its position.
 	SnapshotBegin *FollowResponse_SnapshotBegin `protobuf:"bytes,1,opt,name=snapshot_begin,json=snapshotBegin,proto3,oneof"`
 }
 
 type FollowResponse_SnapshotChunk_ struct {
+	// The next bytes of the stored snapshot.
 	SnapshotChunk *FollowResponse_SnapshotChunk `protobuf:"bytes,2,opt,name=snapshot_chunk,json=snapshotChunk,proto3,oneof"`
 }
 
 type FollowResponse_SnapshotRecords_ struct {
+	// With `unfolded`: the next records of the snapshot, without bulk records and control records.
 	SnapshotRecords *FollowResponse_SnapshotRecords `protobuf:"bytes,3,opt,name=snapshot_records,json=snapshotRecords,proto3,oneof"`
 }
 
 type FollowResponse_SnapshotEnd_ struct {
+	// The snapshot is complete.
 	SnapshotEnd *FollowResponse_SnapshotEnd `protobuf:"bytes,4,opt,name=snapshot_end,json=snapshotEnd,proto3,oneof"`
 }
 
 type FollowResponse_Batches_ struct {
+	// Stable batches as they are stored, without gaps. If there are none, the follower has caught up.
 	Batches *FollowResponse_Batches `protobuf:"bytes,5,opt,name=batches,proto3,oneof"`
 }
 
 type FollowResponse_Records_ struct {
+	// With `unfolded`: stable records in order, without the offsets of control records. The follower has caught up if
+	// there are none, or if the last one is just below `stable_end_offset`. The records after a BeginTransactionRecord
+	// take effect with the EndTransactionRecord, and are void with an AbortTransactionRecord. Transactions do not nest,
+	// but one may span frames and streams. While a quorum works, about two records a second arrive at least.
 	Records *FollowResponse_Records `protobuf:"bytes,6,opt,name=records,proto3,oneof"`
 }
 
@@ -1613,15 +1626,17 @@ func (x *AlterPartitionRequest_Topic) GetPartitions() []*AlterPartitionRequest_P
 	return nil
 }
 
+// The ISR that a leader requests for one partition.
 type AlterPartitionRequest_Partition struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
 	Partition int32                  `protobuf:"varint,1,opt,name=partition,proto3" json:"partition,omitempty"`
-	// Both epochs as the newest metadata has them, or an Altered that is newer: else the change is refused.
-	LeaderEpoch    int32 `protobuf:"varint,2,opt,name=leader_epoch,json=leaderEpoch,proto3" json:"leader_epoch,omitempty"`
+	// The change is rejected unless this is the current leader epoch.
+	LeaderEpoch int32 `protobuf:"varint,2,opt,name=leader_epoch,json=leaderEpoch,proto3" json:"leader_epoch,omitempty"`
+	// The change is rejected unless this is the current partition epoch.
 	PartitionEpoch int32 `protobuf:"varint,3,opt,name=partition_epoch,json=partitionEpoch,proto3" json:"partition_epoch,omitempty"`
-	// The whole ISR, the sender included, in any order.
+	// The whole ISR with the sender, in any order.
 	NewIsr []*AlterPartitionRequest_IsrMember `protobuf:"bytes,4,rep,name=new_isr,json=newIsr,proto3" json:"new_isr,omitempty"`
-	// The leader still recovers from an unclean election. False: it has recovered, or had not to.
+	// Whether the leader still recovers from an unclean election.
 	Recovering    bool `protobuf:"varint,5,opt,name=recovering,proto3" json:"recovering,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1692,12 +1707,10 @@ func (x *AlterPartitionRequest_Partition) GetRecovering() bool {
 	return false
 }
 
-// A member of the wanted ISR.
 type AlterPartitionRequest_IsrMember struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
 	BrokerId int32                  `protobuf:"varint,1,opt,name=broker_id,json=brokerId,proto3" json:"broker_id,omitempty"`
-	// The member's epoch as the leader knows it, so that a start of the member that the leader has not met stays out.
-	// Left out: not checked.
+	// The member's epoch as the leader knows it, so that a newer incarnation stays out; left out: it is not checked.
 	BrokerEpoch   *uint64 `protobuf:"varint,2,opt,name=broker_epoch,json=brokerEpoch,proto3,oneof" json:"broker_epoch,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1799,6 +1812,7 @@ func (x *AlterPartitionResponse_Topic) GetPartitions() []*AlterPartitionResponse
 	return nil
 }
 
+// The result of one AlterPartitionRequest.Partition.
 type AlterPartitionResponse_Partition struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
 	Partition int32                  `protobuf:"varint,1,opt,name=partition,proto3" json:"partition,omitempty"`
@@ -1889,15 +1903,17 @@ func (*AlterPartitionResponse_Partition_Altered) isAlterPartitionResponse_Partit
 
 func (*AlterPartitionResponse_Partition_Error) isAlterPartitionResponse_Partition_Result() {}
 
-// The partition as it is now.
+// A partition after a change of its ISR.
 type AlterPartitionResponse_Altered struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Left out: no leader.
-	Leader         *int32  `protobuf:"varint,1,opt,name=leader,proto3,oneof" json:"leader,omitempty"`
-	LeaderEpoch    int32   `protobuf:"varint,2,opt,name=leader_epoch,json=leaderEpoch,proto3" json:"leader_epoch,omitempty"`
-	Isr            []int32 `protobuf:"varint,3,rep,packed,name=isr,proto3" json:"isr,omitempty"`
-	Recovering     bool    `protobuf:"varint,4,opt,name=recovering,proto3" json:"recovering,omitempty"`
-	PartitionEpoch int32   `protobuf:"varint,5,opt,name=partition_epoch,json=partitionEpoch,proto3" json:"partition_epoch,omitempty"`
+	// Left out: the partition is offline. It has no leader, or its leader is fenced.
+	Leader      *int32 `protobuf:"varint,1,opt,name=leader,proto3,oneof" json:"leader,omitempty"`
+	LeaderEpoch int32  `protobuf:"varint,2,opt,name=leader_epoch,json=leaderEpoch,proto3" json:"leader_epoch,omitempty"`
+	// The broker ids of the in-sync replicas.
+	Isr        []int32 `protobuf:"varint,3,rep,packed,name=isr,proto3" json:"isr,omitempty"`
+	Recovering bool    `protobuf:"varint,4,opt,name=recovering,proto3" json:"recovering,omitempty"`
+	// The next change must name this epoch.
+	PartitionEpoch int32 `protobuf:"varint,5,opt,name=partition_epoch,json=partitionEpoch,proto3" json:"partition_epoch,omitempty"`
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -1969,7 +1985,7 @@ func (x *AlterPartitionResponse_Altered) GetPartitionEpoch() int32 {
 
 type AssignReplicasToDirsRequest_Directory struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// 16 bytes, one of the registered log_dirs.
+	// One of the registered log directories.
 	DirectoryId   []byte                               `protobuf:"bytes,1,opt,name=directory_id,json=directoryId,proto3" json:"directory_id,omitempty"`
 	Topics        []*AssignReplicasToDirsRequest_Topic `protobuf:"bytes,2,rep,name=topics,proto3" json:"topics,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -2023,7 +2039,7 @@ func (x *AssignReplicasToDirsRequest_Directory) GetTopics() []*AssignReplicasToD
 type AssignReplicasToDirsRequest_Topic struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
 	TopicId []byte                 `protobuf:"bytes,1,opt,name=topic_id,json=topicId,proto3" json:"topic_id,omitempty"`
-	// A partition may stand only once in the whole request.
+	// A partition may occur only once in the whole request.
 	Partitions    []int32 `protobuf:"varint,2,rep,packed,name=partitions,proto3" json:"partitions,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2177,10 +2193,11 @@ func (x *AssignReplicasToDirsResponse_Topic) GetPartitions() []*AssignReplicasTo
 	return nil
 }
 
+// The result of a change of one partition.
 type AssignReplicasToDirsResponse_Partition struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
 	Partition int32                  `protobuf:"varint,1,opt,name=partition,proto3" json:"partition,omitempty"`
-	// Left out: done, or so already.
+	// Left out: the change was made.
 	Error         *Error `protobuf:"bytes,2,opt,name=error,proto3" json:"error,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2230,10 +2247,9 @@ func (x *AssignReplicasToDirsResponse_Partition) GetError() *Error {
 	return nil
 }
 
-// Whatever the follower had is void: a snapshot follows that stands for everything below its position.
 type FollowResponse_SnapshotBegin struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Where the records after it begin, and with SnapshotEnd a position to go on from. Half a snapshot is none.
+	// Where the records after it begin. A follower may go on from there once it has the whole snapshot.
 	Position *LogPosition `protobuf:"bytes,1,opt,name=position,proto3" json:"position,omitempty"`
 	// Of the stored snapshot; 0: unknown, as for clients that may only read.
 	SizeBytes     uint64 `protobuf:"varint,2,opt,name=size_bytes,json=sizeBytes,proto3" json:"size_bytes,omitempty"`
@@ -2285,7 +2301,6 @@ func (x *FollowResponse_SnapshotBegin) GetSizeBytes() uint64 {
 	return 0
 }
 
-// The next bytes of the stored snapshot.
 type FollowResponse_SnapshotChunk struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Data          []byte                 `protobuf:"bytes,1,opt,name=data,proto3" json:"data,omitempty"`
@@ -2330,7 +2345,6 @@ func (x *FollowResponse_SnapshotChunk) GetData() []byte {
 	return nil
 }
 
-// Unfolded: the next records of the snapshot. Never bulk, never control records.
 type FollowResponse_SnapshotRecords struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Records       []*Record              `protobuf:"bytes,1,rep,name=records,proto3" json:"records,omitempty"`
@@ -2375,7 +2389,6 @@ func (x *FollowResponse_SnapshotRecords) GetRecords() []*Record {
 	return nil
 }
 
-// The snapshot is complete.
 type FollowResponse_SnapshotEnd struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -2412,12 +2425,11 @@ func (*FollowResponse_SnapshotEnd) Descriptor() ([]byte, []int) {
 	return file_quorate_v1_broker_proto_rawDescGZIP(), []int{17, 3}
 }
 
-// Stable batches as they are stored, contiguous. Without any: the follower has caught up.
 type FollowResponse_Batches struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Each holds one or more whole batches.
 	Chunks [][]byte `protobuf:"bytes,1,rep,name=chunks,proto3" json:"chunks,omitempty"`
-	// The end of what is stable now.
+	// The end of the stable records at present. It never lies inside a transaction.
 	StableEndOffset uint64 `protobuf:"varint,2,opt,name=stable_end_offset,json=stableEndOffset,proto3" json:"stable_end_offset,omitempty"`
 	// The active controller as the sender knows it.
 	Leader        *LeaderAddress `protobuf:"bytes,3,opt,name=leader,proto3" json:"leader,omitempty"`
@@ -2476,16 +2488,10 @@ func (x *FollowResponse_Batches) GetLeader() *LeaderAddress {
 	return nil
 }
 
-// Unfolded: stable records, in order. Offsets of control records are left out. Without any: everything below
-// stable_end_offset has been sent, the follower has caught up. It has as well when its last record is the one before
-// stable_end_offset.
-// Records between a BeginTransactionRecord and its end take effect together with the EndTransactionRecord; with an
-// AbortTransactionRecord they are void. Transactions do not nest; one may be spread over frames, and over streams. While
-// a quorum works a record comes at least about twice a second, if only a NoOpRecord.
 type FollowResponse_Records struct {
 	state   protoimpl.MessageState           `protogen:"open.v1"`
 	Records []*FollowResponse_RecordAtOffset `protobuf:"bytes,1,rep,name=records,proto3" json:"records,omitempty"`
-	// The end of what is stable now; it never lies inside a transaction.
+	// The end of the stable records at present. It never lies inside a transaction.
 	StableEndOffset uint64 `protobuf:"varint,2,opt,name=stable_end_offset,json=stableEndOffset,proto3" json:"stable_end_offset,omitempty"`
 	// The active controller as the sender knows it.
 	Leader        *LeaderAddress `protobuf:"bytes,3,opt,name=leader,proto3" json:"leader,omitempty"`
@@ -2544,12 +2550,13 @@ func (x *FollowResponse_Records) GetLeader() *LeaderAddress {
 	return nil
 }
 
+// A single record and its offset. `offset + 1` with `epoch` is the position after it.
 type FollowResponse_RecordAtOffset struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
 	Offset uint64                 `protobuf:"varint,1,opt,name=offset,proto3" json:"offset,omitempty"`
-	// With offset + 1 a position to go on from, also inside a transaction if the records since its begin were kept.
+	// A follower may go on inside a transaction too, if it has kept the records since its begin.
 	Epoch uint64 `protobuf:"varint,2,opt,name=epoch,proto3" json:"epoch,omitempty"`
-	// Never a bulk record, never a control record.
+	// Never a bulk record or a control record.
 	Record        *Record `protobuf:"bytes,3,opt,name=record,proto3" json:"record,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

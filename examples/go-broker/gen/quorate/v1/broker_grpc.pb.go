@@ -38,21 +38,20 @@ const (
 // it is); `Follow` works at any controller. A unary call or a Follow stream that fails ends with a gRPC status whose
 // trailers are `quorate-error` (the error's name) and `quorate-error-bin` (an encoded Error).
 type BrokerServiceClient interface {
-	// Makes a broker known, fenced, and gives it its epoch. Sent again with the same incarnation id, as after a lost
-	// answer, it gives the same epoch again. DUPLICATE_BROKER_REGISTRATION: another incarnation of this id was heard within
-	// its session; try again until that has ended. STALE_BROKER_EPOCH, from the other calls, means that this registration
-	// is over: start again as a new incarnation.
+	// Makes a broker known, as fenced, and gives it its epoch. A repetition with the same incarnation id gives the same
+	// epoch. DUPLICATE_BROKER_REGISTRATION means that the session of another incarnation still runs: try again until it
+	// has ended. STALE_BROKER_EPOCH, from other commands, means that the registration is over: start again as a new
+	// incarnation.
 	RegisterBroker(ctx context.Context, in *RegisterBrokerRequest, opts ...grpc.CallOption) (*RegisterBrokerResponse, error)
-	// Keeps a broker's session alive; asks for unfencing, fencing or a controlled shutdown. A broker that was fenced for its
-	// silence is unfenced by its next heartbeat.
+	// Keeps a broker's session alive, and asks for unfencing, fencing or a controlled shutdown. A broker that was fenced
+	// for its silence is unfenced by its next heartbeat.
 	BrokerHeartbeat(ctx context.Context, in *BrokerHeartbeatRequest, opts ...grpc.CallOption) (*BrokerHeartbeatResponse, error)
-	// A partition leader's wish for another ISR.
+	// Changes the ISRs of partitions that the broker leads.
 	AlterPartition(ctx context.Context, in *AlterPartitionRequest, opts ...grpc.CallOption) (*AlterPartitionResponse, error)
-	// A block of producer ids, which no other call ever gets. Each call takes a new one, so one whose answer was lost may
-	// simply be repeated.
+	// Gets a block of producer ids that no other request ever gets. So a request whose response was lost may be repeated.
 	AllocateProducerIds(ctx context.Context, in *AllocateProducerIdsRequest, opts ...grpc.CallOption) (*AllocateProducerIdsResponse, error)
-	// In which of its directories a broker's replicas are. Only for brokers that registered several log_dirs: with one, the
-	// controllers know. When a directory fails, the replicas in it are taken out of their ISRs, and no others.
+	// Says in which directories a broker's replicas are. Only a broker with several directories needs it. When a
+	// directory fails, the replicas in it leave their ISRs, and no others.
 	AssignReplicasToDirs(ctx context.Context, in *AssignReplicasToDirsRequest, opts ...grpc.CallOption) (*AssignReplicasToDirsResponse, error)
 	// The same requests, many in flight and several in a frame. Answers come in any order.
 	Session(ctx context.Context, opts ...grpc.CallOption) (grpc.BidiStreamingClient[SessionRequest, SessionResponse], error)
@@ -160,21 +159,20 @@ type BrokerService_FollowClient = grpc.ServerStreamingClient[FollowResponse]
 // it is); `Follow` works at any controller. A unary call or a Follow stream that fails ends with a gRPC status whose
 // trailers are `quorate-error` (the error's name) and `quorate-error-bin` (an encoded Error).
 type BrokerServiceServer interface {
-	// Makes a broker known, fenced, and gives it its epoch. Sent again with the same incarnation id, as after a lost
-	// answer, it gives the same epoch again. DUPLICATE_BROKER_REGISTRATION: another incarnation of this id was heard within
-	// its session; try again until that has ended. STALE_BROKER_EPOCH, from the other calls, means that this registration
-	// is over: start again as a new incarnation.
+	// Makes a broker known, as fenced, and gives it its epoch. A repetition with the same incarnation id gives the same
+	// epoch. DUPLICATE_BROKER_REGISTRATION means that the session of another incarnation still runs: try again until it
+	// has ended. STALE_BROKER_EPOCH, from other commands, means that the registration is over: start again as a new
+	// incarnation.
 	RegisterBroker(context.Context, *RegisterBrokerRequest) (*RegisterBrokerResponse, error)
-	// Keeps a broker's session alive; asks for unfencing, fencing or a controlled shutdown. A broker that was fenced for its
-	// silence is unfenced by its next heartbeat.
+	// Keeps a broker's session alive, and asks for unfencing, fencing or a controlled shutdown. A broker that was fenced
+	// for its silence is unfenced by its next heartbeat.
 	BrokerHeartbeat(context.Context, *BrokerHeartbeatRequest) (*BrokerHeartbeatResponse, error)
-	// A partition leader's wish for another ISR.
+	// Changes the ISRs of partitions that the broker leads.
 	AlterPartition(context.Context, *AlterPartitionRequest) (*AlterPartitionResponse, error)
-	// A block of producer ids, which no other call ever gets. Each call takes a new one, so one whose answer was lost may
-	// simply be repeated.
+	// Gets a block of producer ids that no other request ever gets. So a request whose response was lost may be repeated.
 	AllocateProducerIds(context.Context, *AllocateProducerIdsRequest) (*AllocateProducerIdsResponse, error)
-	// In which of its directories a broker's replicas are. Only for brokers that registered several log_dirs: with one, the
-	// controllers know. When a directory fails, the replicas in it are taken out of their ISRs, and no others.
+	// Says in which directories a broker's replicas are. Only a broker with several directories needs it. When a
+	// directory fails, the replicas in it leave their ISRs, and no others.
 	AssignReplicasToDirs(context.Context, *AssignReplicasToDirsRequest) (*AssignReplicasToDirsResponse, error)
 	// The same requests, many in flight and several in a frame. Answers come in any order.
 	Session(grpc.BidiStreamingServer[SessionRequest, SessionResponse]) error
