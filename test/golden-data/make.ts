@@ -12,7 +12,7 @@ import { formatLists } from './name-lists.ts';
 import { openDirectory, readDirectory } from './open-directory.ts';
 import { GOLDEN_DATA, PRESENT } from './releases.ts';
 import { responseFields, startOnCopy } from './responses.ts';
-import { presentSurface } from './surface.ts';
+import { presentSurface, printedAnchors } from './surface.ts';
 
 const target = join(GOLDEN_DATA, PRESENT);
 if (existsSync(target)) throw new Error(`${target} is there already: a directory of a release is never made again`);
@@ -44,6 +44,7 @@ try {
 }
 writeFileSync(join(target, 'expected.json'), `${JSON.stringify(openDirectory(readDirectory(directory)))}\n`);
 writeFileSync(join(target, 'surface.txt'), formatLists(await presentSurface()));
+writeFileSync(join(target, 'anchors.txt'), formatLists(printedAnchors()));
 cpSync('proto/quorate', join(target, 'proto', 'quorate'), { recursive: true });
 const copy = await startOnCopy(directory);
 try {

@@ -13,6 +13,6 @@ export function releasesWith(file: string): string[] {
   return readdirSync(GOLDEN_DATA).filter((release) => existsSync(join(GOLDEN_DATA, release, file)));
 }
 
-export function recordedNames(release: string, file: 'surface.txt' | 'responses.txt'): NameLists {
+export function recordedNames(release: string, file: 'surface.txt' | 'anchors.txt' | 'responses.txt'): NameLists {
   return parseLists(readFileSync(join(GOLDEN_DATA, release, file), 'utf8'));
 }

@@ -2,12 +2,24 @@
 import { expect, test } from 'vitest';
 import { formatLists, missingNames, parseLists } from './name-lists.ts';
 import { recordedNames, releasesWith } from './releases.ts';
-import { presentSurface } from './surface.ts';
+import { anchors, presentSurface, printedAnchors } from './surface.ts';
 
 const present = await presentSurface();
 
 test.each(releasesWith('surface.txt'))('has every command, flag, route, export and file of %s', (release) => {
-  expect(missingNames(recordedNames(release, 'surface.txt'), present)).toEqual([]);
+  // Up to 0.7.0, this file also listed all headings of the manual.
+  const recorded = [...recordedNames(release, 'surface.txt')].filter(([subject]) => !subject.startsWith('anchors '));
+  expect(missingNames(new Map(recorded), present)).toEqual([]);
+});
+
+test.each(releasesWith('anchors.txt'))('has every heading of the manual that %s prints a link to', (release) => {
+  expect(missingNames(recordedNames(release, 'anchors.txt'), anchors())).toEqual([]);
+});
+
+test('has every heading that this release prints a link to', () => {
+  const printed = printedAnchors();
+  expect(printed.get('runbooks.md')).toContain('quoratenoleader');
+  expect(missingNames(printed, anchors())).toEqual([]);
 });
 
 test('finds the names of each part of the surface', () => {

@@ -1,7 +1,7 @@
 /** The surface of the working tree: every name that a user's scripts, programs, dashboards and files can depend on. */
 
 import { readdirSync, readFileSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { Command, type CommandUnknownOpts, type Option } from '@commander-js/extra-typings';
 import protobuf from 'protobufjs';
 import { ERROR_NUMBERS, type ErrorCode } from '../../src/base/error.ts';
@@ -49,7 +49,6 @@ export async function presentSurface(): Promise<NameLists> {
     ['causes of role changes', Object.keys(ROLE_CHANGE_CAUSES)],
     ['alerts', matchesIn(read('deploy/prometheus/alerts.yml'), /- alert: (\w+)/g)],
     ...packageEntries(),
-    ...anchorEntries(),
   ]);
 }
 
@@ -132,10 +131,19 @@ function packageEntries(): Entry[] {
   ];
 }
 
-/** Others link to the headings of the manual, and so do the messages of earlier releases. */
-function anchorEntries(): Entry[] {
-  const pages = ['README.md', ...filesIn('docs').filter((path) => path.endsWith('.md'))];
-  return pages.map((page) => [`anchors ${page}`, anchorsIn(read(page))]);
+/** The headings of the manual. `printedAnchors` has those that must stay. */
+export function anchors(): NameLists {
+  const pages = filesIn('docs').filter((path) => path.endsWith('.md'));
+  return new Map(pages.map((page) => [basename(page), anchorsIn(read(page))]));
+}
+
+/** The links into the manual in the messages of the program, and in the alerts. */
+export function printedAnchors(): NameLists {
+  const texts = [...filesIn('src'), ...filesIn('deploy')].filter((path) => !path.endsWith('.md')).map(read);
+  const byPage = new Map<string, string[]>();
+  for (const [, page = '', anchor = ''] of texts.flatMap((text) => [...text.matchAll(/([a-z-]+\.md)#([\w-]+)/g)]))
+    byPage.set(page, [...(byPage.get(page) ?? []), anchor]);
+  return byPage;
 }
 
 function filesIn(folder: string): string[] {
