@@ -54,7 +54,7 @@ test('the page on the console hides a topic from that user', async () => {
 });
 
 test('the page on operating shows what a shorter retention destroys', async () => {
-  expect(await runExample('docs/operate.md', 'default retention', on(1))).toMatch(/7 days to 1 hour.*orders/);
+  expect(await runExample('docs/audit.md', 'default retention', on(1))).toMatch(/7 days to 1 hour.*orders/);
 });
 
 test('the pages on failures and on the console follow a frozen broker', async () => {

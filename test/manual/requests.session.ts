@@ -71,7 +71,7 @@ test('the page on the console lets a person only look', async () => {
 
 test('the pages on configs show a value that is rejected, and a question', async () => {
   expect(await runExample('docs/topic-settings.md', 'rejected', shell)).toContain('INVALID_CONFIG');
-  expect(await runExample('docs/operate.md', 'question', declining)).toContain('43 minutes');
+  expect(await runExample('docs/audit.md', 'question', declining)).toContain('43 minutes');
 });
 
 test('the page on deleted topics restores one, and purges it', async () => {

@@ -1,6 +1,6 @@
 /**
  * All problems that `cluster health` can report, the most harmful first, which is the order of the output. The names
- * are stable, because scripts use them. The table in docs/operate.md and the golden data follow from this one.
+ * are stable, because scripts use them. The table in docs/health.md and the golden data follow from this one.
  */
 
 interface Described {
