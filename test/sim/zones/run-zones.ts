@@ -1,4 +1,5 @@
 /** Runs a plan with the watch for sick brokers and without it, and checks what the zones add to that comparison. */
+import { MAX_WATCHED_BY_CONTROLLER } from '../../../src/controller/operations/sickness/watch-plan.ts';
 import type { ObservedRun } from '../comparison/observed-run.ts';
 import { type Comparison, runComparison } from '../comparison/run-comparison.ts';
 import { Violation } from '../oracles/oracle.ts';
@@ -43,7 +44,9 @@ function longestWaitMs({ waits }: ObservedRun): number {
 }
 
 /** No zone of three or more has a majority of the voters, or two replicas of a partition. */
-function mustBeCured({ kind, site, racks, silentNodes }: ZonesPlan): boolean {
+function mustBeCured({ kind, site, racks, nodes, silentNodes }: ZonesPlan): boolean {
+  // A controller does not notice the loss of a single broker that it does not probe.
+  if (kind === 'cutBroker' && nodes.length > MAX_WATCHED_BY_CONTROLLER) return false;
   const isSingle = ['cutZones', 'isolatedZone', 'lostZone', 'cutBroker'].includes(kind);
   return isSingle && racks >= 3 && site.hasOwnRacks !== true && silentNodes.length === 0;
 }

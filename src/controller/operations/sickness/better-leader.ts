@@ -1,6 +1,6 @@
 /**
- * Finds a voter that reaches more brokers than the active controller does, and should take over. A broker that is cut
- * off from the active controller learns of no new leaders. It holds its clients, and loses their writes with acks=1.
+ * Finds a voter that reaches the brokers which the active controller has lost, and should take over. A broker that is
+ * cut off from the active controller learns of no new leaders. It holds its clients, and loses their writes with acks=1.
  *
  * Invariants:
  * 1. A broker is cut off if it is silent, and this controller's own node cannot connect to it. Silence alone may only
@@ -12,6 +12,8 @@
  * 4. A hand-over that has not helped is not repeated for some minutes.
  * 5. It comes well before the sessions end, or not at all. Once some have ended, the next controller could sideline the
  *    brokers that have just taken over from them.
+ * 6. The next controller misses no broker that serves. It would begin that broker's session again, and so fence it
+ *    later than Kafka does.
  */
 import { OUT_OF_CONTACT_MS } from '../../../base/brokers/broker-silence.ts';
 import type { BrokerRegistration } from '../../../metadata/brokers.ts';
@@ -51,8 +53,7 @@ export function findBetterLeader(context: ControllerContext, nowMs: number): Bet
     .filter(({ isVoter, msSinceLastFetch }) => isVoter && (msSinceLastFetch ?? OUT_OF_CONTACT_MS) < OUT_OF_CONTACT_MS);
   const [best] = inContact
     .flatMap(({ id }) => compareReach(context, id, cutOff, nowMs) ?? [])
-    .filter(({ gain }) => gain > 0)
-    .sort((a, b) => b.gain - a.gain || a.nodeId - b.nodeId);
+    .sort((a, b) => b.cutOffIds.length - a.cutOffIds.length || a.nodeId - b.nodeId);
   if (best === undefined || best.cutOffIds.some((brokerId) => isTooLate(context, brokerId, nowMs))) return null;
   if (!isCurable(context, nowMs)) return null;
   return { nodeId: best.nodeId, cutOffIds: best.cutOffIds };
@@ -93,13 +94,8 @@ function findCutOff(context: ControllerContext, nowMs: number): CutOff {
   return new Map(failing.map(({ brokerId, waitingMs }) => [brokerId, waitingMs + (own?.ageMs ?? 0)]));
 }
 
-/** `gain`: how many more brokers the voter reaches; null: it sends no reports. */
-function compareReach(
-  context: ControllerContext,
-  nodeId: number,
-  cutOff: CutOff,
-  nowMs: number,
-): (BetterLeader & { readonly gain: number }) | null {
+/** null: the voter is no better, or sends no reports. */
+function compareReach(context: ControllerContext, nodeId: number, cutOff: CutOff, nowMs: number): BetterLeader | null {
   const last = context.sickness.reports.ofNode(nodeId, nowMs);
   if (last === null) return null;
   const { report, ageMs } = last;
@@ -107,10 +103,11 @@ function compareReach(
     .filter((one) => one.hasResponded && !isDelayed(one))
     .map(({ brokerId }) => brokerId)
     .filter((brokerId) => (cutOff.get(brokerId) ?? 0) - ageMs >= NOTICED_MS); // invariant 2
-  const missed = report.brokers.filter(
-    ({ brokerId, isUnreachable }) => isUnreachable === true && silentMs(context, brokerId, nowMs) < OUT_OF_CONTACT_MS,
-  );
-  return { nodeId, cutOffIds, gain: cutOffIds.length - missed.length };
+  const missesOne = report.brokers.some(({ brokerId, isUnreachable }) => {
+    const broker = context.state.brokers.get(brokerId);
+    return isUnreachable === true && broker !== undefined && wouldServe(context, broker, nowMs);
+  });
+  return cutOffIds.length === 0 || missesOne ? null : { nodeId, cutOffIds }; // invariant 6
 }
 
 /** Invariant 3. Without `quorate server` on the silent brokers, nobody knows which other links of theirs are broken. */

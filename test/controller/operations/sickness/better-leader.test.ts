@@ -43,7 +43,6 @@ function betterLeaderWith(changes: Partial<typeof CUT>): BetterLeader | null {
 
 test.each<[string, Partial<typeof CUT>]>([
   ['a whole rack is cut off', {}],
-  ['that voter misses fewer brokers', { seenByThird: [sighting(1), unreachable(2), sighting(4)] }],
   ['too many are cut off, but all other brokers reach them', { options: { size: 4 }, seenByBroker: [sighting(1)] }],
 ])('hands over to a voter that reaches more brokers, if %s', (_, changes) => {
   expect(betterLeaderWith(changes)).toEqual({ nodeId: 13, cutOffIds: [1, 4] });
@@ -61,7 +60,8 @@ test.each<[string, Partial<typeof CUT>]>([
   ['that controller is no voter', { others: [voter(13, 0, false)] }],
   ['that voter waits for the brokers too', { seenByThird: [1, 4].map((id) => sighting(id, { waitingMs: 400 })) }],
   ['that voter has never reached them', { seenByThird: [1, 4].map((id) => sighting(id, { hasResponded: false })) }],
-  ['that voter misses as many', { seenByThird: [sighting(1), unreachable(2), unreachable(3), sighting(4)] }],
+  ['that voter misses another broker', { seenByThird: [sighting(1), unreachable(2), sighting(4)] }],
+  ['that voter misses one of them too', { seenByThird: [sighting(1), unreachable(4)] }],
   ["one of them runs under Kafka's script", { supervised: [1] }],
   ['the next controller could not sideline them all', { options: { size: 4, racks: 'abba' } }],
   ['it only reports', { options: { ...CUT.options, sickBrokers: REPORT_ONLY } }],
