@@ -1,11 +1,12 @@
 /** A whole quorum in this process, for the tests of programs that use Quorate. */
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { usageError } from '../base/common-errors.ts';
 import { QuorateError } from '../base/error.ts';
 import type { LogDetail, LogLevel } from '../base/log.ts';
+import { removeTree } from '../base/remove-tree.ts';
 import { AdminClient } from '../client/admin-client.ts';
 import type { Logger } from '../server/runtime/logger.ts';
 import type { ClusterSettings, ControllerEntry } from './cluster-config.ts';
@@ -91,5 +92,5 @@ async function untilActive(controllers: readonly Controller[]): Promise<void> {
 
 async function remove(dir: string, controllers: readonly Controller[]): Promise<void> {
   await Promise.all(controllers.map((controller) => controller.stop()));
-  await rm(dir, { recursive: true, force: true });
+  removeTree(dir);
 }

@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readlinkSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
@@ -29,6 +29,18 @@ function soleController(): ClusterConfig {
     controllers: [{ id: 1, dir: join(dir, 'c1'), listeners: { QUORATE: '127.0.0.1:0' } }],
   };
 }
+
+test.runIf(existsSync('/proc/self/fd'))('leaves no file open after its stop, which only Linux shows', async () => {
+  const openFiles = (): readonly string[] =>
+    readdirSync('/proc/self/fd')
+      .map((fd) => `/proc/self/fd/${fd}`)
+      .flatMap((link) => (existsSync(link) ? readlinkSync(link) : []))
+      .filter((path) => path.startsWith(dir));
+  const cluster = stoppedAfterwards(await LocalCluster.start());
+  expect(openFiles()).not.toEqual([]);
+  await cluster.stop();
+  expect(openFiles()).toEqual([]);
+});
 
 test('runs two separate clusters at once, which survive a fail-over and leave no files', async () => {
   const [one, other] = await Promise.all([

@@ -10,6 +10,7 @@ import type { Log } from '../../base/log.ts';
 import type { ListenerWatch } from '../../brokers/probe/listener-watch.ts';
 import type { Driver } from '../../engine/driver/driver.ts';
 import type { DirectoryLock } from '../../engine/storage/directory-lock.ts';
+import type { NodeDisk } from '../../engine/storage/node-disk.ts';
 import { onStateRequest } from '../../jvm/diagnostic-signals.ts';
 import type { PeerTransport } from '../../net/peer/peer-transport.ts';
 import type { AuditLog } from '../audit/audit-log.ts';
@@ -53,6 +54,7 @@ interface Started {
   readonly transport: PeerTransport;
   readonly ports: ControllerPorts;
   readonly monitor: LoopMonitor;
+  readonly disks: readonly NodeDisk[];
 }
 
 /** The parts that serve clients of a running controller. */
@@ -165,7 +167,7 @@ export class ControllerLife {
     closed
       .finally(() => this.#serving?.audit.close())
       // After a fatal error, the disk may hang.
-      .finally(() => (exitCode === 0 ? this.#serving?.history.written() : undefined))
+      .finally(() => (exitCode === 0 ? this.#closeFiles() : undefined))
       .catch((error: unknown) => log('error', 'process-failed', { during: 'stop', reason: messageOf(error) }))
       .finally(() => {
         lock.release();
@@ -173,5 +175,11 @@ export class ControllerLife {
         log('info', 'process-stopped', { exitCode, ...monitor.take() });
         this.#settle({ exitCode, problem: this.#problem, ...(this.#failedAsLeader && { failedAsLeader: true }) });
       });
+  }
+
+  /** A program that embeds the controller goes on. And Windows removes no directory with an open file. */
+  async #closeFiles(): Promise<void> {
+    await this.#serving?.history.written();
+    for (const disk of this.#parts.disks) disk.close();
   }
 }

@@ -193,9 +193,13 @@ export async function startHoldingController(
   const tls = new ChannelTls(ports.first.tls, ownLogin(config));
   const peerOptions = ports.hasPlugins ? { connectTimeoutMs: CONNECT_WITH_PLUGINS_MS } : {};
   const transport = new PeerTransport({ ...peerOptions, fetched: (ms) => measures.fetch.observe(ms), log, tls });
-  const life = new ControllerLife({ log, lock, transport, ports, monitor: new LoopMonitor(measures.loopDelay) });
-  // Uses its own NodeDisk, so that neither the log nor the history waits for the other.
-  const history = new ElectionHistory(new NodeDisk(config.dir), log);
+  // Each has its own NodeDisk, so that none of the log, the history and the audit waits for another.
+  const disk = new NodeDisk(config.dir, (ms) => measures.flush.observe(ms));
+  const historyDisk = new NodeDisk(config.dir);
+  const auditDisk = new NodeDisk(config.dir);
+  const monitor = new LoopMonitor(measures.loopDelay);
+  const life = new ControllerLife({ log, lock, transport, ports, monitor, disks: [disk, historyDisk, auditDisk] });
+  const history = new ElectionHistory(historyDisk, log);
   const observer: DriverObserver = {
     log: (level, event, detail) => {
       log(level, event, detail);
@@ -209,7 +213,6 @@ export async function startHoldingController(
   };
   const scheduler = new NodeScheduler();
   const random = new SeededRandom(randomBytes(6).readUIntBE(0, 6), config.nodeId);
-  const disk = new NodeDisk(config.dir, (ms) => measures.flush.observe(ms));
   const state = (): ReadonlyState => driver.state;
   const metadata = {
     state,
@@ -231,7 +234,7 @@ export async function startHoldingController(
   transport.attach(driver.inbox);
   const audit = new AuditLog({
     nodeId: config.nodeId,
-    disk: new NodeDisk(config.dir),
+    disk: auditDisk,
     log,
     wallMs: systemClock.wallMs,
   });
