@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import type { Controllers } from '../../../bench/options.ts';
 import { messageOf } from '../../../src/base/error.ts';
-import type { Layout } from '../node-properties.ts';
+import { hasPlainBrokers, type Layout } from '../node-properties.ts';
 import type { Setup } from './cases.ts';
 import { Cluster, type ClusterOptions } from './cluster.ts';
 import type { Outcome } from './figures.ts';
@@ -86,7 +86,8 @@ export function episodeText({ name, title, role, lengthMs }: Episode): string {
 }
 
 function compare(layout: Layout, episode: Episode, { loads, twins }: Result, print: Print): readonly string[] {
-  const goals = goalResults(episode, loads, twins);
+  // The goals are for brokers under `quorate server`. Others must only fare no worse than on Kafka.
+  const goals = hasPlainBrokers(layout) ? [] : goalResults(episode, loads, twins);
   print(['', episodeText(episode), ...tableLines(loads, twins), ...goals.map(({ line }) => line)].join('\n'));
   const canCompare = twins.kafka.length >= 2 && twins.quorate.length > 0;
   const findings = canCompare ? findingsOf(episode, layout, loads, twins) : [];
