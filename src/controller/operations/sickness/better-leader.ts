@@ -1,6 +1,7 @@
 /**
  * Finds a voter that reaches the brokers which the active controller has lost, and should take over. A broker that is
- * cut off from the active controller learns of no new leaders. It holds its clients, and loses their writes with acks=1.
+ * cut off from the active controller learns of no new leaders. It holds its clients, and loses their writes with
+ * acks=1.
  *
  * Invariants:
  * 1. A broker is cut off if it is silent, and this controller's own node cannot connect to it. Silence alone may only
