@@ -33,6 +33,7 @@ beforeEach(() => {
   cpSync('tools', join(project, 'tools'), { recursive: true });
   write('tools/cache-code.mjs', "import { writeFileSync } from 'node:fs';\nwriteFileSync('dist/trained', '');\n");
   write('tools/list-bundled.mjs', '');
+  cpSync('bin/preinstall.mjs', join(project, 'bin/preinstall.mjs'));
   for (const dir of ['java/config-agent', 'deploy/strimzi']) cpSync(dir, join(project, dir), { recursive: true });
   npm('install', '--ignore-scripts');
 });

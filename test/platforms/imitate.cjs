@@ -2,6 +2,8 @@
 const childProcess = require('node:child_process');
 const fs = require('node:fs');
 const { syncBuiltinESMExports } = require('node:module');
+// It reads the platform when it is loaded, and must go on finding the real temporary directory.
+require('node:os');
 
 const system = process.env.IMITATED_SYSTEM;
 const isWindows = system === 'win32';
