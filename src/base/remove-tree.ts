@@ -3,8 +3,8 @@ import { lstatSync, rmSync } from 'node:fs';
 const ATTEMPTS = 5;
 
 /**
- * Removes a file, or a folder with its content. It is no error if there is none. If a file vanishes meanwhile, `rmSync`
- * of Node 24 can return and leave the folder, so the result is checked.
+ * Removes a file, or a folder with its content. A missing path is no error. The result is checked, because `rmSync` of
+ * Node 24 can leave the folder if another process deletes one of its files at the same time.
  */
 export function removeTree(path: string): void {
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {

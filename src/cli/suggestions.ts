@@ -27,7 +27,7 @@ const ADDRESSES = /^unknown option '--(bootstrap|brokers?|endpoints?)'/;
 /** Maximum number of wrong letters in an option. */
 const MISTYPED = 2;
 
-/** Kafka's tools take the action as an option: `topics --list`. Names the command for it; '' if there is none. */
+/** Users of Kafka's tools type `topics --list`. Returns the advice to use `topics list`, or '' if none fits. */
 export function forActionOption(program: CommandUnknownOpts, args: readonly string[], errorCode: string): string {
   const group = program.commands.find((child) => child.name() === args[0]);
   if (errorCode !== 'commander.unknownOption' || group === undefined) return '';
