@@ -1,7 +1,7 @@
 /** Runs containers on the [machines](../machines/README.md), and removes them with their volumes after the test. */
 import { basename } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { addressOf, type MachineId } from '../machines/addresses.ts';
+import { addressOf, type MachineId, NODE_IDS, type NodeId } from '../machines/addresses.ts';
 import { isAbandoned, Site } from '../machines/site.ts';
 import { Container, type ContainerSpec } from './container.ts';
 import { podman } from './podman.ts';
@@ -10,14 +10,16 @@ import { podman } from './podman.ts';
 const LABEL = 'quorate-test';
 
 export class Hosts {
-  readonly site: Site = Site.create();
-  readonly #name = basename(this.site.dir);
+  readonly site: Site;
+  readonly #name: string;
   readonly #addresses = new Map<string, string>();
   readonly #volumes = new Set<string>();
   readonly #containers: Container[] = [];
 
   /** Call it in a test. If that fails, the logs of its containers are printed. */
-  constructor() {
+  constructor(nodes: readonly NodeId[] = NODE_IDS) {
+    this.site = Site.create(nodes);
+    this.#name = basename(this.site.dir);
     removeAll(isAbandoned);
     onTestFinished(({ task }) => {
       if (task.result?.state === 'fail') for (const each of this.#containers) console.error(each.name, each.log());

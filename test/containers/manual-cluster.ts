@@ -1,24 +1,30 @@
-/** Three machines with systemd, on which the commands of the manual run. They have no SSH, so podman copies. */
+/** Machines with systemd and SSH, on which the commands of the manual run as they are written. */
 import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { basename, posix } from 'node:path';
-import { onTestFinished } from 'vitest';
+import { basename } from 'node:path';
+import { must } from '../../src/base/assert.ts';
 import { KAFKA_VERSION } from '../../src/jvm/kafka-release.ts';
-import { type Outcome, Program } from '../e2e/program.ts';
-import { addressOf, NODE_IDS } from '../machines/addresses.ts';
-import { runCommand } from '../machines/command.ts';
+import type { Outcome } from '../e2e/program.ts';
+import { type MachineId, NODE_IDS, type NodeId } from '../machines/addresses.ts';
 import type { Container } from './container.ts';
 import { Hosts } from './hosts.ts';
 import { ARCHIVE, MACHINE_IMAGE, VERSION } from './images.ts';
-import { podman, WITH_PODMAN } from './podman.ts';
+import { WITH_PODMAN } from './podman.ts';
 
-export type Id = (typeof NODE_IDS)[number];
-const COMMAND_TIMEOUT_MS = 300_000;
+const COMMAND_TIMEOUT_MS = 600_000;
 
 export interface Step {
   /** The sentence above the commands. */
   readonly where: string;
   readonly commands: readonly string[];
+}
+
+/** What the reader puts in for the placeholders of docs/production.md. */
+export interface Node {
+  readonly id: NodeId;
+  readonly role: 'controller' | 'broker' | 'both';
+  /** null: the reader leaves the option out. */
+  readonly zone: string | null;
 }
 
 export function stepsOf(heading: string): readonly Step[] {
@@ -31,39 +37,43 @@ export function stepsOf(heading: string): readonly Step[] {
 }
 
 export class ManualCluster {
-  readonly hosts: Hosts = new Hosts();
-  readonly #machines: Readonly<Record<Id, Container>>;
+  readonly hosts: Hosts;
+  readonly #machines = new Map<MachineId, Container>();
   #clusterId = '';
 
-  static async boot(): Promise<ManualCluster> {
-    const cluster = new ManualCluster();
-    for (const machine of Object.values(cluster.#machines))
+  /** Boots a machine for each id. Prometheus and the applications have one more, which is called `clients`. */
+  static async boot(ids: readonly NodeId[] = NODE_IDS): Promise<ManualCluster> {
+    const cluster = new ManualCluster(ids);
+    for (const machine of cluster.#machines.values())
       await machine.until(() => machine.tryExec('systemctl', 'is-active', 'multi-user.target').isOk, 'systemd');
     // The image has Kafka unpacked. A fresh machine has only its download.
-    await cluster.#onEach(`tar -c -C /opt kafka | gzip -1 >kafka_2.13-${KAFKA_VERSION}.tgz; rm -r /opt/kafka`);
+    const pack = `tar -c -C /opt kafka | gzip -1 >kafka_2.13-${KAFKA_VERSION}.tgz; rm -r /opt/kafka`;
+    await Promise.all(ids.map((id) => cluster.shell(id, pack)));
     return cluster;
   }
 
-  private constructor() {
-    for (const id of NODE_IDS) this.hosts.addName(`kafka-${id}`, id);
+  private constructor(ids: readonly NodeId[]) {
+    this.hosts = new Hosts(ids);
+    for (const id of ids) this.hosts.addName(`kafka-${id}`, id);
     const flags = ['--systemd=always', '--cap-add=SYS_ADMIN', `--volume=${ARCHIVE}:/root/${basename(ARCHIVE)}:ro`];
-    const start = (id: Id): Container =>
-      this.hosts.start(id, { hostname: `kafka-${id}`, image: MACHINE_IMAGE, flags, args: [] });
-    this.#machines = { 1: start(1), 2: start(2), 3: start(3) };
+    for (const id of [...ids, 'clients'] as const)
+      this.#machines.set(id, this.hosts.start(id, { hostname: `kafka-${id}`, image: MACHINE_IMAGE, flags, args: [] }));
   }
 
-  async follow(steps: readonly Step[]): Promise<void> {
+  /** Types each command where its sentence says. "Each node" means each of `nodes`. */
+  async follow(steps: readonly Step[], nodes: readonly Node[]): Promise<void> {
     for (const { where, commands } of steps) {
       for (const command of commands) {
-        if (where.startsWith('On each node')) await Promise.all(NODE_IDS.map((id) => this.#type(id, command)));
-        else if (where.startsWith('On `kafka-1`')) await this.#type(1, command);
-        else this.#typeForPrometheus(command);
+        if (where.startsWith('On each node')) await Promise.all(nodes.map((node) => this.#typeOn(node, command)));
+        else if (where.startsWith('On `kafka-1`')) await this.#typeOnFirst(command);
+        else await this.#typeForPrometheus(command);
       }
     }
   }
 
-  tryShell(id: Id, script: string): Promise<Outcome> {
-    const [program = '', ...args] = [...WITH_PODMAN, 'podman', 'exec', '--workdir=/root', this.#machines[id].name];
+  tryShell(id: MachineId, script: string): Promise<Outcome> {
+    const { name } = must(this.#machines.get(id), `machine ${id} was booted`);
+    const [program = '', ...args] = [...WITH_PODMAN, 'podman', 'exec', '--workdir=/root', name];
     const options = { timeout: COMMAND_TIMEOUT_MS, maxBuffer: Infinity };
     return new Promise((resolve) => {
       const child = execFile(program, [...args, 'bash', '-ec', script], options, (_error, stdout, stderr) =>
@@ -73,55 +83,36 @@ export class ManualCluster {
   }
 
   /** Returns the output. Throws if the script fails. */
-  async shell(id: Id, script: string): Promise<string> {
+  async shell(id: MachineId, script: string): Promise<string> {
     const { code, stdout, stderr } = await this.tryShell(id, script);
     if (code === 0) return stdout;
     const journal = await this.tryShell(id, 'journalctl -u quorate -o cat -n 15');
-    throw new Error(`"${script}" ended with ${code} on node ${id}: ${stdout}${stderr}\n${journal.stdout}`);
+    throw new Error(`"${script}" ended with ${code} on machine ${id}: ${stdout}${stderr}\n${journal.stdout}`);
   }
 
-  async #onEach(script: string): Promise<void> {
-    await Promise.all(NODE_IDS.map((id) => this.shell(id, script)));
+  /** The answer is empty while Prometheus starts. */
+  async queryPrometheus(query: string): Promise<string> {
+    return (await this.tryShell('clients', `promtool query instant http://127.0.0.1:9090 '${query}'`)).stdout;
   }
 
-  queryPrometheus(query: string): string {
-    return runCommand([...this.#onClients, 'promtool', 'query', 'instant', 'http://127.0.0.1:9090', query]);
-  }
-
-  get #onClients(): readonly string[] {
-    return ['nsenter', `--net=${this.hosts.site.network.path('clients')}`];
-  }
-
-  async #type(id: Id, written: string): Promise<void> {
-    // These are the page's three combined nodes, without racks.
-    if (written.includes('certs issue broker')) return;
+  async #typeOn({ id, role, zone }: Node, written: string): Promise<void> {
     const command = written
-      .replace('--role ROLE', '--role both')
-      .replace('--rack ZONE ', '')
-      .replaceAll('ROLE', 'controller')
+      .replace('--role ROLE', `--role ${role}`)
+      .replace('--rack ZONE ', zone === null ? '' : `--rack ${zone} `)
+      .replaceAll('ROLE', role === 'both' ? 'controller' : role)
       .replace(/\bID\b/g, String(id))
       .replaceAll('VERSION-linux-x64', `${VERSION}-linux-${process.arch}`)
       .replace('CLUSTER_ID', this.#clusterId);
-    const [, remote, redirection] = /^ssh kafka-1 (.*) (>.*)$/.exec(command) ?? [];
-    const script = remote === undefined ? command : `printf %s '${await this.shell(1, remote)}' ${redirection}`;
-    const output = await this.shell(id, script);
+    await this.shell(id, command);
+  }
+
+  async #typeOnFirst(command: string): Promise<void> {
+    const output = await this.shell(1, command);
     if (command.endsWith('random-uuid')) this.#clusterId = output.trim();
   }
 
-  /** The host's Prometheus runs on the clients' machine, where it gets an /etc/hosts of its own. */
-  #typeForPrometheus(command: string): void {
-    const { dir } = this.hosts.site;
-    const [, paths] = /^scp root@kafka-1:(\S+) \.$/.exec(command) ?? [];
-    if (paths !== undefined) {
-      for (const path of runCommand(['bash', '-c', `echo ${paths}`])
-        .trim()
-        .split(' '))
-        podman('cp', `${this.#machines[1].name}:${posix.resolve('/root', path)}`, dir);
-      return;
-    }
-    const names = NODE_IDS.map((id) => `${addressOf(id)} kafka-${id}`).join('\n');
-    const script = `cd ${dir}; echo "${names}" >hosts; mount --bind hosts /etc/hosts; exec ${command} --storage.tsdb.path=metrics`;
-    const prometheus = Program.shell(`${this.#onClients.join(' ')} unshare --mount sh -ec '${script}'`);
-    onTestFinished(async () => void (await prometheus.stop()));
+  /** Prometheus keeps its terminal, so it runs in the background. */
+  async #typeForPrometheus(command: string): Promise<void> {
+    await this.shell('clients', command.startsWith('prometheus ') ? `${command} >prometheus.log 2>&1 &` : command);
   }
 }

@@ -4,9 +4,9 @@ import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { shellWord } from '../../src/base/text/shell-word.ts';
 import { KAFKA_VERSION } from '../../src/jvm/kafka-release.ts';
-import { NODE_IDS } from '../machines/addresses.ts';
+import { NODE_IDS, type NodeId } from '../machines/addresses.ts';
 import { VERSION } from './images.ts';
-import { type Id, ManualCluster } from './manual-cluster.ts';
+import { ManualCluster } from './manual-cluster.ts';
 import { PARTITIONS, Producer, TOPIC } from './producer.ts';
 
 const PAGE = readFileSync('docs/migrate.md', 'utf8');
@@ -29,7 +29,7 @@ function commandOf(example: string): string {
   return must(new RegExp(`example: ${example} -->\\s+\`\`\`console\\n\\$ (.*)`).exec(PAGE)?.[1], 'the page has it');
 }
 
-function installKafka(id: Id): string {
+function installKafka(id: NodeId): string {
   const write = (path: string, lines: readonly string[]): string =>
     `printf '%s\\n' ${lines.map(shellWord).join(' ')} >${path}`;
   return [
@@ -55,9 +55,9 @@ function installKafka(id: Id): string {
 
 test('the manual leads from Kafka to Quorate and back, and no message is lost', { timeout: 1_200_000 }, async () => {
   const cluster = await ManualCluster.boot();
-  const asUser = (id: Id, script: string): Promise<string> =>
+  const asUser = (id: NodeId, script: string): Promise<string> =>
     cluster.shell(id, `runuser --login alice --shell /bin/bash -c ${shellWord(`set -e\n${script}`)}`);
-  const type = (id: Id, commands: string): Promise<string> =>
+  const type = (id: NodeId, commands: string): Promise<string> =>
     asUser(id, blockWith('quorate() {') + commands.replace('--id 1', `--id ${id}`));
 
   await Promise.all(NODE_IDS.map((id) => cluster.shell(id, installKafka(id))));
@@ -76,7 +76,7 @@ test('the manual leads from Kafka to Quorate and back, and no message is lost', 
     );
   expect(await type(1, commandOf('shadow'))).toMatch(/Can move: +yes/);
   for (const id of NODE_IDS) expect(await type(id, commandOf('dry run'))).toContain('would become a stand-in');
-  const migrateNext = async (): Promise<Id> => {
+  const migrateNext = async (): Promise<NodeId> => {
     const { nextId } = JSON.parse(await type(1, 'quorate adopt server.properties --status --wait --json'));
     await type(nextId, blockWith('disable --now kafka'));
     await producer.goesOn(MESSAGES);

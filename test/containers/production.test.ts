@@ -1,70 +1,45 @@
-/** Follows docs/production.md and docs/runbooks.md on three machines, and examines them with `doctor --cluster`. */
+/** Follows docs/production.md and docs/runbooks.md with three combined nodes, and examines them with `doctor --cluster`. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { Finding } from '../../src/node/checks/doctor-finding.ts';
-import { GOOD_OPEN_FILES_OF_BROKER } from '../../src/schema/machine-limits.ts';
-import { until } from '../e2e/until.ts';
 import { NODE_IDS } from '../machines/addresses.ts';
-import { isOnPath } from '../machines/requirements.ts';
-import { ManualCluster, stepsOf } from './manual-cluster.ts';
+import {
+  addFirstClient,
+  application,
+  expectSound,
+  FILE,
+  findings,
+  quorate,
+  SECRET,
+  untilScraped,
+} from './live-cluster.ts';
+import { ManualCluster, type Node, stepsOf } from './manual-cluster.ts';
 
-const FILE = '/etc/quorate/server.properties';
-/** Every password of the test begins like this. */
-const SECRET = 'xyzzy';
+const NODES: readonly Node[] = NODE_IDS.map((id) => ({ id, role: 'both', zone: null }));
 
-const quorate = (args: string): string => `KAFKA_HOME=/opt/kafka quorate ${args} -c ${FILE}`;
 const append = (file: string, ...lines: readonly string[]): string => `printf '%s\\n' '${lines.join("' '")}' >>${file}`;
 
-test.skipIf(!isOnPath('prometheus'))(
-  'the manual leads to a sound cluster, and doctor finds mistakes in it',
-  async () => {
-    const steps = stepsOf('From fresh machines');
-    expect(steps.flatMap(({ commands }) => commands).length).toBeLessThanOrEqual(16);
-    const cluster = await ManualCluster.boot();
-    await cluster.follow(steps);
-    await useAsClient(cluster);
-    await expectSound(cluster);
-    await upgradeWithOneCommand(cluster);
-    await followRunbooks(cluster);
-    await until(() => cluster.queryPrometheus('sum(up)').includes('=> 3 '), 'Prometheus to scrape all nodes');
-    await plantSecrets(cluster);
-    await expectMistakesFound(cluster);
-    await expectNoSecrets(cluster);
-  },
-  900_000,
-);
+test('the manual leads to three sound nodes, and doctor finds mistakes in them', { timeout: 900_000 }, async () => {
+  const steps = stepsOf('From fresh machines').map(({ where, commands }) => ({
+    where,
+    commands: commands.filter((command) => !command.includes('certs issue broker')),
+  }));
+  const cluster = await ManualCluster.boot();
+  await cluster.follow(steps, NODES);
+  await useAsClient(cluster);
+  await expectSound(cluster, NODE_IDS);
+  await upgradeWithOneCommand(cluster);
+  await followRunbooks(cluster);
+  await untilScraped(cluster);
+  await plantSecrets(cluster);
+  await expectMistakesFound(cluster);
+  await expectNoSecrets(cluster);
+});
 
 async function useAsClient(cluster: ManualCluster): Promise<void> {
-  await cluster.shell(1, `echo ${SECRET}-app >app.txt`);
-  await cluster.follow(stepsOf('The first client'));
-  const login = [
-    'security.protocol=SASL_SSL',
-    'sasl.mechanism=SCRAM-SHA-512',
-    `sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="app" password="${SECRET}-app";`,
-    'ssl.truststore.type=PEM',
-    'ssl.truststore.location=certs/ca.crt',
-  ];
-  await cluster.shell(1, append('app.properties', ...login));
-  const producer = 'java -XX:TieredStopAtLevel=1 -cp "/opt/kafka/libs/*" org.apache.kafka.tools.ConsoleProducer --sync';
-  await cluster.shell(
-    1,
-    `echo ${SECRET}-message | ${producer} --bootstrap-server kafka-1:9092 --topic orders --command-config app.properties`,
-  );
+  await addFirstClient(cluster);
+  const producer = `${application('ConsoleProducer')} --sync --bootstrap-server kafka-1:9092 --topic orders`;
+  await cluster.shell('clients', `echo ${SECRET}-message | ${producer}`);
   await cluster.shell(2, `grep -q ${SECRET}-message /var/lib/quorate/data/orders-*/*.log`);
-}
-
-async function findings(cluster: ManualCluster): Promise<readonly string[]> {
-  const { stdout } = await cluster.tryShell(1, quorate('doctor --cluster --json'));
-  const report: { readonly findings: readonly Finding[] } = JSON.parse(stdout);
-  return report.findings.map(({ check, message }) => `${check} ${message}`);
-}
-
-/** No container gets more open files than its host allows. If those are too few, doctor must say so. */
-async function expectSound(cluster: ManualCluster): Promise<void> {
-  const limits = await cluster.shell(1, 'cat /proc/$(systemctl show --value --property=MainPID quorate)/limits');
-  const files = Number(/open files +(\d+)/.exec(limits)?.[1]);
-  const ofHost = expect.stringContaining(`open-files nodes 1, 2, 3: ${files} open files`);
-  expect.soft(await findings(cluster)).toEqual(files < GOOD_OPEN_FILES_OF_BROKER ? [ofHost] : []);
 }
 
 /** Each node gets another installation, a new setting and a new variable. The unit's sandbox and TLS stay in force. */

@@ -28,9 +28,15 @@ ENTRYPOINT java -XX:TieredStopAtLevel=1 -cp '/opt/kafka/libs/*' kafka.docker.Kaf
 
 FROM ${KAFKA_IMAGE} AS release
 
-# A machine for the archive: it has systemd, Java and Kafka, but no Node.
+# A machine for the archive: it has systemd, Java and Kafka, but no Node. Root may log in to each other one by SSH.
 FROM ${DEBIAN_IMAGE} AS machine
-RUN apt-get update && apt-get install -y --no-install-recommends systemd sudo openjdk-17-jre-headless
+RUN apt-get update \
+  && apt-get install -y --no-install-recommends systemd sudo openjdk-17-jre-headless openssh-server prometheus \
+  && systemctl disable prometheus \
+  && echo 'UsePAM no' >/etc/ssh/sshd_config.d/container.conf \
+  && ssh-keygen -q -t ed25519 -N '' -f /root/.ssh/id_ed25519 \
+  && cp /root/.ssh/id_ed25519.pub /root/.ssh/authorized_keys \
+  && echo "* $(cat /etc/ssh/ssh_host_ed25519_key.pub)" >/root/.ssh/known_hosts
 COPY --from=release /opt/kafka /opt/kafka
 STOPSIGNAL SIGRTMIN+3
 CMD ["/lib/systemd/systemd"]
