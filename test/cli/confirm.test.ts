@@ -47,6 +47,17 @@ test('topics delete needs no confirmation for a literal name or a dry run', asyn
   expect(admin.asked.filter(({ kind }) => kind === 'DeleteTopics').length).toBe(1);
 });
 
+test('topics delete announces no deletion of a topic that the preview does not find', async () => {
+  const refusals = [{ code: 'UNKNOWN_TOPIC_OR_PARTITION', message: "Topic 'nil' does not exist." }] as const;
+  const admin = new FakeAdmin({ PreviewChange: () => ({ kind: 'PreviewChange', losses: [], refusals }) });
+  const remove = (...flags: readonly string[]) =>
+    run(['topics', 'delete', '--topic', 'nil', ...flags, ...ON], { openAdmin: async () => admin });
+  const failure = { exitCode: 4, err: "error: UNKNOWN_TOPIC_OR_PARTITION: Topic 'nil' does not exist.\n" };
+  expect(await remove()).toMatchObject(failure);
+  expect(await remove('--dry-run')).toMatchObject(failure);
+  expect(await remove('--dry-run', '--if-exists')).toMatchObject({ exitCode: 0, err: '' });
+});
+
 test('brokers unregister warns about an active broker and asks for confirmation at a terminal', async () => {
   const admin = cluster();
   const openAdmin = async () => admin;

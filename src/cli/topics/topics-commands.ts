@@ -221,16 +221,18 @@ async function remove({ io, print }: CliContext, options: OptionsOf<typeof REMOV
     const isPattern = names.some((name) => name !== options.topic);
     const matched = `--topic '${options.topic}' matches ${names.length} topic(s)`;
     const command = { kind: 'DeleteTopics', topics: names.map((name) => ({ name })) } as const;
+    const mustExist = !isPattern && options.ifExists !== true;
     if (options.dryRun === true) {
       const { losses, refusals } = await previewAsDryRun(admin, command);
-      throwFailure(refusals.find(({ code }) => code !== 'UNKNOWN_TOPIC_OR_PARTITION'));
+      throwFailure(refusals.find(({ code }) => mustExist || code !== 'UNKNOWN_TOPIC_OR_PARTITION'));
       if (isPattern) io.err(`${matched}\n`);
       if (losses.length > 0) io.err(`${lossLines(losses)}\n`);
       print({ deleted: [], wouldBeDeleted: names }, () => []);
       return;
     }
     if (names.length > 0 && options.yes !== true) {
-      const { losses } = await previewLosses(admin, command);
+      const { losses, refusals } = await previewLosses(admin, command);
+      throwFailure(refusals.find(({ code }) => mustExist && code === 'UNKNOWN_TOPIC_OR_PARTITION'));
       // A topic that is missing or refused now may be deleted by the time of the command.
       const what = lossLines(losses.length > 0 ? losses : possibleLosses(command));
       const named = options.ifExists === true && losses.length <= 1 ? `${what}, if it exists` : what;
