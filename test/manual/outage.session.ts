@@ -45,5 +45,6 @@ test('the README restores a topic', { timeout: 2 * START_MS }, async () => {
   await shell('quorate topics create --topic orders --partitions 3 --replication-factor 3');
   await writeMessages(brokers, 'orders', ['first', 'second']);
   await runExample('README.md', 'restore', shell);
+  expect(await shell('quorate cluster health --wait 60')).not.toContain('Remark');
   expect(await readMessages(brokers, ['orders'])).toEqual(new Set(['first', 'second']));
 });

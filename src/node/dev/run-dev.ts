@@ -42,7 +42,7 @@ export async function runDev(
   if (hasKafka) await fetchKafka(io);
   if (hasKafka && !IS_LINUX) io.err(`warning: ${NO_LOCK_OUT}\n`);
   writeDevLayout(layout);
-  formatControllers(io, layout);
+  formatControllers(io, layout, hasKafka);
   const { interrupted } = io;
   const httpPorts = await httpPortsOf(layout);
   const port = flags.consolePort ?? (await freePort(layout.basePort - 1));
@@ -79,11 +79,15 @@ async function fetchKafka(io: Host): Promise<void> {
   await kafkaClassPath(KAFKA_VERSION, () => io.err(`fetching Kafka ${KAFKA_VERSION} through Maven, once (55 MB)\n`));
 }
 
-/** Formats the directories that are not formatted yet, with the cluster id in the cluster.yaml. */
-function formatControllers(io: Host, layout: DevLayout): void {
+/**
+ * Formats the directories that are not formatted yet, with the cluster id in the cluster.yaml. Kafka's brokers get all
+ * features of their release.
+ */
+function formatControllers(io: Host, layout: DevLayout, hasKafka: boolean): void {
+  const options = hasKafka ? { releaseVersion: KAFKA_VERSION } : {};
   for (const { id } of layout.config.controllers) {
     const node = nodeConfig(layout.config, id);
-    if (!isFormatted(node.dir)) formatNode(planFormat({}, node, io.random), io.wallMs());
+    if (!isFormatted(node.dir)) formatNode(planFormat(options, node, io.random), io.wallMs());
   }
 }
 
