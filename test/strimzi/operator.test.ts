@@ -32,6 +32,10 @@ async function expectControllers(runs: 'kafka' | 'quorate'): Promise<void> {
   expect(JSON.parse(status).nodes).toMatchObject([{ runs }, { runs }, { runs }]);
 }
 
+function withVariables(...names: readonly string[]): object {
+  return { kafka: { template: { kafkaContainer: { env: names.map((name) => ({ name, value: 'true' })) } } } };
+}
+
 describe.each([
   ['combined nodes', [BOTH], 3],
   ['separate pools', SEPARATE, 2],
@@ -59,6 +63,14 @@ describe.each([
   test('rolls into Quorate when the image changes', async () => {
     await edit({ kafka: { image: variable('STRIMZI_QUORATE_IMAGE') } });
     await expectControllers('quorate');
+  });
+
+  test.runIf(pools === SEPARATE)('puts the brokers under quorate server on request', async () => {
+    const hasRemark = async (): Promise<boolean> =>
+      (await quorate('cluster', 'health', '--wait', '60')).includes('no quorate server reports for brokers');
+    await eventually(hasRemark, 'health to name the brokers');
+    await edit(withVariables('QUORATE_ON_BROKERS'));
+    expect(await quorate('cluster', 'health', '--wait', '60')).not.toContain('no quorate server');
   });
 
   test('changes a dynamic setting without a restart', async () => {
@@ -105,7 +117,7 @@ describe.each([
   });
 
   test('goes back to Kafka by two edits', async () => {
-    await edit({ kafka: { template: { kafkaContainer: { env: [{ name: 'QUORATE_HAND_BACK', value: 'true' }] } } } });
+    await edit(withVariables('QUORATE_HAND_BACK', ...(pools === SEPARATE ? ['QUORATE_ON_BROKERS'] : [])));
     await expectControllers('kafka');
     await edit({ kafka: { image: variable('STRIMZI_IMAGE'), template: null } });
   });
@@ -115,11 +127,11 @@ describe.each([
   });
 });
 
-test('stays on Kafka and says why, if the cluster uses what Quorate lacks', async () => {
+test('stays on Kafka and says why, if Quorate refuses the file', async () => {
   onTestFinished(deleteCluster);
-  await createCluster([{ ...BOTH, replicas: 1 }], { 'ssl.enabled.protocols': 'TLSv1.3' });
+  await createCluster([{ ...BOTH, replicas: 1 }], { 'quorate.sickBrokers.enabled': 'perhaps' });
   await edit({ kafka: { image: variable('STRIMZI_QUORATE_IMAGE') } });
   const log = await kubectl(['logs', `${NAME}-both-0`]);
-  expect(log).toMatch(/this pod stays on Kafka: .*ssl\.enabled\.protocols.*allowed: /);
+  expect(log).toMatch(/this pod stays on Kafka: .*quorate\.sickBrokers\.enabled.*allowed: /);
   expect(log).toContain('[QuorumController id=0]');
 });
