@@ -5,6 +5,7 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { QuorateError } from '../../src/base/error.ts';
+import { IS_LINUX } from '../../src/base/platform.ts';
 import { holderOf, lockDirectory } from '../../src/engine/storage/directory-lock.ts';
 import { QUORUM_STATE } from '../../src/engine/storage/layout.ts';
 import { checkSpace } from '../../src/node/checks/doctor-directory.ts';
@@ -183,7 +184,7 @@ describe('doctor', () => {
     const { exitCode, problems: problem, checks } = await diagnose(file);
     expect([exitCode, problem]).toEqual([0, []]);
     const everything = ['config', 'directory', 'format', 'listener', 'lock', 'space', 'disk', 'peer', 'clock', 'node'];
-    expect(checks).toEqual([...everything, 'open-files']);
+    expect(checks).toEqual([...everything, ...(IS_LINUX ? ['open-files'] : [])]);
     expect(readdirSync(join(dir, 'c1'))).toEqual(before);
   });
 
