@@ -1,4 +1,4 @@
-/** Follows docs/production.md and docs/runbooks.md with three combined nodes, and examines them with `doctor --cluster`. */
+/** Follows docs/production.md and docs/runbooks.md with three combined nodes, and runs `doctor --cluster` on them. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { NODE_IDS } from '../machines/addresses.ts';
