@@ -5,9 +5,11 @@
  * 1. A restarted broker that still copies logs gets none, unless it is promoted.
  * 2. The partitions of each kind of coordinator return in a round of their own, after the others. A new JVM is slow at
  *    whatever it does for the first time, and a transaction would wait for all of that at once.
+ * 3. A new active controller finishes the rounds that its predecessor has begun.
  */
 
 import { OFFSETS_TOPIC, TRANSACTIONS_TOPIC } from '../../metadata/partitions/transaction-log.ts';
+import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { CopyingBrokers } from '../brokers/copying-brokers.ts';
 import type { ControllerContext, Decision } from '../context.ts';
 import type { TickOutcome } from '../outcome.ts';
@@ -36,9 +38,10 @@ export class LeaderReturn implements Task {
     this.#sweep = new Sweep(rule, NEVER, NEVER);
     // The previous controller may have been waiting for these.
     const { brokers, partitions } = context.state;
+    const betweenRounds = awaitingLaterRounds(context.state);
     for (const { brokerId } of brokers.active()) {
-      if (partitions.leadsOf(brokerId) === 0 && partitions.inIsrOf(brokerId) > 0)
-        context.returns.noteArrival(brokerId, nowMs);
+      const leadsNothing = partitions.leadsOf(brokerId) === 0 && partitions.inIsrOf(brokerId) > 0;
+      if (leadsNothing || betweenRounds.has(brokerId)) context.returns.noteArrival(brokerId, nowMs);
     }
   }
 
@@ -78,4 +81,17 @@ export class LeaderReturn implements Task {
     if (this.#copying.has(brokerId) && !returns.isPromoted(brokerId)) return false; // invariant 1
     return returns.isReady(brokerId, nowMs) && sessions.get(brokerId)?.heard === true;
   }
+}
+
+/** Invariant 3: the brokers that are preferred and in sync for a partition of coordinators, but do not lead it. */
+function awaitingLaterRounds({ partitions, topics }: ReadonlyState): ReadonlySet<number> {
+  const brokerIds = new Set<number>();
+  for (const topic of LATER_TOPICS.flatMap((name) => topics.byName(name) ?? [])) {
+    for (let partition = 0; partition < topic.partitionCount; partition++) {
+      const row = topic.rowOf(partition);
+      const preferred = partitions.replicaAt(row, 0);
+      if (partitions.leaderOf(row) !== preferred && partitions.isrOf(row).includes(preferred)) brokerIds.add(preferred);
+    }
+  }
+  return brokerIds;
 }

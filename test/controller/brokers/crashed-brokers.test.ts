@@ -283,26 +283,48 @@ describe('a broker that returns', () => {
     expect(cluster.leader).toBe(1);
   });
 
-  test('gets the coordinators of transactions and of groups back one after the other, and last', () => {
+  const COORDINATORS = ['__consumer_offsets', '__transaction_state'];
+  const TOPICS = ['t', ...COORDINATORS];
+
+  /** Broker 1 has crashed, and is back in the ISRs of all topics. `led` names those that it leads. */
+  function returnedCoordinator(): { cluster: Cluster; led: () => readonly string[] } {
     const cluster = new Cluster();
     const { world } = cluster;
     const assignments = [{ partition: 0, replicas: [1, 2, 3] }];
-    const later = ['__consumer_offsets', '__transaction_state'];
     createTopics(
       world,
-      later.map((name) => topic(name, { assignments })),
+      COORDINATORS.map((name) => topic(name, { assignments })),
     );
-    const led = (): readonly string[] => ['t', ...later].filter((_, row) => world.state.partitions.leaderOf(row) === 1);
     cluster.kill(1);
     cluster.restart();
     const isr = [1, 2, 3].map((brokerId) => ({ brokerId, brokerEpoch: -1 }));
-    for (const name of ['t', ...later]) world.run(newIsr(world, 2, name, 0, { isr }));
+    for (const name of TOPICS) world.run(newIsr(world, 2, name, 0, { isr }));
+    return { cluster, led: () => TOPICS.filter((_, row) => world.state.partitions.leaderOf(row) === 1) };
+  }
+
+  test('gets the coordinators of transactions and of groups back one after the other, and last', () => {
+    const { cluster, led } = returnedCoordinator();
     cluster.pass(7_900);
     expect(led()).toEqual(['t']);
     cluster.pass(3_000);
     expect(led()).toEqual(['t', '__transaction_state']);
     cluster.pass(500);
-    expect(led()).toEqual(['t', ...later]);
+    expect(led()).toEqual(TOPICS);
+  });
+
+  test.each([
+    [7_900, ['t']],
+    [10_900, ['t', '__transaction_state']],
+  ])('gets its coordinators back when the active controller changes after %i ms, between two rounds', (ms, before) => {
+    const { cluster, led } = returnedCoordinator();
+    cluster.pass(ms);
+    cluster.standBy();
+    cluster.takeOver();
+    for (const brokerId of [1, 2, 3]) cluster.connect(brokerId);
+    cluster.pass(4_900);
+    expect(led()).toEqual(before);
+    cluster.pass(4_000);
+    expect(led()).toEqual(TOPICS);
   });
 
   test('waits as long as the operator has set, so that clients learn its new address', () => {
