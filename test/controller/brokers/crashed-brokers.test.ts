@@ -287,8 +287,11 @@ describe('a broker that returns', () => {
   const TOPICS = ['t', ...COORDINATORS];
 
   /** Broker 1 has crashed, and is back in the ISRs of all topics. `led` names those that it leads. */
-  function returnedCoordinator(): { cluster: Cluster; led: () => readonly string[] } {
-    const cluster = new Cluster();
+  function returnedCoordinator(options: Partial<ControllerOptions> = {}): {
+    cluster: Cluster;
+    led: () => readonly string[];
+  } {
+    const cluster = new Cluster(options);
     const { world } = cluster;
     const assignments = [{ partition: 0, replicas: [1, 2, 3] }];
     createTopics(
@@ -300,6 +303,12 @@ describe('a broker that returns', () => {
     const isr = [1, 2, 3].map((brokerId) => ({ brokerId, brokerEpoch: -1 }));
     for (const name of TOPICS) world.run(newIsr(world, 2, name, 0, { isr }));
     return { cluster, led: () => TOPICS.filter((_, row) => world.state.partitions.leaderOf(row) === 1) };
+  }
+
+  function failOver(cluster: Cluster): void {
+    cluster.standBy();
+    cluster.takeOver();
+    for (const brokerId of [1, 2, 3]) cluster.connect(brokerId);
   }
 
   test('gets the coordinators of transactions and of groups back one after the other, and last', () => {
@@ -318,13 +327,27 @@ describe('a broker that returns', () => {
   ])('gets its coordinators back when the active controller changes after %i ms, between two rounds', (ms, before) => {
     const { cluster, led } = returnedCoordinator();
     cluster.pass(ms);
-    cluster.standBy();
-    cluster.takeOver();
-    for (const brokerId of [1, 2, 3]) cluster.connect(brokerId);
+    failOver(cluster);
     cluster.pass(4_900);
     expect(led()).toEqual(before);
     cluster.pass(4_000);
     expect(led()).toEqual(TOPICS);
+  });
+
+  test('gets no coordinator from a new active controller if automatic balancing is off', () => {
+    const { cluster, led } = returnedCoordinator({ autoLeaderRebalance: false });
+    failOver(cluster);
+    cluster.pass(20_000);
+    expect(led()).toEqual([]);
+  });
+
+  test('gets no coordinator from a new active controller if an operator has demoted it', () => {
+    const { cluster, led } = returnedCoordinator();
+    cluster.pass(7_900);
+    cluster.world.run({ kind: 'DemoteBrokers', brokerIds: [1], reason: '', force: false, validateOnly: false });
+    failOver(cluster);
+    cluster.pass(20_000);
+    expect(led()).toEqual([]);
   });
 
   test('waits as long as the operator has set, so that clients learn its new address', () => {
