@@ -94,6 +94,9 @@ export class Cluster {
     const toMs = mendedMs + AFTERMATH_MS;
     const ofOwnLoad = episode.load === undefined ? {} : await this.#finishLoad(episode.load, fromMs, toMs);
     await this.#recovery.untilWhole(true, toMs);
+    // A restart waits until each broker has caught up, so every active controller knows what is left to return.
+    if (episode.procedure && this.#recovery.hasElectedForQuorate)
+      throw new Error(`${episode.name} has left leaderships to the regular balancing`);
     await pause(Math.max(0, toMs - Date.now()));
     const figures = { ...(await this.#figures(loads, await this.#clients.take(loads), fromMs, toMs)), ...ofOwnLoad };
 

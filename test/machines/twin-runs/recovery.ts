@@ -12,7 +12,7 @@ import type { ClusterOptions } from './cluster.ts';
 const TIMEOUT_MS = 180_000;
 /** The longest probation of a broker that nobody promotes. */
 const MAX_PROBATION_MS = 1_800_000;
-/** A new active controller may leave a return to the regular balancing, which takes minutes. */
+/** A new active controller does not know that a broker still catches up, and leaves it to the regular balancing. */
 const OWN_RETURN_MS = 60_000;
 const POLL_MS = 300;
 /** A shorter wait is not reported. */
@@ -22,6 +22,8 @@ export class Recovery {
   activeController = -1;
   /** The wall time from which all replicas have been in sync during the last {@link untilWhole}. */
   inSyncSinceMs = Number.NaN;
+  /** Whether the test had to elect in place of Quorate during the last {@link untilWhole}. */
+  hasElectedForQuorate = false;
   readonly #options: ClusterOptions;
   readonly #nodes: KafkaNodes;
   readonly #clients: Clients;
@@ -53,6 +55,7 @@ export class Recovery {
   async untilWhole(byItself = false, electFromMs = 0): Promise<void> {
     const { controllers, promotion } = this.#options;
     this.inSyncSinceMs = Number.NaN;
+    this.hasElectedForQuorate = false;
     if (controllers === 'quorate' && promotion === 'always')
       await this.#until(() => sicknessProblem(this.#nodes, true));
     // A broker that has just woken up may describe the past, so the cluster must be whole twice in a row.
@@ -104,6 +107,10 @@ export class Recovery {
     const { isInSync, isBalanced, activeController } = await this.#clients.java.execute('balance', mode);
     this.activeController = activeController;
     this.inSyncSinceMs = isInSync ? this.inSyncSinceMs || Date.now() : Number.NaN;
+    if (controllers === 'quorate' && byItself && mode === 'elect' && isInSync && !isBalanced) {
+      this.hasElectedForQuorate = true;
+      this.#options.report(`Quorate has not returned the leaderships in ${OWN_RETURN_MS} ms, so the test elects them`);
+    }
     if (!isBalanced) return 'a replica lags, or a preferred one does not lead';
     const late = await this.#clients.late();
     return late.length === 0 ? null : `these applications are late: ${late.join(', ')}`;
