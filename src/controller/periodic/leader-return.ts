@@ -5,7 +5,8 @@
  * 1. A restarted broker that still copies logs gets none, unless it is promoted.
  * 2. The partitions of each kind of coordinator return in a round of their own, after the others. A new JVM is slow at
  *    whatever it does for the first time, and a transaction would wait for all of that at once.
- * 3. A new active controller finishes the rounds that its predecessor has begun.
+ * 3. A new active controller finishes the rounds that its predecessor has begun. If automatic balancing is off, it may
+ *    not move a leadership by itself. So there is only one round then.
  */
 
 import { OFFSETS_TOPIC, TRANSACTIONS_TOPIC } from '../../metadata/partitions/transaction-log.ts';
@@ -54,7 +55,8 @@ export class LeaderReturn implements Task {
     if (this.#stepMs === NEVER) {
       decision.returns.beginSearch(nowMs);
       this.#copying = new CopyingBrokers();
-      this.#later = LATER_TOPICS.flatMap((name) => decision.state.topics.byName(name)?.number ?? []);
+      const laterTopics = decision.options.autoLeaderRebalance ? LATER_TOPICS : []; // invariant 3
+      this.#later = laterTopics.flatMap((name) => decision.state.topics.byName(name)?.number ?? []);
     }
     if (!this.#copying.tryFinish(decision)) {
       this.#stepMs = nowMs + SWEEP_PAUSE_MS;

@@ -341,6 +341,13 @@ describe('a broker that returns', () => {
     expect(led()).toEqual([]);
   });
 
+  test('gets all leaderships in one round if it is promoted while automatic balancing is off', () => {
+    const { cluster, led } = returnedCoordinator({ autoLeaderRebalance: false });
+    cluster.world.run({ kind: 'PromoteBrokers', brokerIds: [1], validateOnly: false });
+    cluster.pass(500);
+    expect(led()).toEqual(TOPICS);
+  });
+
   test('gets no coordinator from a new active controller if an operator has demoted it', () => {
     const { cluster, led } = returnedCoordinator();
     cluster.pass(7_900);
