@@ -134,6 +134,9 @@ class IdleCluster {
   /** Lets each broker fetch the log from its present end, and starts the nodes. */
   async followLog(): Promise<void> {
     const quorum = await this.#admin.describeQuorum();
+    // Until a leader has served a fetch, it refuses brokers that claim to have records of its epoch.
+    const start = { currentLeaderEpoch: quorum.leaderEpoch, lastFetchedEpoch: 0, fetchOffset: 0 };
+    await fetchLog(await this.#connect(), FIRST_ID, start);
     await inFlight(this.#brokerIds.length, WIDTH, async (index) => {
       await this.#startFetching(FIRST_ID + index, quorum);
       if (this.#hasNodes) await this.#startNode(FIRST_ID + index);
@@ -154,15 +157,10 @@ class IdleCluster {
 
   async #startFetching(replicaId: number, { leaderEpoch, highWatermark }: QuorumDescription): Promise<void> {
     const connection = await this.#connect();
-    const fixed = { partition: 0, currentLeaderEpoch: leaderEpoch, lastFetchedEpoch: leaderEpoch };
+    const epochs = { currentLeaderEpoch: leaderEpoch, lastFetchedEpoch: leaderEpoch };
     let fetchOffset: number = highWatermark ?? 0;
     this.#repeat(0, async () => {
-      const topics = [{ topicId: LOG_TOPIC_ID, partitions: [{ ...fixed, fetchOffset, partitionMaxBytes: 0 }] }];
-      const request = { replicaState: { replicaId, replicaEpoch: -1 }, maxWaitMs: FETCH_WAIT_MS, minBytes: 0, topics };
-      const { responses } = accepted(await connection.request('Fetch', request));
-      // The high watermark of a response is the end of its records.
-      for (const partition of responses.flatMap(({ partitions }) => partitions))
-        fetchOffset = Math.max(fetchOffset, accepted(partition).highWatermark);
+      fetchOffset = await fetchLog(connection, replicaId, { ...epochs, fetchOffset });
       return 0;
     });
   }
@@ -190,6 +188,20 @@ class IdleCluster {
     };
     run().catch((thrown: unknown) => this.#stop.abort(thrown));
   }
+}
+
+/** Returns the offset of the next fetch. */
+async function fetchLog(
+  connection: Awaited<ReturnType<typeof connectTo>>,
+  replicaId: number,
+  position: { readonly currentLeaderEpoch: number; readonly lastFetchedEpoch: number; readonly fetchOffset: number },
+): Promise<number> {
+  const topics = [{ topicId: LOG_TOPIC_ID, partitions: [{ ...position, partition: 0, partitionMaxBytes: 0 }] }];
+  const request = { replicaState: { replicaId, replicaEpoch: -1 }, maxWaitMs: FETCH_WAIT_MS, minBytes: 0, topics };
+  const { responses } = accepted(await connection.request('Fetch', request));
+  // The high watermark of a response is the end of its records.
+  const ends = responses.flatMap(({ partitions }) => partitions).map((partition) => accepted(partition).highWatermark);
+  return Math.max(position.fetchOffset, ...ends);
 }
 
 /** Reports that all is well. */
