@@ -6,7 +6,7 @@
  * 2. The partitions of each kind of coordinator return in a round of their own, after the others. A new JVM is slow at
  *    whatever it does for the first time, and a transaction would wait for all of that at once.
  * 3. A new active controller finishes the rounds that its predecessor has begun. If automatic balancing is off, it may
- *    not move a leadership by itself. So there is only one round then.
+ *    not return a leadership by itself. So there is only one round then.
  */
 
 import { OFFSETS_TOPIC, TRANSACTIONS_TOPIC } from '../../metadata/partitions/transaction-log.ts';

@@ -12,7 +12,7 @@ import type { ClusterOptions } from './cluster.ts';
 const TIMEOUT_MS = 180_000;
 /** The longest probation of a broker that nobody promotes. */
 const MAX_PROBATION_MS = 1_800_000;
-/** A new active controller does not know that a broker still catches up, and leaves it to the regular balancing. */
+/** A new active controller may leave a broker that still catches up to the regular balancing, for minutes. */
 const OWN_RETURN_MS = 60_000;
 const POLL_MS = 300;
 /** A shorter wait is not reported. */
