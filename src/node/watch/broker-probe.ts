@@ -26,10 +26,9 @@ import type { ProbeContext } from './probe-context.ts';
 
 /**
  * A second connection is opened after `PROBE_GAP_MS`, and replaced as often while it is not accepted. After a slow
- * response, that time is this multiple of the response's delay (invariant 7).
+ * response, that takes this long instead, because the queue of a slow link grows by seconds between two probes
+ * (invariant 7). An accepted second connection also stays this long, or the backlog of a frozen broker would fill up.
  */
-const SLOW_REDIAL_FACTOR = 2;
-/** Its limit. An accepted second connection stays this long, or the backlog of a frozen broker would fill up. */
 const MAX_REDIAL_MS = 3_000;
 /** The first connection is given up after this time without a response. */
 const GIVE_UP_MS = 10_000;
@@ -92,6 +91,7 @@ export class BrokerProbe {
   /** Since the last response. */
   #rejections = 0;
   #redialMs = PROBE_GAP_MS;
+  #isPrompt = false;
 
   constructor(broker: ProbedBroker, context: BrokerProbeContext) {
     this.broker = broker;
@@ -104,6 +104,11 @@ export class BrokerProbe {
   /** Whether this or an earlier registration has responded at this address. */
   get isKnown(): boolean {
     return this.#isKnown;
+  }
+
+  /** Whether the broker was quick when it last accepted a connection or responded. */
+  get isPrompt(): boolean {
+    return this.#isPrompt;
   }
 
   /** null: the address says nothing about the broker (invariants 1 and 2). */
@@ -172,6 +177,7 @@ export class BrokerProbe {
   /** Invariant 6. */
   #noteAccepted(attempt: Attempt): void {
     const isMended = this.#isUnreachable;
+    this.#isPrompt = waitedMs(attempt, this.#context.clock.nowMs()) <= SLOW_PROBE_MS;
     this.#isUnreachable = false;
     if (hasTls(this.broker.listener) && this.#hasUsedConnection && !isMended) return;
     // The link has failed since those in between were made.
@@ -196,8 +202,8 @@ export class BrokerProbe {
   #noteResponse(attempt: Attempt, ip: string, throttleMs: number): void {
     for (const other of this.#attempts) if (other !== attempt) this.#drop(other);
     this.#heardMs = this.#context.clock.nowMs();
-    const slowRedialMs = Math.min(SLOW_REDIAL_FACTOR * waitedMs(attempt, this.#heardMs), MAX_REDIAL_MS);
-    this.#redialMs = Math.max(PROBE_GAP_MS, slowRedialMs);
+    this.#isPrompt = waitedMs(attempt, this.#heardMs) <= SLOW_PROBE_MS;
+    this.#redialMs = this.#isPrompt ? PROBE_GAP_MS : MAX_REDIAL_MS;
     attempt.sentMs = null;
     attempt.isInHandshake = false;
     this.#closesSinceMs = null;

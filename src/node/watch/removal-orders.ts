@@ -27,6 +27,8 @@ export interface RemovalMeans extends LockOutMeans {
   readonly canLockOut: boolean;
   readEnds(logs: readonly ComparedLog[], done: (ends: readonly ComparedLogEnd[]) => void): void;
   saveTails(tails: readonly LogTail[], done: (areAllSaved: boolean) => void): void;
+  /** Whether the broker was quick when it last accepted a connection or responded. */
+  isPrompt(brokerId: number): boolean;
   disconnectFrom(brokers: readonly WatchedBroker[]): void;
   noteCutOff(): void;
 }
@@ -99,7 +101,7 @@ export class RemovalOrders {
       this.lockOut.beginFor(CUT_OFF_LOCK_OUT_MS);
     }
     if (this.lockOut.isRunning) this.lockOut.step(areDisksHung(report));
-    const mendedIds = this.#mended.take(report.brokers);
+    const mendedIds = this.#mended.take(report.brokers, means.isPrompt);
     if (this.#mayAct && mendedIds.length > 0)
       means.disconnectFrom(this.#watched.filter(({ brokerId }) => mendedIds.includes(brokerId)));
   }

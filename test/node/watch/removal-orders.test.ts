@@ -27,6 +27,7 @@ function ordersWith(means: Partial<RemovalMeans> = {}): RemovalOrders {
     saveTails: () => {},
     disconnectFrom: () => {},
     noteCutOff: () => {},
+    isPrompt: () => true,
     ...means,
   });
 }
@@ -79,4 +80,19 @@ test.each<[string, number, Partial<BrokerSighting>, Partial<ReportNodeReply>, nu
   for (const seen of [unreachable(2, cutMs), sighting(2, later), sighting(2, later)])
     orders.step({ ...REPORT, brokers: [seen, sighting(3)] });
   expect(ended).toEqual(expected);
+});
+
+test.each([
+  ['ends them when the next probe is prompt', 0, 1],
+  ['keeps them if the link turns out to be slow', 800, 0],
+])('after a long silence and a late response, it %s', (_, slowForMs, expected) => {
+  const [disconnectFrom, isPrompt] = [vi.fn(), vi.fn(() => false)];
+  const orders = ordersWith({ disconnectFrom, isPrompt });
+  orders.follow({ ...REPLY, cutOffAfterMs: 3_000 }, REPORT);
+  for (const seen of [unreachable(2, 2_000), sighting(2), sighting(2, { slowForMs })])
+    orders.step({ ...REPORT, brokers: [seen] });
+  expect(disconnectFrom).not.toHaveBeenCalled();
+  isPrompt.mockReturnValue(true);
+  for (let count = 0; count < 2; count++) orders.step({ ...REPORT, brokers: [sighting(2)] });
+  expect(disconnectFrom).toHaveBeenCalledTimes(expected);
 });

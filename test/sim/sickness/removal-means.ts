@@ -50,6 +50,7 @@ export function simulatedMeans(
         done(isSaved);
       }),
     disconnectFrom: () => counters.add('disconnectFrom'),
+    isPrompt: (brokerId) => !truth.isLinkSlow(nodeId, brokerId),
     noteCutOff: () => world.invariants.noteCutOff(nodeId),
   };
 }
