@@ -18,9 +18,11 @@ const KEYWORDS: ReadonlyMap<string, string> = new Map([
   ['0992268993f22c640101', 'UID'],
   ['0992268993f22c640119', 'DC'],
 ]);
+const UTF8_STRING = 0x0c;
+const UNIVERSAL_STRING = 0x1c;
 const BMP_STRING = 0x1e;
 /** Tags of UTF-8, printable, teletex, IA5, general and BMP strings. */
-const TEXTS: ReadonlySet<number> = new Set([0x0c, 0x13, 0x14, 0x16, 0x1b, BMP_STRING]);
+const TEXTS: ReadonlySet<number> = new Set([UTF8_STRING, 0x13, 0x14, 0x16, 0x1b, BMP_STRING]);
 
 /** The subject, most specific part first, such as `CN=x,OU=y`. The certificate is in DER form, and must be valid. */
 export function subjectOf(certificate: Uint8Array): string {
@@ -36,9 +38,14 @@ export function commonNamesIn(certificate: Uint8Array): readonly string[] {
     .map(([, value]) => textOf(value));
 }
 
+/** Decodes a string by its type, as OpenSSL does. OpenSSL reads no certificate with a name that it cannot decode. */
 function textOf(value: Element | undefined): string {
   const bytes = Buffer.from(value?.content ?? []);
-  return value?.tag === BMP_STRING && bytes.length % 2 === 0 ? bytes.swap16().toString('utf16le') : bytes.toString();
+  if (value?.tag === UTF8_STRING) return bytes.toString();
+  const width = value?.tag === UNIVERSAL_STRING ? 4 : value?.tag === BMP_STRING ? 2 : 1;
+  let text = '';
+  for (let at = 0; at < bytes.length; at += width) text += String.fromCodePoint(bytes.readUIntBE(at, width));
+  return text;
 }
 
 /**

@@ -1,11 +1,10 @@
 /** Derives the rights of a client from its certificate: subject → name of the principal → roles. Pure. */
 
 import { X509Certificate } from 'node:crypto';
-import type { PeerCertificate } from 'node:tls';
 import { ROLES, type Role } from '../../base/roles.ts';
 import type { PrincipalRule } from '../../config/config.ts';
 import type { Principal } from '../../controller/access/client.ts';
-import { nameLine, subjectOf } from '../../net/tls/subject.ts';
+import { commonNamesIn, nameLine, subjectOf } from '../../net/tls/subject.ts';
 import { subjectRule } from './subject-pattern.ts';
 
 /** The principals with each role; the configuration's `security` has this form. */
@@ -36,10 +35,10 @@ export class Principals {
     this.#superUsers = new Set(superUsers);
   }
 
-  /** The principal of a certificate, which must have been verified. */
-  of(certificate: PeerCertificate): Principal {
-    const subject = subjectOf(certificate.raw);
-    return this.#principal(this.#namesOf(certificate, subject), visible(subject));
+  /** The principal of a certificate, which must have been verified. `raw`: the certificate in DER. */
+  of({ raw }: { readonly raw: Uint8Array }): Principal {
+    const subject = subjectOf(raw);
+    return this.#principal(this.#namesOf(raw, subject), visible(subject));
   }
 
   /** The principal of a name, such as `User:alice`. */
@@ -66,11 +65,11 @@ export class Principals {
   }
 
   /** There are two names if a rule uses the whole subject, and that can be written in two ways. */
-  #namesOf(certificate: PeerCertificate, subject: string): readonly string[] {
+  #namesOf(certificate: Uint8Array, subject: string): readonly string[] {
     if (this.#rules.length === 0) {
       // If a certificate has several common names, none of them is used.
-      const commonName: unknown = certificate.subject.CN;
-      return typeof commonName === 'string' ? [`User:${commonName}`] : [];
+      const commonNames = commonNamesIn(certificate);
+      return commonNames.length === 1 ? [`User:${commonNames[0]}`] : [];
     }
     const spellings = new Set([subject, ...spelledOut(certificate)]);
     for (const rule of this.#rules) {
@@ -91,8 +90,8 @@ function compileRule({ subject, name, letterCase }: PrincipalRule): (subject: st
  * The subject with names for all attributes, such as `emailAddress=`, for which Java uses numbers. Empty if a character
  * in it is escaped.
  */
-function spelledOut({ raw }: PeerCertificate): readonly string[] {
-  const line = nameLine(new X509Certificate(raw).subject);
+function spelledOut(certificate: Uint8Array): readonly string[] {
+  const line = nameLine(new X509Certificate(certificate).subject);
   return line.includes('\\') ? [] : [line];
 }
 

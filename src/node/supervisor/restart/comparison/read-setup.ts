@@ -186,7 +186,7 @@ function principalAt(
   });
   if (protocol.startsWith('SASL')) return login?.user ? shown(principals.named(`User:${login.user.name}`)) : null;
   if (!needsCertificate) return shown(principals.named('User:ANONYMOUS'));
-  return tls?.own ? shown(principals.of(new X509Certificate(tls.own).toLegacyObject())) : null;
+  return tls?.own ? shown(principals.of(new X509Certificate(tls.own))) : null;
 }
 
 /** Quorate recognises PEM by its content. Kafka needs the type, in capital letters. */
