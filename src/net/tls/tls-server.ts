@@ -41,6 +41,7 @@ function allowPartialTrustChain(server: TlsServer): void {
   made?.context.setAllowPartialTrustChain?.();
 }
 
+/** In a second handshake, a client could present another certificate, and Node would still call it verified. */
 function contextOptions(context: SecureContextOptions): SecureContextOptions {
-  return { ...context, secureOptions: constants.SSL_OP_NO_TICKET };
+  return { ...context, secureOptions: constants.SSL_OP_NO_TICKET | constants.SSL_OP_NO_RENEGOTIATION };
 }

@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { connect as connectTcp, type Socket } from 'node:net';
 import { networkInterfaces } from 'node:os';
@@ -225,6 +226,18 @@ describe('a TLS port', () => {
     rejected.write(firstBytes, 'latin1');
     await end(rejected);
     expect(accepted.readyState).toBe('open');
+  });
+
+  test('refuses a second handshake, in which a client could change its certificate', async () => {
+    const { port } = await open({ tls: source, mutual: true });
+    const socket = connect({ port: port.number, host: '127.0.0.1', ...source.context, maxVersion: 'TLSv1.2' });
+    onTestFinished(() => void socket.destroy());
+    await once(socket, 'secureConnect');
+    const outcome = await new Promise((resolve) => {
+      socket.once('error', resolve).resume();
+      socket.renegotiate({}, () => resolve('the handshake was repeated'));
+    });
+    expect(outcome).toMatchObject({ code: 'ERR_SSL_NO_RENEGOTIATION' });
   });
 
   test('disconnects a silent client after the timeout', async () => {
