@@ -61,6 +61,12 @@ export function meteredInjector(
   // grpc-js has no public way to its HTTP/2 streams.
   const servers: Map<Http2Server, unknown> = Reflect.get(server, 'http2Servers');
   const http2 = must([...servers.keys()][0], 'grpc-js did not create an HTTP/2 server for the connection injector');
+  const serve = must(http2.listeners('stream')[0], 'grpc-js does not listen for HTTP/2 streams');
+  // grpc-js throws if it responds to a call that the client has cancelled already.
+  http2.removeAllListeners('stream').on('stream', (stream, headers) => {
+    if (stream.closed || stream.destroyed) stream.on('error', () => {}).destroy();
+    else serve(stream, headers);
+  });
   return (socket) => {
     const account = accountOf(socket);
     http2.once('session', (session) =>
