@@ -15,7 +15,7 @@ export const LOG_EVENTS = {
   'adopted-too-early':
     "This node runs Quorate's controller while Kafka's quorum goes on, so it finds no leader. The message says how to undo that.",
   'authentication-failed':
-    'A client sent a wrong password, or none in time. Logged once for each address, user and reason, and at most ten times a second.',
+    'A client sent a wrong password, or none in time. Logged once for each address, user and reason, at most ten times an hour for an address, and ten times a second in all.',
   'audit-log-failed':
     'A file of the audit log is damaged, or could not be read or written. The controller continues, and keeps new entries in memory.',
   'backup-damaged': 'A scheduled backup is damaged. It does not count as a recent backup.',
@@ -133,7 +133,7 @@ export const LOG_EVENTS = {
     "At the take-over, the stand-in has converted Kafka's log. The node never starts as a stand-in again.",
   'kafka-records-left-out': "Kafka brokers got empty records in place of some that Kafka's format cannot hold.",
   'kafka-request-refused':
-    "A connection of Kafka's protocol was closed because a request was not valid, not supported or not complete in time. Logged once for each address and reason, and at most ten times a second.",
+    "A connection of Kafka's protocol was closed because a request was not valid, not supported or not complete in time. Logged once for each address and reason, at most ten times an hour for an address, and ten times a second in all.",
   'jmx-incomplete': "JMX or a reporter lacks the controller's metrics until the node is restarted.",
   'kafka-relay-failed':
     "The relay for the node's broker has a problem. Without it, the broker cannot find a new leader while `quorate server` is paused.",

@@ -20,7 +20,7 @@ export interface ClientLog {
   readonly loginFailed: (message: string) => void;
 }
 
-/** The largest request of a client that has not authenticated: enough to get an error message. */
+/** The largest request before and during a login: enough to log in, and to get an error message. */
 const UNAUTHENTICATED_REQUEST_BYTES = 4096;
 
 export class FrameHandler {
@@ -40,7 +40,7 @@ export class FrameHandler {
   checkSize(bytes: number): boolean {
     const { caller, sasl } = this.#context;
     const limit =
-      caller?.isKnown === false
+      caller?.isKnown === false || sasl?.isLoggingIn === true
         ? Math.max(UNAUTHENTICATED_REQUEST_BYTES, sasl?.maxMessageBytes ?? 0)
         : this.#maxRequestBytes;
     if (bytes > 0 && bytes <= limit) return true;

@@ -131,6 +131,11 @@ export class SaslSession {
     return this.#session?.login.isByToken ?? false;
   }
 
+  /** Whether the client has chosen a mechanism, and its login has not ended yet. */
+  get isLoggingIn(): boolean {
+    return this.#exchange !== null;
+  }
+
   /** 0: the exchange needs no more than any other request. */
   get maxMessageBytes(): number {
     return this.#exchange?.of.maxMessageBytes ?? 0;

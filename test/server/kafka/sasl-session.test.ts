@@ -216,6 +216,16 @@ test('only the same user can re-authenticate an expiring session', async () => {
   expect(lines).toEqual([expect.stringContaining('the connection belongs to alice')]);
 });
 
+test.each([0, 1])('limits the messages of a second login like the first, in handshake version %i', async (version) => {
+  maxSessionMs = 60_000;
+  const socket = await client();
+  await authenticateOn(socket, ALICE);
+  await choose(socket, 'PLAIN', version);
+  const long = { ...ALICE, name: 'x'.repeat(5000) };
+  expect(await (version === 0 ? sent(socket, plainMessage(long.name, '')) : report(socket, long))).toBeNull();
+  expect(lines).toEqual([expect.stringContaining('only 1 to 4096 are allowed')]);
+});
+
 test('closes the connection on any other request after the session has expired', async () => {
   maxSessionMs = 1;
   const socket = await client();
