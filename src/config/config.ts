@@ -144,7 +144,10 @@ export function asksForCertificate({ protocol, sasl }: ListenerSecurity): boolea
 export interface SaslConfig {
   /** The mechanisms that the controller checks by itself. Without `java` there is at least one. */
   readonly mechanisms: readonly SaslMechanism[];
-  /** The user as which this controller logs in to others; null: there are no others, or it logs in by Java. */
+  /**
+   * The user as which this controller logs in to others. The listener accepts it too, by that mechanism only. null:
+   * there are no others, it logs in by Java, or nodes do not use this listener.
+   */
   readonly controller: SaslUser | null;
   /** Users for PLAIN. Users for SCRAM are in the cluster's metadata. */
   readonly users: readonly NamedPassword[];

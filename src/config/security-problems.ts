@@ -125,9 +125,7 @@ function saslProblems(security: SecurityConfig, hasOthers: boolean): ConfigProbl
   const { sasl, protocol } = listeners.QUORATE;
   const needsPassword = sasl !== null && protocol !== 'mtls' && !(sasl.controller === null && sasl.java?.ofNodes);
   return [
-    ...Object.entries(listeners).flatMap(([name, { sasl: each }]) =>
-      each === null ? [] : loginProblems(each, ['security', 'listeners', name, 'sasl']),
-    ),
+    ...Object.entries(listeners).flatMap(([name, { sasl: each }]) => (each === null ? [] : loginProblems(each, name))),
     ...(needsPassword ? controllerProblems(security, sasl, hasOthers) : []),
     ...(client.sasl !== null && sasl === null
       ? [
@@ -140,9 +138,11 @@ function saslProblems(security: SecurityConfig, hasOthers: boolean): ConfigProbl
   ];
 }
 
-function loginProblems({ mechanisms, controller, users, java }: SaslConfig, path: ConfigPath): ConfigProblem[] {
+function loginProblems({ mechanisms, controller, users, java }: SaslConfig, listener: string): ConfigProblem[] {
+  const path = ['security', 'listeners', listener, 'sasl'];
   const problems: ConfigProblem[] = [];
-  if (mechanisms.includes('PLAIN') && users.length === 0 && controller === null)
+  // A further listener that lets nobody in must not keep a controller from starting, as it does not on Kafka.
+  if (listener === QUORATE && mechanisms.includes('PLAIN') && users.length === 0 && controller === null)
     problems.push(
       problem([...path, 'users'], 'is empty, so no client could log in with PLAIN; allowed: at least one user'),
     );

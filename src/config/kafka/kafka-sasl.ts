@@ -53,7 +53,8 @@ export function readSasl(file: KafkaFile, name: string, as: string): SaslConfig 
     .flatMap((mechanism) => readMechanism(file, name, mechanism) ?? []);
   if (file.problems.length > problems) return null;
   warnOfUnusedHandlers(file, name);
-  const own = chooseOwn(file, name, accepted, isForNodes || enabled.includes(wanted ?? '') ? wanted : null);
+  // A node logs in nowhere else. There, Kafka ignores `username` and `password`, so files keep those of an example.
+  const own = isForNodes ? chooseOwn(file, name, accepted, wanted) : null;
   const at = `security.listeners.${as}.sasl`;
   const controllerKey = jaasKey(name, own?.mechanism ?? 'PLAIN');
   for (const part of ['', '.mechanism', '.name', '.password']) file.setBy(`${at}.controller${part}`, controllerKey);
@@ -61,7 +62,7 @@ export function readSasl(file: KafkaFile, name: string, as: string): SaslConfig 
   file.setBy(`${at}.mechanisms`, 'sasl.enabled.mechanisms');
   const checked = (inJava: boolean): readonly string[] =>
     accepted.filter(({ isCheckedInJava }) => isCheckedInJava === inJava).map(({ mechanism }) => mechanism);
-  const ofNodes = isForNodes && own?.isCheckedInJava === true ? own.mechanism : null;
+  const ofNodes = own?.isCheckedInJava === true ? own.mechanism : null;
   return {
     mechanisms: checked(false).filter(isSaslMechanism),
     controller: own === null || own.login === 'java' ? null : own.login,

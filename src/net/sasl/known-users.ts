@@ -4,12 +4,12 @@
  *
  * The user for connections between controllers is in the configuration for SCRAM too, and takes precedence over the
  * metadata: there is no metadata until the controllers have logged in, and nobody may break the quorum by changing that
- * password.
+ * password. This holds only for the mechanism that the controllers use. With any other, that name is an ordinary user.
  *
  * A login ends when its password changes. But a broker has the old password until it is restarted, so the connections
  * of its user stay until then, as they do on Kafka. New logins always need the new password.
  */
-import type { NamedPassword, SaslMechanism } from '../../base/sasl.ts';
+import type { NamedPassword, SaslMechanism, SaslUser } from '../../base/sasl.ts';
 import type { ScramCredential, ScramMechanism } from '../../metadata/security/security-records.ts';
 import type { SaslExchange } from './exchange.ts';
 import type { KnownTokens } from './known-tokens.ts';
@@ -27,22 +27,22 @@ export type NeedsOldPassword = (user: string, mechanism: ScramMechanism) => bool
 export class KnownUsers {
   /** A name is there twice if its password has two readings. */
   readonly #plain: readonly NamedPassword[];
-  readonly #controller: NamedPassword | null;
+  readonly #controller: SaslUser | null;
   readonly #source: () => CredentialSource;
   readonly #tokens: KnownTokens | null;
   readonly #needsOldPassword: NeedsOldPassword;
-  readonly #ofController = new Map<ScramMechanism, ScramSecret>();
+  #secretOfController: ScramSecret | null = null;
 
   constructor(
     users: readonly NamedPassword[],
-    controller: NamedPassword | null,
+    controller: SaslUser | null,
     source: () => CredentialSource,
     tokens: KnownTokens | null = null,
     needsOldPassword: NeedsOldPassword = () => false,
   ) {
     this.#needsOldPassword = needsOldPassword;
     this.#tokens = tokens;
-    this.#plain = controller === null ? users : [...users, controller];
+    this.#plain = controller?.mechanism === 'PLAIN' ? [...users, controller] : users;
     this.#controller = controller;
     this.#source = source;
   }
@@ -57,8 +57,10 @@ export class KnownUsers {
   #scramUser(name: string, mechanism: ScramMechanism, isToken: boolean): ScramUser | null {
     if (isToken) return this.#tokens?.ownerOf(name, mechanism) ?? null;
     const own = { user: name, validForMs: null };
-    if (name === this.#controller?.name)
-      return { ...own, secret: this.#secretOfController(this.#controller.password, mechanism) };
+    if (name === this.#controller?.name && mechanism === this.#controller.mechanism) {
+      this.#secretOfController ??= secretOf(mechanism, this.#controller.password);
+      return { ...own, secret: this.#secretOfController };
+    }
     const secret = this.#source().scramCredentials.of(name, mechanism);
     if (secret === null) return null;
     const stored = (): ScramCredential | null => this.#source().scramCredentials.of(name, mechanism);
@@ -68,11 +70,5 @@ export class KnownUsers {
     };
     const isCurrent = (): boolean => !isOld() || (stored() !== null && this.#needsOldPassword(name, mechanism));
     return { ...own, secret, isCurrent, password: { user: name, mechanism, isOld } };
-  }
-
-  #secretOfController(password: string, mechanism: ScramMechanism): ScramSecret {
-    const secret = this.#ofController.get(mechanism) ?? secretOf(mechanism, password);
-    this.#ofController.set(mechanism, secret);
-    return secret;
   }
 }

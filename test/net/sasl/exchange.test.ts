@@ -136,7 +136,7 @@ describe('client and server', () => {
       of: (name: string, mechanism: ScramMechanism) => credentials.get(`${mechanism} ${name}`) ?? null,
     },
   };
-  const controller = { name: 'controller', password: 'of controllers' };
+  const controller = { mechanism: 'SCRAM-SHA-512', name: 'controller', password: 'of controllers' } as const;
 
   test('any user can log in with the right password by each mechanism', async () => {
     const text = fc.string({ unit: 'grapheme', minLength: 1, maxLength: 20 }).filter((made) => !made.includes('\0'));
