@@ -140,11 +140,7 @@ export class NodeWatch {
     this.#strays = new StrayScan(broker?.dirs ?? [], log, (topicId) => this.#keeper?.isDeleted(topicId) === true);
     this.#logEnds = new LogEndReader(broker?.dirs ?? [], log);
     this.#tails = new TailStore(broker?.dirs ?? [], log, this.#logEnds);
-    const parts = {
-      ...{ ends: this.#logEnds, tails: this.#tails, choice, secureContext },
-      watched: () => this.#watched,
-      isPrompt: (brokerId: number) => this.#brokers.isPrompt(brokerId),
-    };
+    const parts = { ends: this.#logEnds, tails: this.#tails, choice, secureContext, watched: () => this.#watched };
     const reportNow = (): void => this.#afterReading(() => this.#reporter.reportNow());
     this.#removal =
       broker && new RemovalOrders(removalMeansOf({ ...parts, broker, log, reportNow, nowMs: () => clock.nowMs() }));

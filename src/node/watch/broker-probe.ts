@@ -91,7 +91,6 @@ export class BrokerProbe {
   /** Since the last response. */
   #rejections = 0;
   #redialMs = PROBE_GAP_MS;
-  #isPrompt = false;
 
   constructor(broker: ProbedBroker, context: BrokerProbeContext) {
     this.broker = broker;
@@ -104,11 +103,6 @@ export class BrokerProbe {
   /** Whether this or an earlier registration has responded at this address. */
   get isKnown(): boolean {
     return this.#isKnown;
-  }
-
-  /** Whether the broker was quick when it last accepted a connection or responded. */
-  get isPrompt(): boolean {
-    return this.#isPrompt;
   }
 
   /** null: the address says nothing about the broker (invariants 1 and 2). */
@@ -177,7 +171,6 @@ export class BrokerProbe {
   /** Invariant 6. */
   #noteAccepted(attempt: Attempt): void {
     const isMended = this.#isUnreachable;
-    this.#isPrompt = waitedMs(attempt, this.#context.clock.nowMs()) <= SLOW_PROBE_MS;
     this.#isUnreachable = false;
     if (hasTls(this.broker.listener) && this.#hasUsedConnection && !isMended) return;
     // The link has failed since those in between were made.
@@ -202,8 +195,7 @@ export class BrokerProbe {
   #noteResponse(attempt: Attempt, ip: string, throttleMs: number): void {
     for (const other of this.#attempts) if (other !== attempt) this.#drop(other);
     this.#heardMs = this.#context.clock.nowMs();
-    this.#isPrompt = waitedMs(attempt, this.#heardMs) <= SLOW_PROBE_MS;
-    this.#redialMs = this.#isPrompt ? PROBE_GAP_MS : MAX_REDIAL_MS;
+    this.#redialMs = waitedMs(attempt, this.#heardMs) <= SLOW_PROBE_MS ? PROBE_GAP_MS : MAX_REDIAL_MS;
     attempt.sentMs = null;
     attempt.isInHandshake = false;
     this.#closesSinceMs = null;

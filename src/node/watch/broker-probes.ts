@@ -59,10 +59,6 @@ export class BrokerProbes {
     for (const probe of this.#probes.values()) probe.tick(nowMs);
   }
 
-  isPrompt(brokerId: number): boolean {
-    return [...this.#probes.values()].some((probe) => probe.broker.brokerId === brokerId && probe.isPrompt);
-  }
-
   sightings(nowMs: number): readonly BrokerSighting[] {
     return [...this.#probes.values()].flatMap((probe) => probe.sighting(nowMs) ?? []);
   }

@@ -23,7 +23,7 @@ export interface BrokerConnections {
   disconnectFrom(addresses: readonly Address[], others: readonly Address[]): void;
 }
 
-export interface RemovalParts extends Pick<RemovalMeans, 'isPrompt' | 'reportNow' | 'nowMs'> {
+export interface RemovalParts extends Pick<RemovalMeans, 'reportNow' | 'nowMs'> {
   readonly broker: BrokerConnections;
   readonly ends: LogEndReader;
   readonly tails: TailStore;
@@ -35,7 +35,7 @@ export interface RemovalParts extends Pick<RemovalMeans, 'isPrompt' | 'reportNow
 }
 
 export function removalMeansOf(parts: RemovalParts): RemovalMeans {
-  const { broker, ends, tails, choice, isPrompt, reportNow, nowMs } = parts;
+  const { broker, ends, tails, choice, reportNow, nowMs } = parts;
   return {
     get canLockOut() {
       return broker.canLockOut;
@@ -65,7 +65,6 @@ export function removalMeansOf(parts: RemovalParts): RemovalMeans {
       broker.disconnectFrom(addressesOf(lost), addressesOf(others));
     },
     noteCutOff: () => parts.log('warn', 'node-cut-off', { lockOutMs: CUT_OFF_LOCK_OUT_MS }),
-    isPrompt,
     reportNow,
     nowMs,
   };

@@ -6,6 +6,8 @@
  * 2. A result is reported only while the last reply asks for it.
  * 3. An order with `afterOffset` gets no ends. Only release 0.6 gives it, and would rely on a wait for that offset.
  * 4. The saving of tails is confirmed only if the node has them all.
+ * 5. Connections to another broker are ended only on an order. That a probe gets through does not prove that the broker
+ *    could open new ones: the other may be at its limit of connections, or a password may have changed.
  */
 
 import type {
@@ -18,7 +20,6 @@ import type {
 import type { ComparedLog, ComparedLogEnd, LogTail } from '../../schema/commands/reports/log-comparison.ts';
 import { CUT_OFF_LOCK_OUT_MS, CutOff } from './cut-off.ts';
 import { LockOut, type LockOutMeans } from './lock-out.ts';
-import { MendedLinks } from './mended-links.ts';
 import { areDisksHung } from './own-stall.ts';
 
 const DISCONNECT_INTERVAL_MS = 300;
@@ -27,8 +28,6 @@ export interface RemovalMeans extends LockOutMeans {
   readonly canLockOut: boolean;
   readEnds(logs: readonly ComparedLog[], done: (ends: readonly ComparedLogEnd[]) => void): void;
   saveTails(tails: readonly LogTail[], done: (areAllSaved: boolean) => void): void;
-  /** Whether the broker was quick when it last accepted a connection or responded. */
-  isPrompt(brokerId: number): boolean;
   disconnectFrom(brokers: readonly WatchedBroker[]): void;
   noteCutOff(): void;
 }
@@ -42,8 +41,6 @@ export class RemovalOrders {
   readonly lockOut: LockOut;
   readonly #means: RemovalMeans;
   readonly #cutOff = new CutOff();
-  readonly #mended = new MendedLinks();
-  #watched: readonly WatchedBroker[] = [];
   #reading: Job<readonly ComparedLogEnd[]> | null = null;
   #saving: Job<boolean> | null = null;
   #disconnectDueMs = 0;
@@ -81,7 +78,6 @@ export class RemovalOrders {
   follow(reply: ReportNodeReply, report: ReportNodeCommand): void {
     const means = this.#means;
     const { readEnds, saveTails, disconnectFrom } = reply;
-    this.#watched = reply.watched;
     this.#mayAct = reply.cutOffAfterMs !== undefined;
     this.#cutOff.noteReply(reply, means.nowMs());
     this.lockOut.noteReply(reply, report.lockOutId);
@@ -101,9 +97,6 @@ export class RemovalOrders {
       this.lockOut.beginFor(CUT_OFF_LOCK_OUT_MS);
     }
     if (this.lockOut.isRunning) this.lockOut.step(areDisksHung(report));
-    const mendedIds = this.#mended.take(report.brokers, means.isPrompt);
-    if (this.#mayAct && mendedIds.length > 0)
-      means.disconnectFrom(this.#watched.filter(({ brokerId }) => mendedIds.includes(brokerId)));
   }
 
   /** Invariant 3. */

@@ -1,11 +1,13 @@
 /** Failures of zones and of the links between them. They work in each layout; a combined node is a zone of its own. */
 import type { Failure } from '../failure.ts';
 import { cuts, cutZoneLink, isolateZone, loseZone } from '../zone-failures.ts';
-import { type Case, SHORT_TIMEOUTS, type Target, variants } from './cases.ts';
+import { type Case, type Goals, SHORT_TIMEOUTS, type Target, variants } from './cases.ts';
 
 /** Longer than a session and the search for a new controller, so that Kafka's controllers act too. */
 const LASTING = { lengthMs: 20_000, endsEarly: true, role: 'follower', slower: 2 } as const;
 const THIRD = 100 / 3;
+/** The return has no goal: it waits for TCP's next retry. The verdict still compares it with Kafka's. */
+const AT_A_CUT: Goals = { waitMs: 7_000, unsavedPercent: THIRD };
 
 function isolation({ node, layout }: Target): readonly Failure[] {
   return isolateZone(node, layout);
@@ -18,14 +20,14 @@ const OF_ZONES: readonly Case[] = [
     title: 'the link between two zones is cut',
     failures: ({ node, peer, layout }) => cutZoneLink(node, peer, layout),
     tails: 'saved',
-    goals: { wholeWaitMs: 7_000, unsavedPercent: THIRD },
+    goals: AT_A_CUT,
   },
   {
     ...LASTING,
     name: 'zone-cut-off',
     title: 'a zone is cut off, and clients still reach it',
     failures: isolation,
-    goals: { wholeWaitMs: 7_000, unsavedPercent: THIRD },
+    goals: AT_A_CUT,
   },
   {
     ...LASTING,

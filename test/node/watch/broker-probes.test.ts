@@ -38,7 +38,7 @@ async function probing(server: Server, securityProtocol: SecurityProtocol = 'PLA
     return settle(() => context.successes > before, 'a response');
   };
   const seen = () => probes.sightings(context.nowMs);
-  return { listener, context, register, tick, settle, succeed, seen, isPrompt: () => probes.isPrompt(1) };
+  return { listener, context, register, tick, settle, succeed, seen };
 }
 
 test.each([
@@ -122,33 +122,6 @@ test.each([
   expect(seen()[0]?.isUnreachable).toBeUndefined();
   tick(1);
   expect(seen()[0]?.isUnreachable).toBe(true);
-});
-
-test.each([
-  [250, true],
-  [260, false],
-])('after a cut, a broker that accepts a connection in %i ms is prompt: %s', async (delayMs, expected) => {
-  const broker = new PingedBroker();
-  const { context, tick, succeed, seen, isPrompt } = await probing(createServer(broker.accept));
-  await succeed();
-  broker.isSilent = true;
-  // Nothing is read between these ticks, so no connection is accepted.
-  for (let count = 0; count < 5; count++) tick();
-  expect(seen()[0]?.isUnreachable).toBe(true);
-  context.nowMs += delayMs;
-  await until(() => seen()[0]?.isUnreachable === undefined, 'the new connection');
-  expect(isPrompt()).toBe(expected);
-});
-
-test('a broker is not prompt after a late response, and is again after the next one in time', async () => {
-  const { context, tick, succeed, isPrompt } = await probing(createServer(new PingedBroker().accept));
-  await succeed();
-  tick();
-  context.nowMs += 2_000;
-  await until(() => context.successes === 2, 'the late response');
-  expect(isPrompt()).toBe(false);
-  await succeed();
-  expect(isPrompt()).toBe(true);
 });
 
 test('a refused port is a wait, also for the next registration, until the broker listens again', async () => {

@@ -15,7 +15,6 @@ function nodeWith(brokers: readonly BrokerSighting[], first: ReportNodeReply = R
   const orders = new RemovalOrders({
     ...{ canLockOut: true, runningEpoch: () => 7, nowMs: () => now.ms, isLockedOut: () => now.isLockedOut },
     ...{ reportNow() {}, readEnds() {}, saveTails() {}, disconnectFrom() {}, noteCutOff() {} },
-    isPrompt: () => true,
     lockOut(done) {
       now.isLockedOut = true;
       done();

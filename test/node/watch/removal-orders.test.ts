@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { type RemovalMeans, RemovalOrders } from '../../../src/node/watch/removal-orders.ts';
-import type { BrokerSighting, ReportNodeCommand, ReportNodeReply } from '../../../src/schema/commands/node-reports.ts';
+import type { ReportNodeCommand, ReportNodeReply } from '../../../src/schema/commands/node-reports.ts';
 import { sighting, unreachable } from '../../controller/operations/sickness/evidence.ts';
 
 const REPLY: ReportNodeReply = { kind: 'ReportNode', isEnabled: true, intervalMs: 0, watched: [], end: null };
@@ -27,7 +27,6 @@ function ordersWith(means: Partial<RemovalMeans> = {}): RemovalOrders {
     saveTails: () => {},
     disconnectFrom: () => {},
     noteCutOff: () => {},
-    isPrompt: () => true,
     ...means,
   });
 }
@@ -67,32 +66,11 @@ test('reads no log for an order that relies on a wait for the metadata', () => {
   expect(read).not.toHaveBeenCalled();
 });
 
-test.each<[string, number, Partial<BrokerSighting>, Partial<ReportNodeReply>, number[][]]>([
-  ['after a long cut', 1_500, {}, {}, [[2]]],
-  ['not after a short one', 1_499, {}, {}, []],
-  ['not after its restart', 1_500, { brokerEpoch: 1 }, {}, []],
-  ['not if the controller only reports', 1_500, {}, { cutOffAfterMs: undefined }, []],
-])("ends its broker's old connections to a broker that it reaches again: %s", (_, cutMs, later, reply, expected) => {
-  const ended: number[][] = [];
-  const orders = ordersWith({ disconnectFrom: (brokers) => ended.push(brokers.map(({ brokerId }) => brokerId)) });
-  const watched = [2, 3].map((brokerId) => ({ brokerId, brokerEpoch: 0, listeners: [] }));
-  orders.follow({ ...REPLY, watched, cutOffAfterMs: 3_000, ...reply }, REPORT);
-  for (const seen of [unreachable(2, cutMs), sighting(2, later), sighting(2, later)])
-    orders.step({ ...REPORT, brokers: [seen, sighting(3)] });
-  expect(ended).toEqual(expected);
-});
-
-test.each([
-  ['ends them when the next probe is prompt', 0, 1],
-  ['keeps them if the link turns out to be slow', 800, 0],
-])('after a long silence and a late response, it %s', (_, slowForMs, expected) => {
-  const [disconnectFrom, isPrompt] = [vi.fn(), vi.fn(() => false)];
-  const orders = ordersWith({ disconnectFrom, isPrompt });
-  orders.follow({ ...REPLY, cutOffAfterMs: 3_000 }, REPORT);
-  for (const seen of [unreachable(2, 2_000), sighting(2), sighting(2, { slowForMs })])
-    orders.step({ ...REPORT, brokers: [seen] });
+test("keeps its broker's connections to a broker that responds again, because new ones may fail", () => {
+  const disconnectFrom = vi.fn();
+  const orders = ordersWith({ disconnectFrom });
+  const watched = [{ brokerId: 2, brokerEpoch: 0, listeners: [] }];
+  orders.follow({ ...REPLY, watched, cutOffAfterMs: 3_000 }, REPORT);
+  for (const seen of [unreachable(2, 2_000), sighting(2), sighting(2)]) orders.step({ ...REPORT, brokers: [seen] });
   expect(disconnectFrom).not.toHaveBeenCalled();
-  isPrompt.mockReturnValue(true);
-  for (let count = 0; count < 2; count++) orders.step({ ...REPORT, brokers: [sighting(2)] });
-  expect(disconnectFrom).toHaveBeenCalledTimes(expected);
 });

@@ -50,7 +50,6 @@ export function simulatedMeans(
         done(isSaved);
       }),
     disconnectFrom: () => counters.add('disconnectFrom'),
-    isPrompt: (brokerId) => !truth.isLinkSlow(nodeId, brokerId),
     noteCutOff: () => world.invariants.noteCutOff(nodeId),
   };
 }
