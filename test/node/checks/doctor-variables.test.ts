@@ -32,7 +32,9 @@ describe.skipIf(process.platform !== 'linux')('doctor', () => {
     const env = { ...process.env, KAFKA_HOME: 'release', LOG_DIR: dir, QUORATE_ENVIRONMENT_FILE: variables };
     const node = spawn('cat', { cwd: dir, env });
     onTestFinished(() => void node.kill());
-    await once(node, 'spawn');
+    // At the event `spawn`, Linux may not show the variables yet. It does once the program runs.
+    node.stdin.write('running');
+    await once(node.stdout, 'data');
     writeFileSync(join(dir, 'data', 'broker.status'), `${identityOfProcess(node.pid ?? 0)}\nready\n`);
   }
 
