@@ -9,12 +9,17 @@ export type SaslStep =
   /** `why` is only for the log. The client does not learn whether the user exists. */
   | { readonly kind: 'refused'; readonly user: string | null; readonly why: string };
 
-/** The result of a successful login. */
+/** The result of a successful login. It is frozen. */
 export interface Identity {
   /** Without `User:`. */
   readonly user: string;
   /** Duration from now on; null: until the connection ends. */
   readonly validForMs: number | null;
+  /**
+   * Names the secret that was verified. Another password or token has another version. It is no secret itself. Left
+   * out: the secret is in the configuration, or Java has checked it.
+   */
+  readonly secretVersion?: string;
   /** The client used a delegation token, and so cannot get further tokens. */
   readonly byToken?: true;
   /**
@@ -31,6 +36,12 @@ export interface Identity {
     /** Whether nobody can log in by this mechanism now. */
     readonly isPluginDown: () => boolean;
   };
+}
+
+/** The last step of a successful login. Nobody can change who the client is afterwards. */
+export function accepted(bytes: Uint8Array, identity: Identity): SaslStep {
+  for (const part of [identity, identity.password, identity.java, identity.java?.principal]) Object.freeze(part);
+  return { kind: 'accepted', bytes, identity };
 }
 
 /** The server's side. It ends with `accepted` or `refused`. */

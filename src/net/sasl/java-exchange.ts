@@ -5,7 +5,7 @@ import type { JavaService } from '../../jvm/java-service.ts';
 import { PluginError } from '../../jvm/plugin-error.ts';
 import type { TlsSession } from '../tls/tls-session.ts';
 import { claimedUser } from './claimed-user.ts';
-import type { AsyncExchange, Identity, SaslOutcome } from './exchange.ts';
+import { type AsyncExchange, accepted, type Identity, type SaslOutcome } from './exchange.ts';
 
 interface Accepted {
   readonly kind: 'accepted';
@@ -71,7 +71,7 @@ function outcomeOf(step: ServerStep, isPluginDown: () => boolean): SaslOutcome {
   if ('why' in step) return { kind: step.kind, user: null, why: step.why.slice(0, MAX_REASON_LENGTH) };
   const bytes = Buffer.from(step.bytes, 'base64');
   if (step.kind === 'challenge') return { kind: step.kind, bytes };
-  return { kind: step.kind, bytes, identity: identityOf(step, isPluginDown) };
+  return accepted(bytes, identityOf(step, isPluginDown));
 }
 
 function identityOf({ principal, isOwn, byToken, expiryMs }: Accepted, isPluginDown: () => boolean): Identity {

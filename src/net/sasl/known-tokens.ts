@@ -30,15 +30,21 @@ export class KnownTokens {
   /** The owner of a token; null: the token does not exist or has expired, or its owner is not a user. */
   ownerOf(tokenId: string, mechanism: ScramMechanism): ScramUser | null {
     const token = this.#source().delegationTokens.get(tokenId);
-    const validForMs = (token?.expiryTimestampMs ?? 0) - this.#wallMs();
+    const validForMs = this.#remainingMs(tokenId);
     if (token === undefined || validForMs <= 0 || !token.owner.startsWith(USER)) return null;
     return {
       user: token.owner.slice(USER.length),
       secret: this.#secretOf(tokenId, mechanism),
+      // The secret follows from the id, and stays when the token is renewed.
+      secretVersion: tokenId,
       validForMs,
       byToken: true,
-      isCurrent: () => this.#source().delegationTokens.get(tokenId) !== undefined,
+      isCurrent: () => this.#remainingMs(tokenId) > 0,
     };
+  }
+
+  #remainingMs(tokenId: string): number {
+    return (this.#source().delegationTokens.get(tokenId)?.expiryTimestampMs ?? 0) - this.#wallMs();
   }
 
   #secretOf(tokenId: string, mechanism: ScramMechanism): ScramSecret {

@@ -9,6 +9,7 @@
  * A login ends when its password changes. But a broker has the old password until it is restarted, so the connections
  * of its user stay until then, as they do on Kafka. New logins always need the new password.
  */
+import { createHash } from 'node:crypto';
 import type { NamedPassword, SaslMechanism, SaslUser } from '../../base/sasl.ts';
 import type { ScramCredential, ScramMechanism } from '../../metadata/security/security-records.ts';
 import type { SaslExchange } from './exchange.ts';
@@ -69,6 +70,7 @@ export class KnownUsers {
       return now === null || Buffer.compare(now.storedKey, secret.storedKey) !== 0;
     };
     const isCurrent = (): boolean => !isOld() || (stored() !== null && this.#needsOldPassword(name, mechanism));
-    return { ...own, secret, isCurrent, password: { user: name, mechanism, isOld } };
+    const secretVersion = createHash('sha256').update(secret.storedKey).digest('base64');
+    return { ...own, secret, secretVersion, isCurrent, password: { user: name, mechanism, isOld } };
   }
 }

@@ -1,6 +1,6 @@
 /** PLAIN (RFC 4616): one message with the user's name and password. */
 import { createHash, timingSafeEqual } from 'node:crypto';
-import { type SaslExchange, type SaslStep, textOf } from './exchange.ts';
+import { accepted, type SaslExchange, type SaslStep, textOf } from './exchange.ts';
 
 /** `passwordsOf` returns the passwords that a user may send: none if the user does not exist. */
 export function plainExchange(passwordsOf: (user: string) => readonly string[]): SaslExchange {
@@ -17,7 +17,7 @@ export function plainExchange(passwordsOf: (user: string) => readonly string[]):
     if (wanted.length === 0) return refused('there is no such user for PLAIN');
     if (!isRight) return refused('the password is wrong');
     if (authorizedAs !== '' && authorizedAs !== user) return refused('it wants to act as another user');
-    return { kind: 'accepted', bytes: new Uint8Array(), identity: { user, validForMs: null } };
+    return accepted(new Uint8Array(), { user, validForMs: null });
   };
   return { next };
 }

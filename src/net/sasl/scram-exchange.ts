@@ -4,10 +4,11 @@
  *
  * 1. A user that does not exist is asked for a proof like any other, and refused at the end.
  * 2. Channel binding is not supported, because TLS ends at the port.
+ * 3. A login succeeds only if the secret that it was challenged with is still the user's secret at the proof.
  */
 import { createHash, createHmac, pbkdf2Sync, randomBytes, timingSafeEqual } from 'node:crypto';
 import type { ScramMechanism } from '../../metadata/security/security-records.ts';
-import { type Identity, type SaslExchange, type SaslStep, textOf } from './exchange.ts';
+import { accepted, type Identity, type SaslExchange, type SaslStep, textOf } from './exchange.ts';
 import { keysOf, SCRAM_HASHES, type ScramKeys } from './scram-keys.ts';
 
 /** The keys against which a client's proof is checked. */
@@ -33,6 +34,7 @@ interface Challenge {
   readonly name: string;
   readonly isToken: boolean;
   readonly secret: ScramSecret;
+  readonly secretVersion: string | undefined;
   readonly nonce: string;
   /** The client's first header, which must be repeated with the proof. */
   readonly header: string;
@@ -66,14 +68,16 @@ export class ScramExchange implements SaslExchange {
     if (authorizedAs !== '' && nameOf(authorizedAs) !== name)
       return { kind: 'refused', user: name, why: 'it wants to act as another user' };
     const isToken = `${extensions},`.includes(`${TOKEN_EXTENSION},`);
-    const secret = this.#find(name, this.#mechanism, isToken)?.secret ?? secretOfUnknownUser(name, this.#mechanism);
+    const found = this.#find(name, this.#mechanism, isToken);
+    const secret = found?.secret ?? secretOfUnknownUser(name, this.#mechanism);
+    const secretVersion = found?.secretVersion;
     const nonce = clientNonce + this.#serverNonce;
     const first = `r=${nonce},s=${Buffer.from(secret.salt).toString('base64')},i=${secret.iterations}`;
-    this.#challenge = { name, isToken, secret, nonce, header, messages: `${bare},${first}` };
+    this.#challenge = { name, isToken, secret, secretVersion, nonce, header, messages: `${bare},${first}` };
     return { kind: 'challenge', bytes: Buffer.from(first) };
   }
 
-  #verify(text: string, { name, isToken, secret, nonce, header, messages }: Challenge): SaslStep {
+  #verify(text: string, { name, isToken, secret, secretVersion, nonce, header, messages }: Challenge): SaslStep {
     const refused = (why: string): SaslStep => ({ kind: 'refused', user: name, why });
     const [, withoutProof = '', binding = '', repeated = '', proofText = ''] = FINAL.exec(text) ?? [];
     if (withoutProof === '') return refused(`it sent an invalid final ${this.#mechanism} message`);
@@ -86,13 +90,14 @@ export class ScramExchange implements SaslExchange {
     const isRight =
       proof.length === signature.length &&
       timingSafeEqual(createHash(hash).update(xor(proof, signature)).digest(), secret.storedKey);
-    // Looked up again: the client may have taken long, and a token may have expired meanwhile.
+    // Looked up again, because the client may have taken long (invariant 3).
     const found = this.#find(name, this.#mechanism, isToken);
     if (found === null) return refused(`there is no such user for ${this.#mechanism}`);
     if (!isRight) return refused('the password is wrong');
+    if (found.secretVersion !== secretVersion) return refused('the password was changed during the login');
     const serverFinal = `v=${createHmac(hash, secret.serverKey).update(authMessage).digest('base64')}`;
     const { secret: _, ...identity } = found;
-    return { kind: 'accepted', bytes: Buffer.from(serverFinal), identity };
+    return accepted(Buffer.from(serverFinal), identity);
   }
 }
 

@@ -2,10 +2,11 @@
 import { pbkdf2Sync } from 'node:crypto';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { must } from '../../../src/base/assert.ts';
 import type { SaslMechanism } from '../../../src/base/sasl.ts';
-import type { ScramMechanism } from '../../../src/metadata/security/security-records.ts';
+import type { ScramCredential, ScramMechanism } from '../../../src/metadata/security/security-records.ts';
 import { authenticate } from '../../../src/net/sasl/client-exchange.ts';
-import type { SaslExchange, SaslStep } from '../../../src/net/sasl/exchange.ts';
+import type { Identity, SaslExchange, SaslStep } from '../../../src/net/sasl/exchange.ts';
 import { KnownUsers } from '../../../src/net/sasl/known-users.ts';
 import { plainExchange } from '../../../src/net/sasl/plain-exchange.ts';
 import { ScramExchange, type ScramUser } from '../../../src/net/sasl/scram-exchange.ts';
@@ -174,5 +175,43 @@ describe('client and server', () => {
       },
     );
     await expect(responses).rejects.toThrow('it could not prove that it knows the password');
+  });
+});
+
+describe('a password in the metadata', () => {
+  const mechanism = 'SCRAM-SHA-256';
+  const credentialOf = (password: string) => newCredential({ name: 'alice', mechanism }, password);
+
+  /** Logs in with the password "old". The metadata has `atProof` from the server's challenge on. */
+  async function logIn(atStart: ScramCredential | null, atProof: ScramCredential | null): Promise<Identity> {
+    let stored = atStart;
+    const exchange = new KnownUsers([], null, () => ({ scramCredentials: { of: () => stored } })).exchange(mechanism);
+    const identities: Identity[] = [];
+    await authenticate({ mechanism, name: 'alice', password: 'old' }, async (message) => {
+      const step = exchange.next(message);
+      stored = atProof;
+      if (step.kind === 'refused') throw new Error(step.why);
+      if (step.kind === 'accepted') identities.push(step.identity);
+      return step.bytes;
+    });
+    return must(identities[0], 'the login succeeded');
+  }
+
+  test('is rejected if it is changed during the login', async () => {
+    const login = logIn(await credentialOf('old'), await credentialOf('new'));
+    await expect(login).rejects.toThrow('the password was changed during the login');
+  });
+
+  test('is rejected if it is removed during the login', async () => {
+    await expect(logIn(await credentialOf('old'), null)).rejects.toThrow('there is no such user');
+  });
+
+  test('gives an identity that names its version, and cannot be changed', async () => {
+    const [first, second] = [await credentialOf('old'), await credentialOf('old')];
+    const identity = await logIn(first, { ...first });
+    expect(identity.secretVersion).toBe((await logIn(first, first)).secretVersion);
+    expect(identity.secretVersion).not.toBe((await logIn(second, second)).secretVersion);
+    expect(() => Object.assign(identity, { user: 'admin' })).toThrow(TypeError);
+    expect(() => Object.assign(must(identity.password, 'it is stored'), { user: 'admin' })).toThrow(TypeError);
   });
 });

@@ -1,6 +1,7 @@
 /** Logging in with a delegation token, as Kafka's clients do with `tokenauth="true"`. */
 import { createHash, createHmac } from 'node:crypto';
 import { beforeEach, expect, test } from 'vitest';
+import { must } from '../../../src/base/assert.ts';
 import { DelegationTokenTable } from '../../../src/metadata/entity-tables.ts';
 import type { SaslStep } from '../../../src/net/sasl/exchange.ts';
 import { KnownTokens } from '../../../src/net/sasl/known-tokens.ts';
@@ -87,4 +88,23 @@ test("a slow login gets only the token's remaining lifetime, and fails after it 
   expect(await logIn(ID, HMAC, undefined, waitUntil(4_000))).toMatchObject({ identity: { validForMs: 1_000 } });
   nowMs = 1_000;
   expect(await logIn(ID, HMAC, undefined, waitUntil(5_000))).toMatchObject({ kind: 'refused' });
+});
+
+function expireAt(expiryTimestampMs: number): void {
+  delegationTokens.put({ ...must(delegationTokens.get(ID), 'the token exists'), expiryTimestampMs });
+}
+
+test('a login fails if its token is removed before the proof, and succeeds if it is renewed', async () => {
+  expect(await logIn(ID, HMAC, undefined, () => expireAt(8_000))).toMatchObject({ identity: { validForMs: 7_000 } });
+  const remove = (): void => delegationTokens.remove({ tokenId: ID });
+  expect(await logIn(ID, HMAC, undefined, remove)).toMatchObject({ kind: 'refused' });
+});
+
+test('a session ends at the earlier time to which its token is set to expire', async () => {
+  const step = await logIn(ID, HMAC);
+  if (step.kind !== 'accepted') throw new Error('the login failed');
+  expireAt(2_000);
+  expect(step.identity.isCurrent?.()).toBe(true);
+  nowMs = 2_000;
+  expect(step.identity.isCurrent?.()).toBe(false);
 });
