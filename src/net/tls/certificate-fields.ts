@@ -8,11 +8,15 @@ export const EXTENSIONS = {
   altNames: '551d11',
   basicConstraints: '551d13',
   nameConstraints: '551d1e',
+  extendedKeyUsage: '551d25',
 } as const;
 
 /** The bits of the extension keyUsage. */
 const KEY_USAGES = { digitalSignature: 0x80, keyEncipherment: 0x20, keyCertSign: 0x04 } as const;
 export type KeyUsage = keyof typeof KEY_USAGES;
+
+/** The extended key usages serverAuth and clientAuth. */
+const PURPOSES = { server: '2b06010505070301', client: '2b06010505070302' } as const;
 
 export const VERSION_TAG = 0xa0;
 export const EXTENSIONS_TAG = 0xa3;
@@ -57,6 +61,12 @@ export function allowsUsage({ extensions }: CertificateFields, usage: KeyUsage):
   const value = extensions.get(EXTENSIONS.keyUsage);
   // The first byte counts the unused bits.
   return value === undefined || ((elements(value)[0]?.content[1] ?? 0) & KEY_USAGES[usage]) !== 0;
+}
+
+/** Node's getter `keyUsage` has the same list, but ends Node 20 and 22 if an entry is very long. */
+export function allowsPurpose({ extensions }: CertificateFields, purpose: keyof typeof PURPOSES): boolean {
+  const value = extensions.get(EXTENSIONS.extendedKeyUsage);
+  return value === undefined || membersOf(value).some(({ content }) => hex(content) === PURPOSES[purpose]);
 }
 
 function bytesOf(element: Element | undefined): Uint8Array {

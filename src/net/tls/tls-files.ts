@@ -7,6 +7,7 @@ import { readFileSync } from 'node:fs';
 import { messageOf, QuorateError, systemCodeOf } from '../../base/error.ts';
 import { fileName, readReference } from '../../base/file-reference.ts';
 import type { JavaTls } from '../../base/tls/java-tls.ts';
+import { allowsPurpose, fieldsOf } from './certificate-fields.ts';
 import { authoritiesAbove, certificatesOf, type Expiry, earlierAuthority, expiryOf } from './chains.ts';
 import { HANDSHAKE_SIGNATURES, keyProblem, signatureProblem } from './java/algorithms.ts';
 import { cipherOptions } from './java/cipher-suites.ts';
@@ -196,13 +197,8 @@ function checkDates(certificate: X509Certificate, file: string, nowMs: number): 
   }
 }
 
-/** Extended key usages. */
-const USAGES = { server: '1.3.6.1.5.5.7.3.1', client: '1.3.6.1.5.5.7.3.2' } as const;
-
 function checkPurpose(certificate: X509Certificate, file: string, purpose: 'server' | 'client'): void {
-  // Node calls the extended usages `keyUsage`. Undefined, in spite of the types: there are no restrictions.
-  const usages: readonly string[] | undefined = certificate.keyUsage;
-  if (usages === undefined || usages.includes(USAGES[purpose])) return;
+  if (allowsPurpose(fieldsOf(certificate.raw), purpose)) return;
   const why =
     purpose === 'server'
       ? 'is not valid for servers, so clients would not trust it'

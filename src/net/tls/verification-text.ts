@@ -1,9 +1,8 @@
 /** Explains why OpenSSL has not verified a chain, and finds the certificate that is at fault. */
 import type { X509Certificate } from 'node:crypto';
 import { messageOf } from '../../base/error.ts';
+import { allowsPurpose, fieldsOf } from './certificate-fields.ts';
 import { authoritiesAbove, endOf, expiryOf, shownName } from './chains.ts';
-
-const PURPOSES = { server: '1.3.6.1.5.5.7.3.1', client: '1.3.6.1.5.5.7.3.2' } as const;
 
 /**
  * The end of a sentence that begins with "it". `own`: the peer's certificate. Of its authorities, only those in
@@ -30,8 +29,7 @@ export function verificationText(
       return `${early ? named(early) : presented} is not valid yet (are the clocks right?)`;
     }
     case 'INVALID_PURPOSE': {
-      // Node calls the extended usages `keyUsage`. Undefined, in spite of the types: there are no restrictions.
-      const restricted = chain.find(({ keyUsage }) => keyUsage?.includes(PURPOSES[peer]) === false);
+      const restricted = chain.find(({ raw }) => !allowsPurpose(fieldsOf(raw), peer));
       if (restricted !== undefined) return `${named(restricted)} lacks the extended key usage ${peer}Auth`;
       return `${named(own)}, or an authority above it, is not meant for this: check the key usages and basic constraints`;
     }

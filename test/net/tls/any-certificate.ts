@@ -70,6 +70,11 @@ export interface Content extends Holder {
   readonly permittedDomain?: string | undefined;
   readonly hasKeyIds?: boolean;
   readonly hasUnknownCriticalExtension?: boolean;
+  /** Further ones, from {@link extension}. */
+  readonly extensions?: readonly Buffer[];
+  /** These replace the encodings of the name and of the key. */
+  readonly subjectBytes?: Buffer;
+  readonly keyBytes?: Buffer;
 }
 
 const keys = new Map<string, KeyPairKeyObjectResult>();
@@ -96,12 +101,13 @@ export function issue(content: Content, issuer: Holder = content): X509Certifica
     algorithm,
     nameOf(issuer.name),
     sequence(...datesOf(content).map(timeOf)),
-    nameOf(content.name),
-    publicKeyOf(content),
+    content.subjectBytes ?? nameOf(content.name),
+    content.keyBytes ?? publicKeyOf(content),
     ...(extensions.length === 0 ? [] : [encode(0xa3, sequence(...extensions))]),
   );
   const signature = encode(0x03, Buffer.from([0]), sign(hash, signed, issuer.key.privateKey));
-  return new X509Certificate(sequence(signed, algorithm, signature));
+  const base64 = sequence(signed, algorithm, signature).toString('base64');
+  return new X509Certificate(`-----BEGIN CERTIFICATE-----\n${base64}\n-----END CERTIFICATE-----\n`);
 }
 
 function datesOf({ period = 'current' }: Content): readonly number[] {
@@ -123,12 +129,13 @@ function extensionsOf(content: Content, issuer: Holder): readonly Buffer[] {
     hasKeyIds && extension('2.5.29.14', encode(TAGS.octets, keyIdOf(content))),
     hasKeyIds && extension('2.5.29.35', sequence(encode(0x80, keyIdOf(issuer)))),
     content.hasUnknownCriticalExtension && extension('1.3.6.1.4.1.99999.1', sequence(), true),
+    ...(content.extensions ?? []),
   ].filter((each) => Buffer.isBuffer(each));
 }
 
 const TRUE = encode(TAGS.boolean, Buffer.from([0xff]));
 
-function extension(id: string, value: Buffer, isCritical = false): Buffer {
+export function extension(id: string, value: Buffer, isCritical = false): Buffer {
   return sequence(oid(id), ...(isCritical ? [TRUE] : []), encode(TAGS.octets, value));
 }
 
@@ -159,14 +166,14 @@ function timeOf(ms: number): Buffer {
   return encode(0x17, Buffer.from(`${new Date(ms).toISOString().replace(/\D/g, '').slice(2, 14)}Z`));
 }
 
-function oid(dotted: string): Buffer {
+export function oid(dotted: string): Buffer {
   return encode(TAGS.oid, Buffer.from(loadForge().asn1.oidToDer(dotted).getBytes(), 'binary'));
 }
 
-function integer(small: number): Buffer {
+export function integer(small: number): Buffer {
   return encode(TAGS.integer, Buffer.from([small]));
 }
 
-function sequence(...parts: readonly Uint8Array[]): Buffer {
+export function sequence(...parts: readonly Uint8Array[]): Buffer {
   return encode(TAGS.sequence, ...parts);
 }

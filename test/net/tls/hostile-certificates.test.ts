@@ -1,0 +1,18 @@
+/** Certificates that are made to end the process that reads them, or to pass for others. */
+import { expect, test } from 'vitest';
+import { encode, TAGS } from '../../../src/net/tls/der.ts';
+import { tryHandshake } from '../../../src/net/tls/try-handshake.ts';
+import { extension, sequence } from './any-certificate.ts';
+import { NODE, nodeWith, read, rootWith, verdictOn } from './test-chains.ts';
+
+/** OpenSSL cannot print an object identifier of this length. */
+const LONG_USAGE = extension('2.5.29.37', sequence(encode(TAGS.oid, Buffer.alloc(1000, 7))));
+
+test.each([{}, null])('refuses a client and a server with a very long key usage (Java: %j)', async (java) => {
+  const chain = nodeWith({ extensions: [LONG_USAGE] }, NODE);
+  expect(await verdictOn(chain, rootWith({}), java)).toContain('lacks the extended key usage clientAuth');
+  const client = read(nodeWith({}), rootWith({}), java).context;
+  const server = { ...client, cert: chain.join('') };
+  const failed = await tryHandshake({ client, server, host: null, mutual: false });
+  expect(failed?.problem).toContain('lacks the extended key usage serverAuth');
+});
