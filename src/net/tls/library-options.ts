@@ -3,6 +3,7 @@ import type { ConnectionOptions, DetailedPeerCertificate } from 'node:tls';
 import { fingerprintOf, linkedChain } from './chains.ts';
 import { hostProblem } from './host-check.ts';
 import { chainProblem, entryProblem, usageProblem } from './java/restrictions.ts';
+import { refuseIfThrown } from './peer-verdict.ts';
 import { subjectOf } from './subject.ts';
 import { type Certificates, UntrustedServerError } from './tls-client.ts';
 import { clientOptions, javaTrustIn, type TlsContext } from './tls-context.ts';
@@ -13,9 +14,11 @@ export function libraryOptions({ context, checkHostName }: Certificates): Connec
     ...clientOptions(context),
     ...(context.javaTrust && { ca: `${context.javaTrust}\n${context.ca}` }),
     checkServerIdentity: (host, shown) => {
-      const problem =
-        javaProblem(shown as DetailedPeerCertificate, context) ??
-        (checkHostName ? hostProblem(host, shown.raw, context) : null);
+      const problem = refuseIfThrown(
+        () =>
+          javaProblem(shown as DetailedPeerCertificate, context) ??
+          (checkHostName ? hostProblem(host, shown.raw, context) : null),
+      );
       return problem === null ? undefined : new UntrustedServerError(problem);
     },
   };

@@ -5,6 +5,7 @@
  *    certificate that is itself in the trust store needs no chain. The handshake has proved that the peer has its key.
  * 2. For a Kafka file, Java's restrictions can turn OpenSSL's "yes" into a "no".
  * 3. Afterwards `socket.authorized` is the verdict, because libraries read it.
+ * 4. An exception is a refusal, because the peer chooses the bytes that are read.
  */
 import { X509Certificate } from 'node:crypto';
 import type { TLSSocket } from 'node:tls';
@@ -15,7 +16,7 @@ import { chainProblem, entryProblem, usageProblem } from './java/restrictions.ts
 import { peerCertificateOf } from './peer-certificate.ts';
 import { subjectOf } from './subject.ts';
 import { authoritiesIn, javaTrustIn, type TlsContext } from './tls-context.ts';
-import { verificationText } from './verification-text.ts';
+import { opensslReason, verificationText } from './verification-text.ts';
 
 export const NO_CERTIFICATE = 'it presented no certificate';
 
@@ -40,9 +41,18 @@ const CHAIN_OF_SOCKET = new WeakMap<TLSSocket, readonly Buffer[]>();
 /** Why the peer is not accepted, as the end of a sentence that begins with "it"; null: it is. `peer`: its role. */
 export function checkPeer(socket: TLSSocket, context: TlsContext, peer: 'client' | 'server'): string | null {
   if (context.javaTrust === undefined && socket.authorized) return null;
-  const problem = problemOf(socket, context, peer);
+  const problem = refuseIfThrown(() => problemOf(socket, context, peer));
   socket.authorized = problem === null;
   return problem;
+}
+
+/** Returns the problem that a check of a peer's certificates finds, or else the one that it throws (invariant 4). */
+export function refuseIfThrown(check: () => string | null): string | null {
+  try {
+    return check();
+  } catch (thrown) {
+    return `its certificates cannot be read (${opensslReason(thrown)})`;
+  }
 }
 
 /**

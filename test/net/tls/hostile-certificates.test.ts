@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { encode, TAGS } from '../../../src/net/tls/der.ts';
 import { tryHandshake } from '../../../src/net/tls/try-handshake.ts';
-import { extension, sequence } from './any-certificate.ts';
+import { extension, oid, sequence } from './any-certificate.ts';
 import { NODE, nodeWith, read, rootWith, verdictOn } from './test-chains.ts';
 
 /** OpenSSL cannot print an object identifier of this length. */
@@ -15,4 +15,11 @@ test.each([{}, null])('refuses a client and a server with a very long key usage 
   const server = { ...client, cert: chain.join('') };
   const failed = await tryHandshake({ client, server, host: null, mutual: false });
   expect(failed?.problem).toContain('lacks the extended key usage serverAuth');
+});
+
+const UNREADABLE_KEY = sequence(sequence(oid('1.3.6.1.4.1.99999.2')), encode(0x03, Buffer.alloc(33)));
+
+test('refuses a client that adds an authority whose key cannot be read', async () => {
+  const chain = [...nodeWith({}), ...rootWith({ keyBytes: UNREADABLE_KEY })];
+  expect(await verdictOn(chain, rootWith({}))).toContain('its certificates cannot be read');
 });
