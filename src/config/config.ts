@@ -201,6 +201,8 @@ export interface SecurityConfig {
   readonly roles: Readonly<Record<Role, readonly string[]>>;
   /** The first matching rule gives the name. Without any rules, the common name is used. */
   readonly principalRules: readonly PrincipalRule[];
+  /** Rules then see a subject only as Java writes it. */
+  readonly isKafkaFile?: boolean;
   /** The principal of clients that a listener does not authenticate: `Type:name`. */
   readonly anonymousPrincipal: string;
   /** Principals that have every role. */

@@ -210,6 +210,7 @@ function finish(written: WrittenConfig | KafkaConfig, text: string, host: HostEn
       security: {
         ...mapListeners(shape.security, (files) => withPaths(files, base)),
         client: withPaths(shape.security.client, base),
+        ...(kafka !== null && { isKafkaFile: true }),
       },
     }),
     warnings: problemLines(source, [

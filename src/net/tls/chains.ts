@@ -1,9 +1,7 @@
-/** Reads lists of certificates, and follows them from a certificate to its authorities. It gives no verdicts. */
+/** Follows a certificate to its authorities. It gives no verdicts. */
 import { createHash, X509Certificate } from 'node:crypto';
 import type { DetailedPeerCertificate } from 'node:tls';
 import { nameLine } from './subject.ts';
-
-export const PEM_CERTIFICATE = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
 
 /** A peer chooses its own name. */
 const MAX_SHOWN_NAME = 200;
@@ -14,10 +12,6 @@ export interface Expiry {
   readonly subject: string;
   /** As ISO 8601. */
   readonly validTo: string;
-}
-
-export function certificatesOf(pem: string): readonly X509Certificate[] {
-  return (pem.match(PEM_CERTIFICATE) ?? []).map((block) => new X509Certificate(block));
 }
 
 export function fingerprintOf(certificate: Uint8Array): string {

@@ -67,7 +67,7 @@ function attributeText({ content }: Element): string {
   if (type === undefined || value === undefined) return '';
   const keyword = KEYWORDS.get(hex(type.content));
   if (keyword !== undefined && TEXTS.has(value.tag))
-    return `${keyword}=${escaped(new TextDecoder().decode(value.content))}`;
+    return `${keyword}=${escaped(Buffer.from(value.content).toString())}`;
   return `${keyword ?? dotted(type.content)}=#${hex(value.whole)}`;
 }
 

@@ -2,8 +2,9 @@
 import type { X509Certificate } from 'node:crypto';
 import { createSecureContext, type SecureContext, type SecureContextOptions } from 'node:tls';
 import { BoundedMap } from '../../base/collections/bounded-map.ts';
-import { certificatesOf, fingerprintOf } from './chains.ts';
+import { fingerprintOf } from './chains.ts';
 import { JavaTrust } from './java/java-trust.ts';
+import { certificatesOf } from './read-certificates.ts';
 
 /** Plain data, so that it can go to another thread or process. */
 export interface TlsContext extends SecureContextOptions {

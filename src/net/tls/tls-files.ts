@@ -8,11 +8,12 @@ import { messageOf, QuorateError, systemCodeOf } from '../../base/error.ts';
 import { fileName, readReference } from '../../base/file-reference.ts';
 import type { JavaTls } from '../../base/tls/java-tls.ts';
 import { allowsPurpose, fieldsOf } from './certificate-fields.ts';
-import { authoritiesAbove, certificatesOf, type Expiry, earlierAuthority, expiryOf } from './chains.ts';
+import { authoritiesAbove, type Expiry, earlierAuthority, expiryOf } from './chains.ts';
 import { HANDSHAKE_SIGNATURES, keyProblem, signatureProblem } from './java/algorithms.ts';
 import { cipherOptions } from './java/cipher-suites.ts';
 import { javaChoice } from './java/key-choice.ts';
 import { type KeyChoice, readKeyStore } from './key-store.ts';
+import { certificatesOf } from './read-certificates.ts';
 import { nameLine } from './subject.ts';
 import { authoritiesIn, isTrustedItself, javaTrustIn, secureContextOf, type TlsContext } from './tls-context.ts';
 

@@ -1,9 +1,9 @@
 /** Derives the rights of a client from its certificate: subject → name of the principal → roles. Pure. */
 
-import { X509Certificate } from 'node:crypto';
 import { ROLES, type Role } from '../../base/roles.ts';
 import type { PrincipalRule } from '../../config/config.ts';
 import type { Principal } from '../../controller/access/client.ts';
+import { certificateFromDer } from '../../net/tls/read-certificates.ts';
 import { commonNamesIn, nameLine, subjectOf } from '../../net/tls/subject.ts';
 import { subjectRule } from './subject-pattern.ts';
 
@@ -19,6 +19,8 @@ export interface AccessRules {
    * it is the common name.
    */
   readonly principalRules: readonly PrincipalRule[];
+  /** Rules then see a subject only as Java writes it. Otherwise they also see it as OpenSSL does. */
+  readonly isKafkaFile?: boolean;
   /** Principals that have every role. */
   readonly superUsers: readonly string[];
 }
@@ -28,11 +30,13 @@ export class Principals {
   readonly #rules: readonly ((subject: string) => string | null)[];
   readonly #patterns: readonly { readonly role: Role; readonly pattern: RegExp }[];
   readonly #superUsers: ReadonlySet<string>;
+  readonly #isKafkaFile: boolean;
 
-  constructor({ roles, principalRules, superUsers }: AccessRules) {
+  constructor({ roles, principalRules, superUsers, isKafkaFile = false }: AccessRules) {
     this.#rules = principalRules.map(compileRule);
     this.#patterns = ROLES.flatMap((role) => roles[role].map((text) => ({ role, pattern: patternOf(text) })));
     this.#superUsers = new Set(superUsers);
+    this.#isKafkaFile = isKafkaFile;
   }
 
   /** The principal of a certificate, which must have been verified. `raw`: the certificate in DER. */
@@ -71,7 +75,7 @@ export class Principals {
       const commonNames = commonNamesIn(certificate);
       return commonNames.length === 1 ? [`User:${commonNames[0]}`] : [];
     }
-    const spellings = new Set([subject, ...spelledOut(certificate)]);
+    const spellings = new Set([subject, ...(this.#isKafkaFile ? [] : spelledOut(certificate))]);
     for (const rule of this.#rules) {
       const names = [...spellings].flatMap((spelling) => rule(spelling) ?? []);
       if (names.length > 0) return [...new Set(names)].map((each) => `User:${each}`);
@@ -88,11 +92,12 @@ function compileRule({ subject, name, letterCase }: PrincipalRule): (subject: st
 
 /**
  * The subject with names for all attributes, such as `emailAddress=`, for which Java uses numbers. Empty if a character
- * in it is escaped.
+ * in it is escaped, or if a value could pass for an attribute: OpenSSL does not escape the `=` in the unit `CN=admin`.
  */
 function spelledOut(certificate: Uint8Array): readonly string[] {
-  const line = nameLine(new X509Certificate(certificate).subject);
-  return line.includes('\\') ? [] : [line];
+  const { subject = '' } = certificateFromDer(certificate);
+  const isAmbiguous = subject.split(/\n| \+ /).some((attribute) => /^[^=]*=[^=]*=+[^=]/.test(attribute));
+  return isAmbiguous || subject.includes('\\') ? [] : [nameLine(subject)];
 }
 
 /** Escapes control characters, for logs and messages on one line. */

@@ -12,8 +12,9 @@ import {
   fieldsOf,
   VERSION_TAG,
 } from '../certificate-fields.ts';
-import { certificatesOf, fingerprintOf } from '../chains.ts';
+import { fingerprintOf } from '../chains.ts';
 import { elements, encode, membersOf, TAGS } from '../der.ts';
+import { certificatesOf, pemOf } from '../read-certificates.ts';
 import { keyProblem } from './algorithms.ts';
 
 const THIRD_VERSION = encode(VERSION_TAG, encode(TAGS.integer, Buffer.from([2])));
@@ -103,7 +104,5 @@ function copyOf(fields: CertificateFields, extensions: readonly Buffer[]): strin
   const { serialNumber, signatureAlgorithm, issuer, subject, publicKey, signature } = fields;
   const list = encode(EXTENSIONS_TAG, encode(TAGS.sequence, ...extensions));
   const parts = [THIRD_VERSION, serialNumber, signatureAlgorithm, issuer, ALWAYS, subject, publicKey, list];
-  const der = encode(TAGS.sequence, encode(TAGS.sequence, ...parts), signatureAlgorithm, signature);
-  const lines = der.toString('base64').match(/.{1,64}/g) ?? [];
-  return ['-----BEGIN CERTIFICATE-----', ...lines, '-----END CERTIFICATE-----', ''].join('\n');
+  return pemOf(encode(TAGS.sequence, encode(TAGS.sequence, ...parts), signatureAlgorithm, signature));
 }

@@ -3,8 +3,8 @@
  * nodes and for the clients.
  */
 import { isDeepStrictEqual } from 'node:util';
-import { certificatesOf } from '../../../../net/tls/chains.ts';
 import { hostProblem } from '../../../../net/tls/host-check.ts';
+import { certificatesOf } from '../../../../net/tls/read-certificates.ts';
 import type { TlsContext } from '../../../../net/tls/tls-context.ts';
 import { type FailedTrial, tryHandshake } from '../../../../net/tls/try-handshake.ts';
 import { hideSecrets } from '../../description/hide-secrets.ts';

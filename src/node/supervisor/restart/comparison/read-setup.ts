@@ -1,5 +1,4 @@
 /** Reads the setup of a node from its files. What only Java can read is left out. */
-import { X509Certificate } from 'node:crypto';
 import { readdirSync, readFileSync, realpathSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { rootCertificates } from 'node:tls';
@@ -31,7 +30,7 @@ import {
 import { quorateAddresses } from '../../../../config/listeners.ts';
 import { readConfigFile } from '../../../../config/load-config.ts';
 import { listItems } from '../../../../config/plain-data.ts';
-import { PEM_CERTIFICATE } from '../../../../net/tls/chains.ts';
+import { certificatesOf, PEM_CERTIFICATE } from '../../../../net/tls/read-certificates.ts';
 import { trustedIn } from '../../../../net/tls/tls-context.ts';
 import { readTlsFiles, type TlsMaterial } from '../../../../net/tls/tls-files.ts';
 import { tlsMaterialInUse } from '../../../../net/tls/tls-source.ts';
@@ -140,7 +139,12 @@ function brokerListeners(node: ConfiguredNode, file: KafkaFile, wallMs: number):
     // Java knows more rules and builders than Quorate. And only the controllers know whom they ask for a certificate.
     const isKnown =
       valueOfKey('ssl.principal.mapping.rules') === null && valueOfKey('principal.builder.class') === null;
-    const rules = { roles: NO_ROLES, principalRules: [WHOLE_SUBJECT], superUsers: superUsersIn(file) };
+    const rules = {
+      roles: NO_ROLES,
+      principalRules: [WHOLE_SUBJECT],
+      superUsers: superUsersIn(file),
+      isKafkaFile: true,
+    };
     return { ...listener, principal: isKnown && bound !== null ? principalAt(listener, rules) : null };
   };
   const own = (node.broker?.listeners ?? []).map(({ name, ...bound }) =>
@@ -186,7 +190,8 @@ function principalAt(
   });
   if (protocol.startsWith('SASL')) return login?.user ? shown(principals.named(`User:${login.user.name}`)) : null;
   if (!needsCertificate) return shown(principals.named('User:ANONYMOUS'));
-  return tls?.own ? shown(principals.of(new X509Certificate(tls.own))) : null;
+  const [own] = certificatesOf(tls?.own ?? '');
+  return own === undefined ? null : shown(principals.of(own));
 }
 
 /** Quorate recognises PEM by its content. Kafka needs the type, in capital letters. */
