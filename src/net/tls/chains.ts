@@ -1,6 +1,7 @@
 /** Follows a certificate to its authorities. It gives no verdicts. */
-import { createHash, X509Certificate } from 'node:crypto';
+import { createHash, type X509Certificate } from 'node:crypto';
 import type { DetailedPeerCertificate } from 'node:tls';
+import { certificateFromDer } from './read-certificates.ts';
 import { nameLine } from './subject.ts';
 
 /** A peer chooses its own name. */
@@ -23,7 +24,7 @@ export function linkedChain(first: DetailedPeerCertificate): readonly X509Certif
   const chain = new Set<DetailedPeerCertificate>();
   // A root is its own issuer.
   for (let next = first; next?.raw !== undefined && !chain.has(next); next = next.issuerCertificate) chain.add(next);
-  return [...chain].map(({ raw }) => new X509Certificate(raw));
+  return [...chain].map(({ raw }) => certificateFromDer(raw));
 }
 
 export function isSignedBy(certificate: X509Certificate, issuer: X509Certificate): boolean {

@@ -1,9 +1,10 @@
 /** Checks that a server's certificate names its host. */
-import { X509Certificate } from 'node:crypto';
+import type { X509Certificate } from 'node:crypto';
 import { isIPv6 } from 'node:net';
 import { checkServerIdentity, type PeerCertificate } from 'node:tls';
 import { shownName } from './chains.ts';
 import { namesHostForJava } from './java/host-names.ts';
+import { certificateFromDer } from './read-certificates.ts';
 import { commonNamesIn } from './subject.ts';
 import type { TlsContext } from './tls-context.ts';
 
@@ -12,7 +13,7 @@ const MAX_SHOWN_HOSTS = 10;
 /** The end of a sentence that begins with "it"; null: the certificate names the host. */
 export function hostProblem(host: string, der: Uint8Array, { javaTrust }: TlsContext): string | null {
   if (javaTrust === undefined ? namesHost(der, host) : namesHostForJava(der, host)) return null;
-  const certificate = new X509Certificate(der);
+  const certificate = certificateFromDer(der);
   const its = `its certificate (${shownName(certificate.subject)})`;
   if (javaTrust !== undefined && host.includes('_')) return `${its} cannot name ${host}: Java allows no underscore`;
   const hosts = hostsIn(certificate).slice(0, MAX_SHOWN_HOSTS);
@@ -26,7 +27,7 @@ export function hostsIn({ subjectAltName = '' }: X509Certificate): readonly stri
 
 /** OpenSSL compares IPv6 addresses, because the check of some releases of Node never finds them. */
 function namesHost(der: Uint8Array, host: string): boolean {
-  const certificate = new X509Certificate(der);
+  const certificate = certificateFromDer(der);
   const [address = ''] = host.split('%');
   if (isIPv6(address) && certificate.checkIP(address) !== undefined) return true;
   // Node's own conversion to this form is not safe (see `peer-certificate.ts`).

@@ -2,8 +2,9 @@
  * Reads Java's own key store format, JKS: a list of entries, followed by a SHA-1 digest of the password and the list.
  * Only private keys are encrypted. They are handed to Node as they are, so that keys of every type work.
  */
-import { createHash, createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
+import { createHash, createPrivateKey, type KeyObject, type X509Certificate } from 'node:crypto';
 import { fromDer, octetsOf, part } from './asn1.ts';
+import { certificateFromDer } from './read-certificates.ts';
 import type { KeyEntry, StoreContent } from './store-content.ts';
 
 export const JKS_MAGIC = 0xfeedfeed;
@@ -21,7 +22,7 @@ export function readJks(bytes: Buffer, password: string | null): StoreContent | 
   if (version !== 1 && version !== 2) throw new Error(`JKS version ${version} is not known`);
   const readCertificate = (): X509Certificate => {
     if (version === 2) input.text(); // the type, X.509
-    return new X509Certificate(input.take(input.int()));
+    return certificateFromDer(input.take(input.int()));
   };
   const keys: KeyEntry[] = [];
   const trusted: X509Certificate[] = [];

@@ -7,13 +7,14 @@
  * 3. Afterwards `socket.authorized` is the verdict, because libraries read it.
  * 4. An exception is a refusal, because the peer chooses the bytes that are read.
  */
-import { X509Certificate } from 'node:crypto';
+import type { X509Certificate } from 'node:crypto';
 import type { TLSSocket } from 'node:tls';
 import { BoundedMap } from '../../base/collections/bounded-map.ts';
 import { fingerprintOf, linkedChain } from './chains.ts';
 import type { JavaTrust } from './java/java-trust.ts';
 import { chainProblem, entryProblem, usageProblem } from './java/restrictions.ts';
 import { peerCertificateOf } from './peer-certificate.ts';
+import { certificateFromDer } from './read-certificates.ts';
 import { subjectOf } from './subject.ts';
 import { authoritiesIn, javaTrustIn, type TlsContext } from './tls-context.ts';
 import { opensslReason, verificationText } from './verification-text.ts';
@@ -77,7 +78,7 @@ function problemOf(socket: TLSSocket, context: TlsContext, peer: 'client' | 'ser
   if (trust === null || !socket.authorized)
     return verificationText(
       String(socket.authorizationError),
-      new X509Certificate(raw),
+      certificateFromDer(raw),
       authoritiesIn(context, []),
       peer,
     );

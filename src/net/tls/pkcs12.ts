@@ -2,10 +2,11 @@
  * Reads key stores in the format PKCS12 (RFC 7292), with the ciphers of node-forge. Its own reader is not used: it
  * rejects stores that have a secret key, knows only one password, and changes the bytes of some certificates.
  */
-import { createHmac, createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
+import { createHmac, createPrivateKey, type KeyObject, type X509Certificate } from 'node:crypto';
 import type * as Forge from 'node-forge';
 import { type Asn1, fromDer, loadForge, octetsOf, oidOf, part, partsOf, toDer } from './asn1.ts';
 import { membersOf } from './der.ts';
+import { certificateFromDer } from './read-certificates.ts';
 import type { KeyEntry, StoreContent } from './store-content.ts';
 
 const ENCRYPTED_DATA = '1.2.840.113549.1.7.6';
@@ -47,7 +48,7 @@ export function readPkcs12(bytes: Buffer, password: string | null): StoreContent
   }
   const certificates = bags
     .filter(({ type }) => type === CERTIFICATE_BAG)
-    .map((bag) => ({ ...bag, certificate: new X509Certificate(octetsOf(part(bag.value, 1, 0))) }));
+    .map((bag) => ({ ...bag, certificate: certificateFromDer(octetsOf(part(bag.value, 1, 0))) }));
   const keys = bags
     .filter(({ type }) => type === KEY_BAG || type === ENCRYPTED_KEY_BAG)
     .flatMap((bag) => keyEntry(bag, certificates) ?? []);

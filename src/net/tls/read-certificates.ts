@@ -18,6 +18,13 @@ export function certificatesOf(pem: string): readonly X509Certificate[] {
   return (pem.match(PEM_CERTIFICATE) ?? []).map((block) => new X509Certificate(block));
 }
 
+/** Throws if the text has none. */
+export function firstCertificateOf(pem: string): X509Certificate {
+  const [first] = certificatesOf(pem);
+  if (first === undefined) throw new Error('there is no certificate in PEM form');
+  return first;
+}
+
 export function pemOf(der: Uint8Array): string {
   const lines =
     Buffer.from(der)

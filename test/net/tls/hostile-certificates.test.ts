@@ -23,3 +23,16 @@ test('refuses a client that adds an authority whose key cannot be read', async (
   const chain = [...nodeWith({}), ...rootWith({ keyBytes: UNREADABLE_KEY })];
   expect(await verdictOn(chain, rootWith({}))).toContain('its certificates cannot be read');
 });
+
+test.each([{}, null])(
+  'does not take the hosts of a certificate that is text in an extension (Java: %j)',
+  async (java) => {
+    const inner = nodeWith({ hosts: ['kafka-2', '10.0.0.2'] }, NODE).join('');
+    const extensions = [extension('1.3.6.1.4.1.99999.3', encode(0x16, Buffer.from(`\n${inner}`)))];
+    const { context } = read(nodeWith({ extensions }), rootWith({}), java);
+    const trial = { client: context, server: context, mutual: false };
+    expect(await tryHandshake({ ...trial, host: 'kafka-1' })).toBeNull();
+    for (const host of ['kafka-2', '10.0.0.2'])
+      expect((await tryHandshake({ ...trial, host }))?.problem).toContain(`does not name ${host}, but kafka-1`);
+  },
+);

@@ -1,9 +1,9 @@
 /** Matches a host with the names in a certificate, as Java does for `ssl.endpoint.identification.algorithm=https`. */
-import { X509Certificate } from 'node:crypto';
 import { isIP } from 'node:net';
 import { domainToASCII } from 'node:url';
 import { EXTENSIONS, fieldsOf } from '../certificate-fields.ts';
 import { membersOf } from '../der.ts';
+import { certificateFromDer } from '../read-certificates.ts';
 import { commonNamesIn } from '../subject.ts';
 
 export const DNS_NAME_TAG = 0x82;
@@ -11,7 +11,7 @@ const LABEL = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
 
 export function namesHostForJava(certificate: Uint8Array, host: string): boolean {
   const [address = ''] = host.split('%');
-  if (isIP(address) !== 0) return new X509Certificate(certificate).checkIP(address) !== undefined;
+  if (isIP(address) !== 0) return certificateFromDer(certificate).checkIP(address) !== undefined;
   const name = inAscii(host.replace(/\.$/, ''));
   return isHostName(name) && hostPatternsIn(certificate).some((pattern) => matches(name, inAscii(pattern)));
 }

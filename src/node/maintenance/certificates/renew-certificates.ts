@@ -1,5 +1,5 @@
 /** Replaces certificates by new ones with the same names and hosts, and with new keys. */
-import { X509Certificate } from 'node:crypto';
+import type { X509Certificate } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { usageError } from '../../../base/common-errors.ts';
@@ -9,6 +9,7 @@ import { checkWritable } from '../../../directories/format-node.ts';
 import type { CertificateAndKey } from '../../../net/tls/authority.ts';
 import { isSignedBy } from '../../../net/tls/chains.ts';
 import { hostsIn } from '../../../net/tls/host-check.ts';
+import { firstCertificateOf } from '../../../net/tls/read-certificates.ts';
 import { replacePairs } from './certificate-files.ts';
 import { type CertificateOptions, openAuthority, type PlannedCertificate, validityOf } from './create-certificates.ts';
 
@@ -24,7 +25,7 @@ export async function renewCertificates(
   options: CertificateOptions,
 ): Promise<{ readonly renewed: readonly RenewedCertificate[]; readonly validTo: Date }> {
   const authority = await openAuthority(io, dir, options);
-  const issuer = new X509Certificate(authority.own.certificate);
+  const issuer = firstCertificateOf(authority.own.certificate);
   const renewed = chosenNames(dir, names).map((name) => readRenewable(dir, name, issuer));
   const validity = validityOf(authority, dir, io.wallMs(), options.days);
   checkWritable(dir, 'write to');
@@ -51,7 +52,7 @@ function readRenewable(dir: string, name: string, issuer: X509Certificate): Rene
   const file = join(dir, `${name}.crt`);
   let certificate: X509Certificate;
   try {
-    certificate = new X509Certificate(readFileSync(file));
+    certificate = firstCertificateOf(readFileSync(file, 'utf8'));
   } catch (thrown) {
     throw usageError(`cannot read ${file} (${messageOf(thrown)}): move it away, and use quorate certs issue`);
   }

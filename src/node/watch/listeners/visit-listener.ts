@@ -1,5 +1,4 @@
 /** Connects to a listener as a new client does, up to the login. */
-import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import type { Socket } from 'node:net';
 import type { SecureContext, TLSSocket } from 'node:tls';
@@ -21,6 +20,7 @@ import { earlierAuthority, endOf } from '../../../net/tls/chains.ts';
 import { hostProblem } from '../../../net/tls/host-check.ts';
 import { peerCertificateOf } from '../../../net/tls/peer-certificate.ts';
 import { acceptedChain, checkPeer } from '../../../net/tls/peer-verdict.ts';
+import { certificateFromDer } from '../../../net/tls/read-certificates.ts';
 import { nameLine } from '../../../net/tls/subject.ts';
 import { authoritiesIn, contextBehind, isTrustedItself, type TlsContext } from '../../../net/tls/tls-context.ts';
 import type { ListenerTarget, ServedCertificate } from '../../../schema/commands/listener-checks.ts';
@@ -109,9 +109,9 @@ async function visitWithTls(socket: TLSSocket, target: ListenerTarget, options: 
 
 function handshakeOf(socket: TLSSocket, host: string, context: TlsContext): Handshake {
   const shown = must(peerCertificateOf(socket), 'a server shows a certificate');
-  const own = new X509Certificate(shown);
+  const own = certificateFromDer(shown);
   const distrust = checkPeer(socket, context, 'server');
-  const chain = acceptedChain(socket).map((der) => new X509Certificate(der));
+  const chain = acceptedChain(socket).map((der) => certificateFromDer(der));
   const first = earlierAuthority(own, authoritiesIn(context, chain));
   const authority = first && { subject: first.subject, expiryTimestampMs: Math.max(0, Date.parse(first.validTo)) };
   const { subject, serialNumber } = own;
