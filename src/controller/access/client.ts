@@ -71,7 +71,7 @@ export interface PluginAction {
 /** The metadata on which a request is decided. */
 export interface AccessState {
   readonly acls: { readonly index: ReadonlyAclIndex; readonly changeCount: number };
-  readonly topics: KnownTopics & { all(): Iterable<{ readonly name: string }> };
+  readonly topics: KnownTopics & { readonly size?: number; all(): Iterable<{ readonly name: string }> };
   /** The names of the deleted topics that the nodes keep. Left out: only the active controller knows them. */
   readonly keptNames?: () => readonly string[];
   /** null: the node has caught up since its start. Otherwise its ACLs may be ones that were deleted long ago. */

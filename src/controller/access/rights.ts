@@ -2,7 +2,7 @@
 import { type Failure, failure } from '../../base/error.ts';
 import type { Command } from '../../schema/commands/commands.ts';
 import type { Need } from '../../schema/commands/needs.ts';
-import type { Client, Denial, Lag } from './client.ts';
+import type { Client, Denial, Lag, Principal } from './client.ts';
 
 export interface Rights {
   /** Why these rights cannot be known yet, so that the client must try again; null: they are known. */
@@ -35,8 +35,12 @@ export function refuse(client: Client, request: string, message: string, denials
 
 /** The sentence for the client. It names only what the client has named itself. */
 export function denialText({ principal, host }: Client, rights: Rights, need: Need): string {
-  const who = principal.name ?? `the certificate of ${principal.subject}, which matches no principal rule,`;
+  const who = principal.name === null ? `${nameOf(principal)}, which matches no principal rule,` : principal.name;
   return `${who} at ${host} is not allowed the operation ${need.operation} on ${resourceText(need)}: ${rights.reason}`;
+}
+
+export function nameOf({ name, subject }: Principal): string {
+  return name ?? `the certificate of ${subject}`;
 }
 
 function resourceText({ resourceType, resourceName, topicId }: Need): string {

@@ -3,6 +3,7 @@ import type { PeerCertificate } from 'node:tls';
 import type { Failure } from '../../base/error.ts';
 import type { Role } from '../../base/roles.ts';
 import type { SaslLogin } from '../../base/sasl-login.ts';
+import type { Allowance } from '../../controller/access/allowance.ts';
 import type { AllowedPart } from '../../controller/access/allowed-part.ts';
 import type { PeerRequest } from '../../controller/access/authorize-peer.ts';
 import type { Client } from '../../controller/access/client.ts';
@@ -84,6 +85,8 @@ export interface Caller {
    * nothing; left out: the need that corresponds to the role. The verdict holds only until the next `await`.
    */
   authorizeRequest(what: string, role: Role, need?: Need | null): Failure | null;
+  /** How large a request that is not small may be, or why it may not be sent; null: it has no limit of its own. */
+  allowanceFor(request: string): Allowance | Failure | null;
   /** Why a request at the raft port is refused. */
   authorizePeer(request: PeerRequest): Failure | null;
   /** Whether ACLs allow it, without logging; always true if roles decide, which are not as detailed. */
@@ -112,13 +115,14 @@ export interface Caller {
 
 export type Checks = Pick<
   Caller,
-  'asClient' | 'authorizeParts' | 'authorizeRequest' | 'authorizePeer' | 'aclsAllow' | 'aclsDeny'
+  'asClient' | 'allowanceFor' | 'authorizeParts' | 'authorizeRequest' | 'authorizePeer' | 'aclsAllow' | 'aclsDeny'
 >;
 
 /** The checks of a client that may do nothing. `why` is called for each. */
 export function refusing(why: () => Failure): Checks {
   return {
     asClient: why,
+    allowanceFor: why,
     authorizeParts: why,
     authorizeRequest: why,
     authorizePeer: why,

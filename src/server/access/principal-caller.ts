@@ -1,6 +1,7 @@
 /** A client that has a principal. Each check gets the gate's verdict on the node's newest state. */
 import type { Failure } from '../../base/error.ts';
 import type { Role } from '../../base/roles.ts';
+import { type Allowance, allowanceOf } from '../../controller/access/allowance.ts';
 import type { AllowedPart } from '../../controller/access/allowed-part.ts';
 import { authorizeCommand } from '../../controller/access/authorize-command.ts';
 import { authorizePeer, type PeerRequest } from '../../controller/access/authorize-peer.ts';
@@ -40,6 +41,10 @@ export class PrincipalCaller implements Caller {
 
   asClient(): Client {
     return this.#client;
+  }
+
+  allowanceFor(request: string): Allowance | Failure | null {
+    return allowanceOf(this.#client, this.#options.state(), request);
   }
 
   authorizeParts(command: Command): AllowedPart | Failure {

@@ -7,7 +7,7 @@ import { guardRefusal, isOpen } from './refusals.ts';
 import { clusterOperations } from './requests/cluster-operations.ts';
 import { BROKER_LOGGER, loggerRefusal } from './requests/own-node.ts';
 import { maySeeConfigs } from './requests/topic.ts';
-import type { Context } from './serving.ts';
+import type { Context, RequestPlugins } from './serving.ts';
 
 /** Calls `serve` with the context for this request. `disconnect` is called if a later step throws. */
 export function consultPlugins(
@@ -16,11 +16,20 @@ export function consultPlugins(
   serve: (context: Context) => void,
   disconnect: () => void,
 ): void {
-  const { api, apiVersion, clientId, correlationId } = request;
-  if (context.caller === null || isOpen(api)) {
+  if (context.caller === null || isOpen(request.api)) {
     serve(context);
     return;
   }
+  const plugins = pluginsFor(request, context, disconnect);
+  plugins.after(
+    consulted(context.caller, plugins.head, (caller) => checkBesidesCommands(request, context, caller)),
+    (caller) => serve({ ...context, caller, origin: { ...context.origin, principal: caller.name }, plugins }),
+  );
+}
+
+/** `disconnect` is called if a step after a result of the plug-ins throws. */
+export function pluginsFor(request: Request, context: Context, disconnect: () => void): RequestPlugins {
+  const { api, apiVersion, clientId, correlationId } = request;
   const head: RequestHead = {
     api,
     apiVersion,
@@ -39,11 +48,7 @@ export function consultPlugins(
         disconnect();
       });
   };
-  after(
-    consulted(context.caller, head, (caller) => checkBesidesCommands(request, context, caller)),
-    (caller) =>
-      serve({ ...context, caller, origin: { ...context.origin, principal: caller.name }, plugins: { head, after } }),
-  );
+  return { head, after };
 }
 
 /** Commands are checked when they are run. */

@@ -1,10 +1,18 @@
 import { ERROR_NUMBERS, type Failure, isFailure } from '../../base/error.ts';
+import { SMALL_REQUEST } from '../../controller/access/allowance.ts';
 import { API_NAMES, APIS, type ApiName, NOT_SERVED, type ResponseFields } from '../../net/kafka/wire/apis.ts';
-import { apiKeyOf, decodeRequest, encodeResponse, type Request, type RequestOf } from '../../net/kafka/wire/frames.ts';
+import {
+  apiKeyOf,
+  decodeRequestUpTo,
+  encodeResponse,
+  type Request,
+  type RequestOf,
+} from '../../net/kafka/wire/frames.ts';
 import { WireError } from '../../net/kafka/wire/wire-error.ts';
 import type { Forwarded } from '../access/caller.ts';
 import { forwardedBy } from '../access/forwarded.ts';
 import { consultPlugins } from './consult-plugins.ts';
+import { decodeLargeRequest } from './large-request.ts';
 import { guardOf, guardRefusal } from './refusals.ts';
 import * as acl from './requests/acl.ts';
 import * as broker from './requests/broker.ts';
@@ -156,15 +164,26 @@ const HANDLERS: Handlers = {
 
 /** Serves one request. Throws a WireError for bytes that are not a request. */
 export function serveFrame(frame: Uint8Array, context: Context, done: Done): void {
-  let request: Request;
+  let beginning: ReturnType<typeof decodeRequestUpTo>;
   try {
-    request = decodeRequest(frame);
+    beginning = decodeRequestUpTo(frame, SMALL_REQUEST);
   } catch (thrown) {
     const respond = versionRefusal(thrown);
     if (respond === null) throw thrown;
     done(respond);
     return;
   }
+  const { request, isWhole } = beginning;
+  if (isWhole) consultAndServe(request, frame, context, done);
+  else
+    decodeLargeRequest(request, frame, context, {
+      serve: (whole) => consultAndServe(whole, frame, context, done),
+      refuse: () => done(null),
+      disconnect: () => done(null),
+    });
+}
+
+function consultAndServe(request: Request, frame: Uint8Array, context: Context, done: Done): void {
   if (context.caller?.consult === undefined) serve(request, frame, context, done);
   else
     consultPlugins(

@@ -54,6 +54,7 @@ export function accessState(acls: readonly Acl[] = [], lag: Lag | null = null): 
   for (const [at, acl] of acls.entries()) table.add({ ...acl, id: named(`acl ${at}`) });
   const all = [{ name: 'orders' }, { name: 'salaries' }];
   const topics: AccessState['topics'] = {
+    size: all.length,
     all: () => all,
     byId: (id) => all.find(({ name }) => named(name) === id),
     byName: (wanted) => all.find(({ name }) => name === wanted),

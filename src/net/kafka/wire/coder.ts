@@ -4,7 +4,7 @@ import { fitUtf8 } from '../../../base/utf8.ts';
 import { type Uuid, ZERO_UUID } from '../../../base/uuid.ts';
 import type { WireReader } from './reader.ts';
 import type { ScalarName } from './schema.ts';
-import { FieldError } from './wire-error.ts';
+import { FieldError, LimitReached } from './wire-error.ts';
 import { MAX_TEXT_BYTES, WireWriter } from './writer.ts';
 
 /** Reads and writes the values of one type in one version. */
@@ -116,14 +116,19 @@ export function arrayCoder(element: Coder, flexible: boolean, nullable: boolean)
     read: (reader) => {
       const length = readLength(reader, flexible);
       if (length < 0) return nullOf(reader, length, nullable);
-      reader.expectElements(length, minBytes);
       if (length === 0) return NO_ELEMENTS;
+      reader.beginArray(length, minBytes);
       const values: unknown[] = [];
       try {
-        while (values.length < length) values.push(element.read(reader));
+        while (values.length < length) {
+          reader.countElement(false);
+          values.push(element.read(reader));
+        }
       } catch (thrown) {
+        if (thrown instanceof LimitReached) thrown.beginning = beginningOf(values, thrown.beginning);
         throw thrown instanceof FieldError ? thrown.within(`[${values.length}]`) : thrown;
       }
+      reader.endArray();
       return values;
     },
     write: (writer, value) => {
@@ -149,6 +154,11 @@ export function arrayCoder(element: Coder, flexible: boolean, nullable: boolean)
     zero: NO_ELEMENTS,
     isZero: (value) => (value as readonly unknown[]).length === 0,
   };
+}
+
+/** An unfinished element may lack its name. It is kept only if there is no other to which a response can refer. */
+function beginningOf(finished: readonly unknown[], unfinished: unknown): readonly unknown[] {
+  return finished.length === 0 && unfinished !== undefined ? [unfinished] : finished;
 }
 
 /** A nullable struct. The byte before it marks whether it is null. */

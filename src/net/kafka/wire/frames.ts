@@ -3,6 +3,7 @@
  * Decoded `bytes` are views of the frame: keep the frame unchanged, or copy them.
  */
 
+import type { RequestSize } from '../../../base/request-size.ts';
 import {
   API_NAMES,
   APIS,
@@ -17,10 +18,11 @@ import {
   type ResponseFields,
 } from './apis.ts';
 import { type Coder, EncodedList } from './coder.ts';
+import { LimitedReader } from './limited-reader.ts';
 import { WireReader } from './reader.ts';
 import type { RequestHeader } from './request-header.ts';
 import { coderOf, elementCoder } from './struct-coder.ts';
-import { naming, WireError } from './wire-error.ts';
+import { LimitReached, naming, WireError } from './wire-error.ts';
 import { WireWriter } from './writer.ts';
 
 /**
@@ -28,6 +30,7 @@ import { WireWriter } from './writer.ts';
  * fewer. A frame full of empty names would block the controller for seconds.
  */
 const MAX_ELEMENTS = 500_000;
+const ANY_SIZE: RequestSize = { items: MAX_ELEMENTS, elements: MAX_ELEMENTS, textBytes: Number.POSITIVE_INFINITY };
 
 /** A request of one API. */
 export interface RequestOf<A extends ApiName> extends RequestHeader {
@@ -43,7 +46,28 @@ export type Request = { readonly [A in ApiName]: RequestOf<A> }[ApiName];
  * supported, otherwise MALFORMED_MESSAGE.
  */
 export function decodeRequest(bytes: Uint8Array): Request {
-  const reader = new WireReader(bytes, 0, bytes.length, MAX_ELEMENTS);
+  return decode(bytes, ANY_SIZE, (reached) => {
+    throw reached;
+  });
+}
+
+/**
+ * Like {@link decodeRequest}, but stops at a limit. If the request is not whole, its remaining fields have their
+ * defaults, and it is only good for a refusal.
+ */
+export function decodeRequestUpTo(
+  bytes: Uint8Array,
+  limit: RequestSize,
+): { readonly request: Request; readonly isWhole: boolean } {
+  let isWhole = true;
+  const request = decode(bytes, limit, () => {
+    isWhole = false;
+  });
+  return { request, isWhole };
+}
+
+function decode(bytes: Uint8Array, limit: RequestSize, atLimit: (reached: LimitReached) => void): Request {
+  const reader = new LimitedReader(bytes, limit, MAX_ELEMENTS);
   const header = naming('a request', null, () => readHeader(reader));
   const { apiKey, apiVersion } = header;
   if (NOT_SERVED.has(apiKey))
@@ -55,9 +79,16 @@ export function decodeRequest(bytes: Uint8Array): Request {
     const length = reader.int16();
     if (length < -1) reader.fail(`the client id has the invalid length ${length}`);
     const clientId = length < 0 ? null : reader.text(length);
-    if (isFlexible(api, apiVersion)) skipTags(reader);
-    // Some clients send more fields than the version has. Kafka ignores them too.
-    const body = coder.read(reader);
+    let body: unknown;
+    try {
+      if (isFlexible(api, apiVersion)) skipTags(reader);
+      // Some clients send more fields than the version has. Kafka ignores them too.
+      body = coder.read(reader);
+    } catch (thrown) {
+      if (!(thrown instanceof LimitReached)) throw thrown;
+      atLimit(thrown);
+      body = thrown.beginning ?? coder.zero;
+    }
     return { api, ...header, clientId, body } as Request;
   });
 }
@@ -158,6 +189,7 @@ function hasResponseTags(api: KnownApiName, version: number): boolean {
 
 function skipTags(reader: WireReader): void {
   for (let left = reader.uvarint(); left > 0; left--) {
+    reader.countElement(true);
     reader.uvarint();
     reader.skip(reader.uvarint());
   }

@@ -15,19 +15,11 @@ export class WireReader {
   position: number;
   /** The end of the readable bytes, exclusive. */
   readonly end: number;
-  /** How many more array elements the message may have. */
-  #elementsLeft: number;
 
-  constructor(
-    bytes: Uint8Array,
-    position = 0,
-    end: number = bytes.length,
-    maxElements: number = Number.POSITIVE_INFINITY,
-  ) {
+  constructor(bytes: Uint8Array, position = 0, end: number = bytes.length) {
     this.bytes = bytes;
     this.position = position;
     this.end = end;
-    this.#elementsLeft = maxElements;
   }
 
   fail(reason: string, at: number = this.position): never {
@@ -128,14 +120,16 @@ export class WireReader {
     return text ?? this.fail('a string is not valid UTF-8', at);
   }
 
-  /**
-   * Checks that an array can have `count` elements of at least `minBytes` each, before memory is allocated for them.
-   */
-  expectElements(count: number, minBytes: number): void {
+  /** Checks that an array can have `count` elements of at least `minBytes` each. */
+  beginArray(count: number, minBytes: number): void {
     if (count > this.left / minBytes) this.fail(`${count} elements do not fit into the ${this.left} remaining bytes`);
-    this.#elementsLeft -= count;
-    if (this.#elementsLeft < 0) this.fail('the message has too many elements');
   }
+
+  /** This and the next are for a reader with a limit. */
+  endArray(): void {}
+
+  /** Called before each element of an array, and before each tagged field. */
+  countElement(_isTag: boolean): void {}
 
   /** Skips `length` bytes. */
   skip(length: number): void {

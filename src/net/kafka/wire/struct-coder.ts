@@ -5,7 +5,7 @@
 import { broken } from '../../../base/assert.ts';
 import { arrayCoder, type Coder, nullableCoder, scalarCoder } from './coder.ts';
 import { attributesOf, type FieldSchema, type Nested, type ScalarName, type Schema } from './schema.ts';
-import { FieldError } from './wire-error.ts';
+import { FieldError, LimitReached } from './wire-error.ts';
 
 interface Field {
   readonly name: string;
@@ -68,6 +68,7 @@ function structReader(defaults: Values, plain: readonly Field[], tagged: readonl
       if (tagged === null) return values;
       name = 'tagged fields';
       for (let left = reader.uvarint(); left > 0; left--) {
+        reader.countElement(true);
         const field = byTag.get(reader.uvarint());
         const size = reader.uvarint();
         const end = reader.position + size;
@@ -82,6 +83,10 @@ function structReader(defaults: Values, plain: readonly Field[], tagged: readonl
       }
       return values;
     } catch (thrown) {
+      if (thrown instanceof LimitReached) {
+        if (thrown.beginning !== undefined) values[name] = thrown.beginning;
+        thrown.beginning = values;
+      }
       throw thrown instanceof FieldError ? thrown.within(name) : thrown;
     }
   };

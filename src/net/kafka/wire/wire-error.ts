@@ -19,7 +19,7 @@ export class WireError extends QuorateError {
  * Thrown by readers and writers inside this folder. Each level on the way out adds its field to the front of the path.
  */
 export class FieldError extends Error {
-  override readonly name = 'FieldError';
+  override readonly name: string = 'FieldError';
   #path = '';
 
   /** Adds `step`, a field's name or `[index]`, to the front of the path. */
@@ -33,6 +33,13 @@ export class FieldError extends Error {
     const field = this.#path === '' ? '' : `, field ${this.#path}`;
     return new WireError('MALFORMED_MESSAGE', `${message}${field}: ${this.message}`, header);
   }
+}
+
+/** Thrown by a reader at its limit. Each level on the way out adds what it has read. */
+export class LimitReached extends FieldError {
+  override readonly name = 'LimitReached';
+  /** The struct or array that was being read, as far as it was; undefined: it was a single value. */
+  beginning: unknown;
 }
 
 /** Runs `work` on `message`; turns a failure in one of its fields into a {@link WireError}. */

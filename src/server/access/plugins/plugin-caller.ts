@@ -6,6 +6,7 @@
  */
 import { type Failure, failure, isFailure } from '../../../base/error.ts';
 import type { Role } from '../../../base/roles.ts';
+import type { Allowance } from '../../../controller/access/allowance.ts';
 import type { AllowedPart } from '../../../controller/access/allowed-part.ts';
 import type { PeerRequest } from '../../../controller/access/authorize-peer.ts';
 import type { Client, PluginVerdicts } from '../../../controller/access/client.ts';
@@ -110,6 +111,10 @@ class PluginCaller implements Caller {
 
   asClient(): Client | Failure {
     return this.#rights.asClient();
+  }
+
+  allowanceFor(request: string): Allowance | Failure | null {
+    return this.#rights.allowanceFor(request);
   }
 
   authorizeParts(command: Command): AllowedPart | Failure {

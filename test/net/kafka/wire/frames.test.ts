@@ -125,11 +125,11 @@ describe('requests', () => {
     fc.assert(fc.property(fc.uint8Array(), (bytes) => onlyTyped(() => decodeRequest(bytes))));
   });
 
-  it('rejects a request with hundreds of thousands of empty names before reading them', () => {
+  it('rejects a request with hundreds of thousands of empty names', () => {
     const empty = encodeRequest('DescribeTopicPartitions', 0, 1, null, { topics: [] });
     const names = new Uint8Array(2 * 500_001).fill(1).map((byte, i) => (i % 2 === 0 ? byte : 0));
     const bytes = new Uint8Array([...empty.subarray(0, 11), 0xa2, 0xc2, 0x1e, ...names, ...empty.subarray(12)]);
-    expect(thrownBy(() => decodeRequest(bytes)).message).toMatch(/field topics: the message has too many elements/);
+    expect(thrownBy(() => decodeRequest(bytes)).message).toMatch(/field topics.*: the message has too many elements/);
   });
 
   it('rejects a length beyond the frame, naming the message, field and position', () => {
