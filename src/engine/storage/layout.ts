@@ -40,6 +40,11 @@ export function auditPath(sequence: number): string {
   return `audit-${sequence % 2}.jsonl`;
 }
 
+/** The same for the changes of delegation tokens. */
+export function tokenAuditPath(sequence: number): string {
+  return `audit-tokens-${sequence % 2}.jsonl`;
+}
+
 export function segmentPath(baseOffset: Offset): string {
   return `${LOG_DIRECTORY}/${String(baseOffset).padStart(20, '0')}.log`;
 }

@@ -1,7 +1,6 @@
-/** One of the two files of the audit log, and its entries. Each line is JSON: first a header, then the entries. */
+/** One of the files of the audit log, and its entries. Each line is JSON: first a header, then the entries. */
 import { z } from 'zod';
 import type { Disk, DiskOp } from '../../engine/storage/disk.ts';
-import { auditPath } from '../../engine/storage/layout.ts';
 import type { AuditEntry } from '../../schema/audit.ts';
 
 export const MAX_FILE_ENTRIES = 10_000;
@@ -36,7 +35,11 @@ const ENTRY = z.object({
 
 export type AuditHeader = z.infer<typeof HEADER>;
 
+/** The path of a file, by the `sequence` in its header. */
+export type PathOf = (sequence: number) => string;
+
 export class AuditFile {
+  readonly path: string;
   readonly header: AuditHeader;
   readonly entries: AuditEntry[] = [];
   /** The time of the first entry after the last damaged line; null: no line is damaged. */
@@ -46,16 +49,17 @@ export class AuditFile {
   #writtenBytes = 0;
   #unwritten: string[];
 
-  constructor(header: AuditHeader) {
+  constructor(pathOf: PathOf, header: AuditHeader) {
     const line = `${JSON.stringify(header)}\n`;
+    this.path = pathOf(header.sequence);
     this.header = header;
     this.#unwritten = [line];
     this.#bytes = line.length;
   }
 
   /** null: there is no such file; a text: why it cannot be used. Blocks, and throws the errors of the disk. */
-  static read(disk: Disk, sequence: number, nowMs: number): AuditFile | string | null {
-    const path = auditPath(sequence);
+  static read(disk: Disk, pathOf: PathOf, sequence: number, nowMs: number): AuditFile | string | null {
+    const path = pathOf(sequence);
     const size = disk.size(path);
     if (size === null) return null;
     if (size > MAX_FILE_BYTES) return 'it is too large';
@@ -64,8 +68,8 @@ export class AuditFile {
     const end = bytes.lastIndexOf(0x0a) + 1;
     const [first = '', ...lines] = new TextDecoder().decode(bytes.subarray(0, end)).split('\n').slice(0, -1);
     const header = parseLine(HEADER, first);
-    if (header === null || auditPath(header.sequence) !== path) return 'its first line is damaged';
-    const file = new AuditFile(header);
+    if (header === null || pathOf(header.sequence) !== path) return 'its first line is damaged';
+    const file = new AuditFile(pathOf, header);
     file.#unwritten = [];
     file.#bytes = end;
     file.#writtenBytes = end;
@@ -79,8 +83,8 @@ export class AuditFile {
     return file;
   }
 
-  get path(): string {
-    return auditPath(this.header.sequence);
+  get isHalfFull(): boolean {
+    return this.entries.length >= MAX_FILE_ENTRIES / 2 || this.#bytes >= MAX_FILE_BYTES / 2;
   }
 
   get isWritten(): boolean {

@@ -1,28 +1,26 @@
 /**
- * The changes that clients have made through this controller, in memory and in two files that take turns.
+ * The changes that clients have made through this controller, in memory and in files.
  *
  * Invariants:
  * 1. No command waits for this log. `add` only queues; entries are made later, in steps. Nothing is flushed, so
  *    a crash may lose the end.
- * 2. Only one write runs at a time. If it fails, this is logged once, the entries stay in memory, and the write is
- *    repeated.
- * 3. The time that `describe` reports is never earlier than an entry that was dropped or found damaged.
+ * 2. Changes that need no permission never push out any other entry (`token-entries.ts`).
+ * 3. The time that `describe` reports is never earlier than an entry that was dropped or found damaged. For tokens, an
+ *    entry of its own has that time, so that no user can make the whole log look short.
  * 4. One request fills about half a file at most, so it never pushes all older entries out. One last entry counts the
  *    resources that it leaves out.
  */
-import { messageOf } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
 import type { Disk } from '../../engine/storage/disk.ts';
-import { auditPath, CORRUPT_SUFFIX } from '../../engine/storage/layout.ts';
+import { auditPath, tokenAuditPath } from '../../engine/storage/layout.ts';
 import type { AuditEffects, AuditEntry, AuditLogDescription, AuditQuery } from '../../schema/audit.ts';
 import type { Origin } from '../../schema/descriptions.ts';
-import { AuditFile, MAX_FILE_BYTES, MAX_FILE_ENTRIES } from './audit-file.ts';
+import { MAX_FILE_BYTES, MAX_FILE_ENTRIES } from './audit-file.ts';
 import { type ChangedResource, topicResource } from './changed-resources.ts';
+import { FilePair } from './file-pair.ts';
+import { droppedTokensEntry, leastServedFirst, TOKEN_COMMANDS, withTokenEntries } from './token-entries.ts';
 
 const ENTRIES_PER_STEP = 500;
-/** The pause after a write, so that a busy controller writes many entries at once. */
-const WRITE_PAUSE_MS = 50;
-const RETRY_MS = 5_000;
 /** Longer texts are cut. The longest name of a topic fits. */
 const MAX_TEXT_LENGTH = 400;
 const MAX_VALUES = 50;
@@ -56,35 +54,22 @@ export interface AuditLogOptions {
 export class AuditLog {
   readonly #options: AuditLogOptions;
   readonly #queue: Queued[] = [];
-  #previous: AuditFile | null;
-  #current: AuditFile;
+  readonly #changes: FilePair;
+  readonly #tokens: FilePair;
   #step: NodeJS.Immediate | null = null;
-  #pause: NodeJS.Timeout | null = null;
-  #isWriting = false;
-  #hasFailed = false;
-  /** Resolves `close`; null: the log is open. */
-  #closed: (() => void) | null = null;
+  #isClosed = false;
 
   /** Loads the entries of earlier runs. Blocks while it reads: use it only at the start of a process. */
   constructor(options: AuditLogOptions) {
     this.#options = options;
-    const found = [this.#load(0), this.#load(1)];
-    const [newest, older] = found
-      .filter((file) => file instanceof AuditFile)
-      .sort((a, b) => b.header.sequence - a.header.sequence);
-    if (newest === undefined || found.includes('lost')) {
-      const sequence = (newest?.header.sequence ?? -1) + 1;
-      this.#previous = newest ?? null;
-      this.#current = new AuditFile({ sequence, sinceMs: options.wallMs(), continues: false });
-    } else {
-      this.#previous = older ?? null;
-      this.#current = newest;
-    }
+    this.#changes = new FilePair({ ...options, pathOf: auditPath, beginMs: options.wallMs() });
+    // Until these files exist, the others have every change of a token.
+    this.#tokens = new FilePair({ ...options, pathOf: tokenAuditPath, beginMs: 0, carryOver: leastServedFirst });
   }
 
   /** Writes the header of a new log, so that the time of its beginning survives a restart. */
   start(): void {
-    this.#write();
+    this.#changes.write();
   }
 
   /** Adds an entry for each resource. */
@@ -94,7 +79,7 @@ export class AuditLog {
     origin: Origin | undefined,
     { isUncertain = false }: { readonly isUncertain?: boolean } = {},
   ): void {
-    if (this.#closed !== null) return;
+    if (this.#isClosed) return;
     const resources = changed[Symbol.iterator]();
     const counts = { entries: 0, bytes: 0, leftOut: 0, hasLeftOutTopics: false };
     this.#queue.push({ wallMs: this.#options.wallMs(), command, resources, origin, isUncertain, ...counts });
@@ -104,35 +89,27 @@ export class AuditLog {
   describe({ topic, principal, sinceMs, limit }: AuditQuery): AuditLogDescription {
     this.#takeQueued(ENTRIES_PER_STEP);
     const resource = topic === null ? null : topicResource(topic);
-    const matching = [...(this.#previous?.entries ?? []), ...this.#current.entries].filter(
-      (entry) =>
-        entry.wallMs >= sinceMs &&
-        (resource === null || entry.resource === resource || entry.resource === OTHER_TOPICS) &&
-        (principal === null || isBy(entry, principal)),
-    );
+    const matches = (entry: AuditEntry): boolean =>
+      entry.wallMs >= sinceMs &&
+      (resource === null || entry.resource === resource || entry.resource === OTHER_TOPICS) &&
+      (principal === null || isBy(entry, principal));
+    const lacksTokens = topic === null && this.#tokens.sinceMs > Math.max(sinceMs, this.#changes.sinceMs);
+    const matching = withTokenEntries(this.#changes.entries().filter(matches), [
+      ...(lacksTokens ? [droppedTokensEntry(this.#tokens.sinceMs)] : []),
+      ...this.#tokens.entries().filter(matches),
+    ]);
     const entries = limit === 0 ? matching : matching.slice(-limit);
     const omitted = matching.length - entries.length;
-    return { nodeId: this.#options.nodeId, sinceMs: this.#sinceMs(), entries, omitted };
+    return { nodeId: this.#options.nodeId, sinceMs: this.#changes.sinceMs, entries, omitted };
   }
 
   /** Writes what is left. Resolves when that is done or has failed. */
   async close(): Promise<void> {
     this.#takeQueued(Number.POSITIVE_INFINITY);
     if (this.#step !== null) clearImmediate(this.#step);
-    if (this.#pause !== null) clearTimeout(this.#pause);
-    this.#pause = null;
-    await new Promise<void>((resolve) => {
-      this.#closed = resolve;
-      this.#write();
-    });
+    this.#isClosed = true;
+    await Promise.all([this.#changes.close(), this.#tokens.close()]);
     this.#options.disk.close?.();
-  }
-
-  #sinceMs(): number {
-    const [previous, { header, intactSinceMs }] = [this.#previous, this.#current];
-    if (intactSinceMs !== null) return intactSinceMs;
-    if (!header.continues || previous?.header.sequence !== header.sequence - 1) return header.sinceMs;
-    return previous.intactSinceMs ?? previous.header.sinceMs;
   }
 
   #scheduleStep(): void {
@@ -140,7 +117,8 @@ export class AuditLog {
       this.#step = null;
       this.#takeQueued(ENTRIES_PER_STEP);
       if (this.#queue.length > 0) this.#scheduleStep();
-      this.#write();
+      this.#changes.write();
+      this.#tokens.write();
     });
   }
 
@@ -175,61 +153,7 @@ export class AuditLog {
 
   /** Returns the size of the entry in bytes. */
   #append(entry: AuditEntry): number {
-    for (;;) {
-      const bytes = this.#current.tryAdd(entry);
-      if (bytes !== null) return bytes;
-      this.#previous = this.#current;
-      // Entries of the same millisecond may be in the full file, which is dropped first (invariant 3).
-      const sinceMs = entry.wallMs + 1;
-      this.#current = new AuditFile({ sequence: this.#previous.header.sequence + 1, sinceMs, continues: true });
-    }
-  }
-
-  #write(): void {
-    if (this.#isWriting || this.#pause !== null) return;
-    const file = this.#previous?.isWritten === false ? this.#previous : this.#current;
-    if (file.isWritten) {
-      this.#closed?.();
-      return;
-    }
-    this.#isWriting = true;
-    file.write(this.#options.disk, (problem) => {
-      this.#isWriting = false;
-      if (problem !== null && !this.#hasFailed) this.#warn(file.path, `it is not written: ${problem}`);
-      this.#hasFailed = problem !== null;
-      if (this.#closed === null) this.#writeAfter(problem === null ? WRITE_PAUSE_MS : RETRY_MS);
-      else if (problem === null) this.#write();
-      else this.#closed();
-    });
-  }
-
-  #writeAfter(ms: number): void {
-    this.#pause = setTimeout(() => {
-      this.#pause = null;
-      this.#write();
-    }, ms).unref();
-  }
-
-  /** null: there is no such file. */
-  #load(sequence: number): AuditFile | 'lost' | null {
-    const { disk, wallMs } = this.#options;
-    const path = auditPath(sequence);
-    try {
-      const file = AuditFile.read(disk, sequence, wallMs());
-      if (typeof file !== 'string') {
-        if (file !== null && file.intactSinceMs !== null) this.#warn(path, 'damaged lines were skipped');
-        return file;
-      }
-      disk.runSync([{ kind: 'rename', from: path, to: `${path}${CORRUPT_SUFFIX}` }]);
-      this.#warn(path, `${file}; it was renamed to ${path}${CORRUPT_SUFFIX}`);
-    } catch (thrown) {
-      this.#warn(path, messageOf(thrown));
-    }
-    return 'lost';
-  }
-
-  #warn(file: string, reason: string): void {
-    this.#options.log('warn', 'audit-log-failed', { file, reason });
+    return (TOKEN_COMMANDS.has(entry.command) ? this.#tokens : this.#changes).append(entry); // invariant 2
   }
 }
 

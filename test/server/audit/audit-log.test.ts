@@ -167,3 +167,46 @@ test('keeps values and the whole revert across a restart, but cuts long values',
   const values = [{ name: 'a', before: `${'x'.repeat(399)}…`, after: null }];
   expect(open().describe(ALL).entries[0]?.effects).toEqual({ ...effects, values });
 });
+
+function createTokens(audit: AuditLog, principal: string, count: number): void {
+  for (let n = 0; n < count; n++) {
+    nowMs++;
+    audit.add('CreateDelegationToken', [{ resource: `token ${n}`, detail: null }], { principal, address: '10.0.0.8' });
+  }
+  settle();
+}
+
+const resourcesBy = (audit: AuditLog, principal: string): readonly string[] =>
+  audit.describe({ ...ALL, principal }).entries.map(({ resource }) => resource);
+
+test('keeps all other changes while a user creates more tokens than it holds', () => {
+  const running = writeThree();
+  createTokens(running, 'User:mallory', 3 * MAX_FILE_ENTRIES);
+  for (const audit of [running, open()]) {
+    const { entries, sinceMs } = audit.describe(ALL);
+    expect(entries.slice(0, 3).map(({ resource }) => resource)).toEqual(['topic a', 'topic b', 'topic c']);
+    expect(sinceMs).toBe(1000);
+    expect(entries.length).toBeLessThanOrEqual(2 * MAX_FILE_ENTRIES + 4);
+    expect(entries.at(-1)?.wallMs).toBe(nowMs);
+  }
+  expect(disk.list('').filter((path) => disk.raw(path).length > MAX_FILE_BYTES)).toEqual([]);
+});
+
+test('drops the tokens of the user who has the most, and says that some are missing', () => {
+  const running = open();
+  createTokens(running, 'User:carol', 2);
+  createTokens(running, 'User:mallory', 4 * MAX_FILE_ENTRIES);
+  for (const audit of [running, open()]) {
+    expect(resourcesBy(audit, 'User:carol')).toEqual(['token 0', 'token 1', 'token (others)']);
+    expect(resourcesBy(audit, 'User:mallory')).not.toContain('token 0');
+  }
+});
+
+test('lists the changes of tokens among the others by their time', () => {
+  const audit = open();
+  remove(audit, 'a');
+  createTokens(audit, 'User:alice', 1);
+  remove(audit, 'b');
+  settle();
+  expect(resourcesBy(open(), 'User:alice')).toEqual(['topic a', 'token 0', 'topic b']);
+});
