@@ -206,6 +206,9 @@ const limits = {
   maxPartitionsPerRequest: count(10_000, 1, MAX_PARTITIONS, {
     what: 'New partitions that one request may create in a cluster of Kafka brokers.',
   }),
+  maxTokensPerOwner: count(10_000, 1, MAX_INT32, {
+    what: 'Delegation tokens that one user may own. A token with many renewers counts as several.',
+  }),
 };
 
 const policies = {

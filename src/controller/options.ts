@@ -20,6 +20,8 @@ const TOKEN_DEFAULTS = {
   tokenExpiryTimeMs: 24 * HOUR_MS,
   /** Milliseconds between checks for expired tokens [delegation.token.expiry.check.interval.ms]. */
   tokenExpiryCheckIntervalMs: HOUR_MS,
+  /** The tokens that one principal may own. Kafka has no limit. */
+  maxTokensPerOwner: 10_000,
 };
 
 const DEFAULTS = {

@@ -92,6 +92,40 @@ export class ScramCredentialTable extends EntityTable<ScramCredential, Credentia
 
 export class DelegationTokenTable extends EntityTable<DelegationToken, { readonly tokenId: string }> {
   protected readonly keyOf = ({ tokenId }: { readonly tokenId: string }): string => tokenId;
+  readonly #weights = new Map<string, number>();
+
+  /** The sum of {@link tokenWeight} over the tokens of this owner. */
+  weightOf(owner: string): number {
+    return this.#weights.get(owner) ?? 0;
+  }
+
+  override put(token: DelegationToken): void {
+    this.#count(this.get(token.tokenId), -1);
+    super.put(token);
+    this.#count(token, 1);
+  }
+
+  override remove(id: { readonly tokenId: string }): void {
+    this.#count(this.get(id.tokenId), -1);
+    super.remove(id);
+  }
+
+  #count(token: DelegationToken | undefined, sign: 1 | -1): void {
+    if (token === undefined) return;
+    const weight = this.weightOf(token.owner) + sign * tokenWeight(token);
+    if (weight === 0) this.#weights.delete(token.owner);
+    else this.#weights.set(token.owner, weight);
+  }
+}
+
+/** What a name takes in memory besides its letters. */
+const NAME_BYTES = 32;
+const BYTES_PER_WEIGHT = 1_000;
+
+/** For how many ordinary tokens this one counts, by the memory that its names take. */
+export function tokenWeight({ owner, requester, renewers }: DelegationToken): number {
+  const bytes = [owner, requester, ...renewers].reduce((sum, name) => sum + NAME_BYTES + name.length, 0);
+  return Math.ceil(bytes / BYTES_PER_WEIGHT);
 }
 
 /** An expired token can no longer be used to log in, nor be renewed. */

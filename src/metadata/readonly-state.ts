@@ -5,7 +5,7 @@
 
 import type { BrokersView, BrokerTable } from './brokers.ts';
 import type { MapView } from './cow-map.ts';
-import type { ClientQuotaTable, ScramCredentialTable } from './entity-tables.ts';
+import type { ClientQuotaTable, DelegationTokenTable, ScramCredentialTable } from './entity-tables.ts';
 import type { FeaturesView, FeatureTable } from './features.ts';
 import type { PartitionRows } from './partitions/partition-rows.ts';
 import type { PartitionTable } from './partitions/partition-table.ts';
@@ -30,4 +30,5 @@ export interface ReadonlyState extends StateView {
   readonly acls: MapView<StoredAcl> & { readonly index: ReadonlyAclIndex; readonly changeCount: number };
   readonly clientQuotas: StateView['clientQuotas'] & Pick<ClientQuotaTable, 'isUsed' | 'valuesOf'>;
   readonly scramCredentials: StateView['scramCredentials'] & Pick<ScramCredentialTable, 'of'>;
+  readonly delegationTokens: StateView['delegationTokens'] & Pick<DelegationTokenTable, 'weightOf'>;
 }

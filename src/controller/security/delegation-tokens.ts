@@ -5,11 +5,13 @@
  * Invariants:
  * 1. No token expires later than its maximum.
  * 2. An expired token cannot be renewed.
+ * 3. No token is created beyond its owner's limit. Unlike in Kafka there is one, because a user needs no permission for
+ *    its own tokens, and every node keeps them all in memory.
  */
 import { type Failure, failure, isFailure } from '../../base/error.ts';
 import { timeText } from '../../base/text/time-text.ts';
 import { randomUuid } from '../../base/uuid.ts';
-import { hasExpired } from '../../metadata/entity-tables.ts';
+import { hasExpired, tokenWeight } from '../../metadata/entity-tables.ts';
 import type { DelegationToken } from '../../metadata/security/security-records.ts';
 import {
   ANONYMOUS,
@@ -36,7 +38,7 @@ const DESCRIBE = 2_000;
 const NO_REQUESTER: Requester = { principal: ANONYMOUS, mayAll: false };
 
 export function createDelegationToken(
-  { options, random, now }: Decision,
+  { state, options, random, now }: Decision,
   { owner: named, renewers, maxLifetimeMs, validateOnly, requester = NO_REQUESTER }: CreateDelegationTokenCommand,
 ): Outcome {
   const { signToken, tokenMaxLifetimeMs, tokenExpiryTimeMs } = options;
@@ -54,6 +56,8 @@ export function createDelegationToken(
     expiryTimestampMs: Math.min(maxTimestampMs, nowMs + tokenExpiryTimeMs),
     maxTimestampMs,
   };
+  if (state.delegationTokens.weightOf(owner) + tokenWeight(token) > options.maxTokensPerOwner)
+    return failed(tooMany(owner, options.maxTokensPerOwner)); // invariant 3
   const hmac = validateOnly ? new Uint8Array(0) : signToken(token.tokenId);
   return {
     kind: 'records',
@@ -132,6 +136,12 @@ const DISABLED: Failure = failure(
   'DELEGATION_TOKEN_AUTH_DISABLED',
   'delegation tokens are disabled: give all controllers and brokers the same delegation.token.secret.key',
 );
+
+function tooMany(owner: string, max: number): Failure {
+  const what = `${owner} may own at most ${max} delegation tokens, and one with many renewers counts as several`;
+  const way = 'remove some with `quorate tokens expire`, or raise quorate.limits.maxTokensPerOwner on the controllers';
+  return failure('POLICY_VIOLATION', `${what}; ${way}`);
+}
 
 function expired({ tokenId, expiryTimestampMs }: DelegationToken): Failure {
   const when = timeText(expiryTimestampMs);

@@ -36,6 +36,7 @@ export function driverOptions(config: NodeConfig): DriverOptions {
       tokenMaxLifetimeMs: config.timers.tokenMaxLifetimeMs,
       tokenExpiryTimeMs: config.timers.tokenExpiryTimeMs,
       tokenExpiryCheckIntervalMs: config.timers.tokenExpiryCheckIntervalMs,
+      maxTokensPerOwner: config.limits.maxTokensPerOwner,
     },
   };
 }

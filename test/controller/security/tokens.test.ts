@@ -182,3 +182,24 @@ test('describes the tokens that a user owns or may renew, sorted by owner and ag
   expect(ask(['User:bob'])).toEqual(['User:a', 'User:b']);
   expect(ask([])).toEqual([]);
 });
+
+test('limits the tokens of each owner, until one of them is removed', () => {
+  world = activeWorld({ signToken, maxTokensPerOwner: 2 });
+  const { tokenId } = created().token;
+  created();
+  renew({ tokenId }, null);
+  const message = expect.stringMatching(/User:alice.*quorate tokens expire.*limits\.maxTokensPerOwner/);
+  expect(create()).toMatchObject({ code: 'POLICY_VIOLATION', message });
+  expect(create({ validateOnly: true })).toMatchObject({ code: 'POLICY_VIOLATION' });
+  expect(created({ requester: of('bob') }).token.owner).toBe('User:bob');
+  expire({ tokenId }, null);
+  expect(created().token.owner).toBe('User:alice');
+});
+
+test('counts a token with many renewers as several', () => {
+  world = activeWorld({ signToken, maxTokensPerOwner: 100 });
+  const renewers = new Array<string>(2_000).fill('User:b');
+  created({ renewers });
+  expect(create({ renewers })).toMatchObject({ code: 'POLICY_VIOLATION' });
+  expect(created().token.owner).toBe('User:alice');
+});

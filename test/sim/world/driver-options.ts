@@ -12,6 +12,7 @@ export const TOKENS: TokenOptions = {
   tokenMaxLifetimeMs: 1_500,
   tokenExpiryTimeMs: 300,
   tokenExpiryCheckIntervalMs: 700,
+  maxTokensPerOwner: 10_000,
 };
 
 export function driverOptions(scenario: Scenario, nodeId: NodeId): Omit<DriverOptions, 'incarnationId'> {
