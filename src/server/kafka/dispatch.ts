@@ -9,7 +9,7 @@ import {
   type RequestOf,
 } from '../../net/kafka/wire/frames.ts';
 import { WireError } from '../../net/kafka/wire/wire-error.ts';
-import type { Forwarded } from '../access/caller.ts';
+import type { Caller, Forwarded } from '../access/caller.ts';
 import { forwardedBy } from '../access/forwarded.ts';
 import { consultPlugins } from './consult-plugins.ts';
 import { decodeLargeRequest } from './large-request.ts';
@@ -31,8 +31,11 @@ import * as user from './requests/user.ts';
 import { saslAuthenticate, saslHandshake } from './sasl-session.ts';
 import { type Context, type Handler, type Handlers, isNotLeading, type Respond } from './serving.ts';
 
-/** Called once with the frame of the response, or null to end the connection. */
-type Done = (frame: Uint8Array | null) => void;
+/**
+ * Called once with the frame of the response, or null to end the connection. `servedFor`: the caller with the verdicts
+ * for this request; left out: it was refused before it reached its handler.
+ */
+type Done = (frame: Uint8Array | null, servedFor?: Caller | null) => void;
 
 const PRINCIPAL_DESERIALIZATION_FAILURE = 97;
 
@@ -202,28 +205,30 @@ function serve<A extends ApiName>(request: RequestOf<A>, frame: Uint8Array, cont
     done(null);
     return;
   }
-  const respond = (fields: ResponseFields<A> | null): void =>
-    done(fields === null ? null : encoded(request, context, fields));
   const guard = guardOf(request.api);
   const refusal = context.caller && guardRefusal(request, context.caller);
   if (guard && refusal) {
     if (isNotLeading(refusal)) context.notLeading?.();
-    context.turns.after(guard.afterMs ?? 0, () => respond(guard.refused(request.body, refusal)));
+    context.turns.after(guard.afterMs ?? 0, () =>
+      done(encoded(request, context, guard.refused(request.body, refusal))),
+    );
     return;
   }
   const { interceptor } = context;
   const handler: Handler<A> = interceptor?.handlers[request.api] ?? HANDLERS[request.api];
-  const serveHere = (): void => handler(request, context, respond);
+  const served = (response: Uint8Array | null): void => done(response, context.caller);
+  const serveHere = (): void => handler(request, context, (fields) => served(encoded(request, context, fields)));
   if (interceptor === undefined) serveHere();
-  else interceptor.route(request as Request, frame, context, done, serveHere);
+  else interceptor.route(request as Request, frame, context, served, serveHere);
 }
 
-/** null: the response cannot be encoded, such as a text of 40,000 letters. */
+/** null: there is no response, or it cannot be encoded, such as a text of 40,000 letters. */
 function encoded<A extends ApiName>(
   { api, apiVersion, correlationId }: RequestOf<A>,
   context: Context,
-  fields: ResponseFields<A>,
+  fields: ResponseFields<A> | null,
 ): Uint8Array | null {
+  if (fields === null) return null;
   try {
     return encodeResponse(api, apiVersion, correlationId, fields);
   } catch (thrown) {

@@ -3,6 +3,7 @@ import { messageOf, QuorateError } from '../../base/error.ts';
 import type { Account } from '../../net/budget/connection-budget.ts';
 import { APIS } from '../../net/kafka/wire/apis.ts';
 import { apiKeyOf } from '../../net/kafka/wire/frames.ts';
+import { onCluster } from '../../schema/commands/needs.ts';
 import type { Caller } from '../access/caller.ts';
 import type { SendResponse } from './connection.ts';
 import { serveFrame } from './dispatch.ts';
@@ -22,12 +23,14 @@ export interface ClientLog {
 
 /** The largest request before and during a login: enough to log in, and to get an error message. */
 const UNAUTHENTICATED_REQUEST_BYTES = 4096;
+const CLUSTER_ACTION = onCluster('CLUSTER_ACTION');
 
 export class FrameHandler {
   readonly #context: Context;
   readonly #account: Account;
   readonly #maxRequestBytes: number;
   readonly #log: ClientLog;
+  #isMember = false;
 
   constructor(context: Context, account: Account, maxRequestBytes: number, log: ClientLog) {
     this.#context = context;
@@ -52,8 +55,8 @@ export class FrameHandler {
   serve(frame: Uint8Array, respond: SendResponse): void {
     const context = this.#context;
     const { sasl } = context;
-    const done = (bytes: Uint8Array | null): void => {
-      if (bytes !== null && isOfBroker(frame, context.caller)) this.#account.noteRequest('member');
+    const done = (bytes: Uint8Array | null, servedFor?: Caller | null): void => {
+      if (bytes !== null && servedFor !== undefined && isOfBroker(frame)) this.#noteBrokerRequest(servedFor);
       respond(bytes, sasl?.isOver === true);
     };
     try {
@@ -65,6 +68,12 @@ export class FrameHandler {
     }
   }
 
+  /** At a limit, the connections of members are closed last. So only a client that may act as a broker is one. */
+  #noteBrokerRequest(caller: Caller | null): void {
+    this.#isMember ||= caller === null || (caller.canReadSecrets && caller.aclsAllow(CLUSTER_ACTION));
+    if (this.#isMember) this.#account.noteRequest('member');
+  }
+
   /** Calls `handOver` if the client's login is valid for gRPC too. Returns whether it is. */
   switchToGrpc(isPeer: boolean, handOver: (user: UserInGrpc) => void): boolean {
     const user = this.#context.sasl?.switchToGrpc(isPeer) ?? null;
@@ -74,8 +83,8 @@ export class FrameHandler {
   }
 }
 
-/** Whether the request is a heartbeat or a fetch of the metadata, from a client that has authenticated if it must. */
-function isOfBroker(frame: Uint8Array, caller: Caller | null): boolean {
+/** Whether the request is a heartbeat or a fetch of the metadata. */
+function isOfBroker(frame: Uint8Array): boolean {
   const key = apiKeyOf(frame);
-  return (key === APIS.BrokerHeartbeat.key || key === APIS.Fetch.key) && caller?.isKnown !== false;
+  return key === APIS.BrokerHeartbeat.key || key === APIS.Fetch.key;
 }

@@ -3,11 +3,10 @@ import { beforeEach, expect, test } from 'vitest';
 import type { ApiName, RequestFields, ResponseBody } from '../../../src/net/kafka/wire/apis.ts';
 import { decodeResponse, encodeRequest } from '../../../src/net/kafka/wire/frames.ts';
 import { Authorizer } from '../../../src/server/access/authorizer.ts';
-import { PROCESS_TURNS } from '../../../src/server/kafka/turns.ts';
 import { accessState, allow } from '../../controller/access/clients.ts';
 import { FakeService } from '../grpc/fake-service.ts';
 import { ownNode } from './own-node.ts';
-import { ServedConnection } from './served-connection.ts';
+import { ServedConnection, TURNS_WITHOUT_DELAYS } from './served-connection.ts';
 
 const ROLES = { controller: [], broker: ['User:broker'], admin: [], readOnly: [] };
 /** alice may create her own topics, and bob may do nothing. */
@@ -36,8 +35,7 @@ function ask<A extends ApiName>(
   fields: RequestFields<A>,
 ): Promise<ResponseBody<A> | null> {
   const caller = authorizer.callerOf({ peer: '10.0.0.1:1', certificate: null, certificateProblem: null, user });
-  const turns = { ...PROCESS_TURNS, after: (_ms: number, run: () => void) => PROCESS_TURNS.after(0, run) };
-  const connection = new ServedConnection(service, turns, '4.4.0', ownNode(), 0, { caller });
+  const connection = new ServedConnection(service, TURNS_WITHOUT_DELAYS, '4.4.0', ownNode(), 0, { caller });
   return new Promise((resolve) =>
     connection.send(encodeRequest(api, version, 1, null, fields), (frame) =>
       resolve(frame && decodeResponse(api, version, frame).body),

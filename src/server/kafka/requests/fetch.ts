@@ -123,8 +123,10 @@ function serve(context: Context, fetch: PendingFetch): void {
     return;
   }
   // A broker with another history may have the id of one of this cluster, so only this is a sign of life.
-  context.broker.identify(fetch.replicaId);
-  if (isBroker(context, fetch.replicaId)) context.service.noteEvidence({ kind: 'fetched', brokerId: fetch.replicaId });
+  if (isBroker(context, fetch.replicaId)) {
+    context.broker.identify(fetch.replicaId);
+    context.service.noteEvidence({ kind: 'fetched', brokerId: fetch.replicaId });
+  }
   const status = context.service.status();
   if (!leadsFor(fetch, status)) {
     sendToLeader(context, fetch, status);
