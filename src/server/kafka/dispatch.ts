@@ -1,4 +1,5 @@
 import { ERROR_NUMBERS, type Failure, isFailure } from '../../base/error.ts';
+import { excerptOf } from '../../base/text/excerpt.ts';
 import { SMALL_REQUEST } from '../../controller/access/allowance.ts';
 import { API_NAMES, APIS, type ApiName, NOT_SERVED, type ResponseFields } from '../../net/kafka/wire/apis.ts';
 import {
@@ -13,7 +14,7 @@ import type { Caller, Forwarded } from '../access/caller.ts';
 import { forwardedBy } from '../access/forwarded.ts';
 import { consultPlugins } from './consult-plugins.ts';
 import { decodeLargeRequest } from './large-request.ts';
-import { guardOf, guardRefusal } from './refusals.ts';
+import { guardOf, guardRefusal, refusedResponse } from './refusals.ts';
 import * as acl from './requests/acl.ts';
 import * as broker from './requests/broker.ts';
 import * as config from './requests/config.ts';
@@ -38,9 +39,14 @@ import { type Context, type Handler, type Handlers, isNotLeading, type Respond }
 type Done = (frame: Uint8Array | null, servedFor?: Caller | null) => void;
 
 const PRINCIPAL_DESERIALIZATION_FAILURE = 97;
+/** The name and the version of a client's software are kept for as long as its connection. */
+const MAX_SOFTWARE_LETTERS = 100;
 
 export const apiVersions: Handler<'ApiVersions'> = ({ body, apiVersion }, context, respond) => {
-  context.client.software = { name: body.clientSoftwareName, version: body.clientSoftwareVersion };
+  context.client.software = {
+    name: excerptOf(body.clientSoftwareName, MAX_SOFTWARE_LETTERS),
+    version: excerptOf(body.clientSoftwareVersion, MAX_SOFTWARE_LETTERS),
+  };
   respond({ ...versionsServed(ERROR_NUMBERS.NONE), ...reportedFeatures(context, apiVersion) });
 };
 
@@ -181,7 +187,7 @@ export function serveFrame(frame: Uint8Array, context: Context, done: Done): voi
   else
     decodeLargeRequest(request, frame, context, {
       serve: (whole) => consultAndServe(whole, frame, context, done),
-      refuse: () => done(null),
+      refuse: (why) => refuse(request, why, context, done),
       disconnect: () => done(null),
     });
 }
@@ -205,13 +211,9 @@ function serve<A extends ApiName>(request: RequestOf<A>, frame: Uint8Array, cont
     done(null);
     return;
   }
-  const guard = guardOf(request.api);
   const refusal = context.caller && guardRefusal(request, context.caller);
-  if (guard && refusal) {
-    if (isNotLeading(refusal)) context.notLeading?.();
-    context.turns.after(guard.afterMs ?? 0, () =>
-      done(encoded(request, context, guard.refused(request.body, refusal))),
-    );
+  if (refusal !== null) {
+    refuse(request, refusal, context, done);
     return;
   }
   const { interceptor } = context;
@@ -220,6 +222,13 @@ function serve<A extends ApiName>(request: RequestOf<A>, frame: Uint8Array, cont
   const serveHere = (): void => handler(request, context, (fields) => served(encoded(request, context, fields)));
   if (interceptor === undefined) serveHere();
   else interceptor.route(request as Request, frame, context, served, serveHere);
+}
+
+function refuse<A extends ApiName>(request: RequestOf<A>, why: Failure, context: Context, done: Done): void {
+  if (isNotLeading(why)) context.notLeading?.();
+  // Encoded at once, so that the request need not stay in memory.
+  const response = encoded(request, context, refusedResponse(request, why));
+  context.turns.after(guardOf(request.api)?.afterMs ?? 0, () => done(response));
 }
 
 /** null: there is no response, or it cannot be encoded, such as a text of 40,000 letters. */

@@ -1,5 +1,6 @@
 /**
- * What each request needs, and its response if the client lacks that. A request does not compile without an entry.
+ * What each request needs, and its response if the client lacks that. A request does not compile without an entry
+ * here or in `refused-commands.ts`.
  *
  * No response here stops a broker: a broker that gets CLUSTER_AUTHORIZATION_FAILED from a Fetch or FetchSnapshot exits
  * at once.
@@ -13,6 +14,7 @@ import type { RequestOf } from '../../net/kafka/wire/frames.ts';
 import { type Need, onCluster } from '../../schema/commands/needs.ts';
 import type { Caller } from '../access/caller.ts';
 import { kafkaError, problemOf } from './errors.ts';
+import { REFUSED_COMMANDS, type Refused } from './refused-commands.ts';
 
 /** The `endpointType` of a DescribeCluster about controllers. */
 export const CONTROLLERS = 2;
@@ -21,8 +23,7 @@ interface Guard<A extends ApiName> {
   readonly role: Role;
   /** What ACLs must allow; null: nothing. If left out: the need that corresponds to the role. */
   readonly need?: (body: RequestBody<A>) => Need | null;
-  /** null: the response has no field for an error, and the connection ends. */
-  readonly refused: (body: RequestBody<A>, failure: Failure) => ResponseFields<A> | null;
+  readonly refused: Refused<A>;
   /** Delays the response to clients that repeat the request at once and log each response (default: no delay). */
   readonly afterMs?: number;
 }
@@ -34,40 +35,22 @@ const VOTER_GUARD = {
   afterMs: 500,
 } as const;
 
-/** The request becomes a command, which gets its verdict when it is decided (`run` in serving.ts). */
-const AS_COMMAND = 'as a command';
-/** A client needs the request to log in. */
-const OPEN = 'open';
+/** A client needs these requests to log in. */
+const OPEN = ['ApiVersions', 'SaslHandshake', 'SaslAuthenticate'] as const;
 
-const ACCESS: { readonly [A in ApiName]: Guard<A> | typeof AS_COMMAND | typeof OPEN } = {
-  ApiVersions: OPEN,
-  SaslHandshake: OPEN,
-  SaslAuthenticate: OPEN,
-  AllocateProducerIds: AS_COMMAND,
-  AlterClientQuotas: AS_COMMAND,
-  AlterConfigs: AS_COMMAND,
-  AlterPartition: AS_COMMAND,
-  AlterPartitionReassignments: AS_COMMAND,
-  AlterUserScramCredentials: AS_COMMAND,
-  AssignReplicasToDirs: AS_COMMAND,
-  BrokerHeartbeat: AS_COMMAND,
-  BrokerRegistration: AS_COMMAND,
-  CreateAcls: AS_COMMAND,
-  CreateDelegationToken: AS_COMMAND,
-  CreatePartitions: AS_COMMAND,
-  CreateTopics: AS_COMMAND,
-  DeleteAcls: AS_COMMAND,
-  DeleteTopics: AS_COMMAND,
-  DescribeAcls: AS_COMMAND,
-  DescribeConfigs: AS_COMMAND,
-  DescribeUserScramCredentials: AS_COMMAND,
-  ElectLeaders: AS_COMMAND,
-  ExpireDelegationToken: AS_COMMAND,
-  IncrementalAlterConfigs: AS_COMMAND,
-  ListPartitionReassignments: AS_COMMAND,
-  RenewDelegationToken: AS_COMMAND,
-  UnregisterBroker: AS_COMMAND,
-  UpdateFeatures: AS_COMMAND,
+/** The others become commands, which get their verdict when they are decided (`run` in serving.ts). */
+type GuardedApi = Exclude<ApiName, (typeof OPEN)[number] | keyof typeof REFUSED_COMMANDS>;
+
+const GUARDS: { readonly [A in GuardedApi]: Guard<A> } = {
+  // It becomes a command too, but only after the keys of each password are derived.
+  AlterUserScramCredentials: {
+    role: 'admin',
+    need: () => onCluster('ALTER'),
+    refused: ({ deletions, upsertions }, failure) => {
+      const users = new Set([...deletions, ...upsertions].map(({ name }) => name));
+      return { results: Array.from(users, (user) => ({ user, ...problemOf(failure) })) };
+    },
+  },
   Fetch: {
     role: 'readOnly',
     refused: ({ topics }, failure) => ({ responses: topics.slice(0, 1).map((topic) => withheld(topic, failure)) }),
@@ -108,19 +91,28 @@ const ACCESS: { readonly [A in ApiName]: Guard<A> | typeof AS_COMMAND | typeof O
 
 /** null: the request has none. */
 export function guardOf<A extends ApiName>(api: A): Guard<A> | null {
-  const access: Guard<A> | string = ACCESS[api];
-  return typeof access === 'string' ? null : access;
+  return (GUARDS as { readonly [Name in ApiName]?: Guard<Name> })[api] ?? null;
 }
 
 /** Whether a request needs no principal. */
 export function isOpen(api: ApiName): boolean {
-  return ACCESS[api] === OPEN;
+  return (OPEN as readonly ApiName[]).includes(api);
 }
 
-/** Why the guard of a request refuses it; null: it passes, or has none. */
+/** Why a request may not reach its handler; null: it may. Without a principal, only the open ones do. */
 export function guardRefusal<A extends ApiName>({ api, body }: RequestOf<A>, caller: Caller): Failure | null {
   const guard = guardOf(api);
-  return guard ? caller.authorizeRequest(api, guard.role, guard.need?.(body)) : null;
+  if (guard !== null) return caller.authorizeRequest(api, guard.role, guard.need?.(body));
+  return caller.isKnown || isOpen(api) ? null : caller.authorizeRequest(api, 'readOnly');
+}
+
+/** The response to a request that fails as a whole; null: the connection ends instead. */
+export function refusedResponse<A extends ApiName>(
+  { api, body }: RequestOf<A>,
+  failure: Failure,
+): ResponseFields<A> | null {
+  const refused = guardOf(api)?.refused ?? (REFUSED_COMMANDS as { readonly [Name in ApiName]?: Refused<Name> })[api];
+  return refused?.(body, failure) ?? null;
 }
 
 /** A controller that has not caught up sends the client to another one. */

@@ -1,6 +1,7 @@
 /** Requests to reassign partitions. */
-import type { Failure } from '../../../base/error.ts';
+
 import { problemOf } from '../errors.ts';
+import { REFUSED_COMMANDS } from '../refused-commands.ts';
 import { askForList, type Handler, run } from '../serving.ts';
 
 export const alterPartitionReassignments: Handler<'AlterPartitionReassignments'> = ({ body }, context, respond) => {
@@ -9,25 +10,20 @@ export const alterPartitionReassignments: Handler<'AlterPartitionReassignments'>
     name,
     partitions: partitions.map(({ partitionIndex, replicas }) => ({ partition: partitionIndex, replicas })),
   }));
-  // Kafka's client passes the error of a whole request only to the partitions that the response lists.
-  const allFailed = (failure: Failure | null) =>
-    topics.map(({ name, partitions }) => ({
+  run(context, { kind: 'AlterPartitionReassignments', topics, allowReplicationFactorChange }, (reply, failure) => {
+    if (reply === null) {
+      respond(REFUSED_COMMANDS.AlterPartitionReassignments(body, failure));
+      return;
+    }
+    const responses = reply.topics.map(({ name, partitions }) => ({
       name,
-      partitions: partitions.map(({ partition }) => ({ partition, failure })),
-    }));
-  run(context, { kind: 'AlterPartitionReassignments', topics, allowReplicationFactorChange }, (reply, failure) =>
-    respond({
-      allowReplicationFactorChange,
-      ...problemOf(failure),
-      responses: (reply?.topics ?? allFailed(failure)).map(({ name, partitions }) => ({
-        name,
-        partitions: partitions.map(({ partition, failure: problem }) => ({
-          partitionIndex: partition,
-          ...problemOf(problem),
-        })),
+      partitions: partitions.map(({ partition, failure: problem }) => ({
+        partitionIndex: partition,
+        ...problemOf(problem),
       })),
-    }),
-  );
+    }));
+    respond({ allowReplicationFactorChange, ...problemOf(null), responses });
+  });
 };
 
 export const listPartitionReassignments: Handler<'ListPartitionReassignments'> = (request, context, respond) => {

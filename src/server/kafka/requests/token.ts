@@ -2,10 +2,8 @@
 import { ERROR_NUMBERS, type Failure, isFailure } from '../../../base/error.ts';
 import { ANONYMOUS, type Requester } from '../../../schema/commands/tokens.ts';
 import { kafkaError } from '../errors.ts';
+import { NO_TOKEN } from '../refused-commands.ts';
 import { type Context, type Handler, run } from '../serving.ts';
-
-/** Kafka's value for a missing time. */
-const NO_TIME = -1;
 
 /**
  * The requester; null: the client has not authenticated, or has used a token. By Kafka's rules, not even super users
@@ -40,9 +38,7 @@ export const createDelegationToken: Handler<'CreateDelegationToken'> = ({ body }
     tokenRequesterPrincipalType: typeAndName(requester).type,
     tokenRequesterPrincipalName: typeAndName(requester).name,
   };
-  const times = { issueTimestampMs: NO_TIME, expiryTimestampMs: NO_TIME, maxTimestampMs: NO_TIME };
-  const refuse = (errorCode: number): void =>
-    respond({ errorCode, ...principals, ...times, tokenId: '', hmac: new Uint8Array(0) });
+  const refuse = (errorCode: number): void => respond({ errorCode, ...principals, ...NO_TOKEN });
   if (caller === null) {
     refuse(ERROR_NUMBERS.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED);
     return;
@@ -72,14 +68,14 @@ function change(
 ): void {
   const requester = requesterOf(context);
   if (requester === null) {
-    respond({ errorCode: ERROR_NUMBERS.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED, expiryTimestampMs: NO_TIME });
+    respond({ errorCode: ERROR_NUMBERS.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED, ...NO_TOKEN });
     return;
   }
   // Copied, because the message is released with the request.
-  const command = { kind, token: { hmac: hmac.slice() }, periodMs, validateOnly: false, requester } as const;
+  const command = { kind, token: { hmac: new Uint8Array(hmac) }, periodMs, validateOnly: false, requester } as const;
   run(context, command, (reply, problem) => {
     const result = reply?.result ?? problem;
-    if (isFailure(result)) respond({ errorCode: tokenError(result), expiryTimestampMs: NO_TIME });
+    if (isFailure(result)) respond({ errorCode: tokenError(result), ...NO_TOKEN });
     else respond({ errorCode: ERROR_NUMBERS.NONE, expiryTimestampMs: result.expiryTimestampMs });
   });
 }

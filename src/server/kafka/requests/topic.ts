@@ -8,6 +8,7 @@ import { CONFIG_SOURCES } from '../../../schema/commands/configs.ts';
 import type { Caller } from '../../access/caller.ts';
 import { mutationClient } from '../../access/mutation-client.ts';
 import { kafkaError, problemOf } from '../errors.ts';
+import { REFUSED_COMMANDS } from '../refused-commands.ts';
 import { type Handler, run } from '../serving.ts';
 import { INTERNAL_TOPICS } from './metadata.ts';
 
@@ -47,8 +48,8 @@ export const createTopics: Handler<'CreateTopics'> = ({ body, clientId, apiVersi
       const configs = configsOf(configsByTopic.get(name) ?? [], reply?.defaultConfigs ?? []);
       return { ...created, numPartitions, replicationFactor, configs };
     };
-    const results = reply?.topics ?? topics.map(({ name }) => ({ name, result: failure }));
-    respond({ throttleTimeMs: reply?.throttleMs ?? 0, topics: results.map(resultOf) });
+    if (reply === null) respond(REFUSED_COMMANDS.CreateTopics(body, failure));
+    else respond({ throttleTimeMs: reply.throttleMs ?? 0, topics: reply.topics.map(resultOf) });
   };
   run(context, command, done, areInternal ? 'broker' : undefined);
 };
@@ -110,11 +111,12 @@ export const createPartitions: Handler<'CreatePartitions'> = ({ body, clientId, 
   const client = mutationClient(context.origin.principal, clientId, apiVersion >= STRICT_SINCE.createPartitions);
   const command = { kind: 'CreatePartitions', topics, validateOnly: body.validateOnly, client } as const;
   run(context, command, (reply, failure) => {
-    const results = reply?.topics ?? topics.map(({ name }) => ({ name, failure }));
-    respond({
-      throttleTimeMs: reply?.throttleMs ?? 0,
-      results: results.map(({ name, failure: problem }) => ({ name, ...problemOf(problem) })),
-    });
+    if (reply === null) {
+      respond(REFUSED_COMMANDS.CreatePartitions(body, failure));
+      return;
+    }
+    const results = reply.topics.map(({ name, failure: problem }) => ({ name, ...problemOf(problem) }));
+    respond({ throttleTimeMs: reply.throttleMs ?? 0, results });
   });
 };
 

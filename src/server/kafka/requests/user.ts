@@ -64,7 +64,7 @@ export const alterUserScramCredentials: Handler<'AlterUserScramCredentials'> = (
     const mechanism = mechanismOf(name, number);
     if (mechanism === null) return [];
     // The salt is copied, because the message is released with the request.
-    return { name, mechanism, salt: salt.slice(), iterations, ...keysOf(mechanism, saltedPassword) };
+    return { name, mechanism, salt: new Uint8Array(salt), iterations, ...keysOf(mechanism, saltedPassword) };
   });
   // One invalid entry refuses all changes of its user.
   const isWhole = ({ name }: { readonly name: string }): boolean => !unknown.has(name);
