@@ -26,10 +26,8 @@ export interface Allowance {
   refuse(): Failure;
 }
 
-/** A broker needs only the first. So a Java authorizer gets the one query for which an earlier yes can count. */
-const OF_OPERATORS: readonly Need[] = (['CLUSTER_ACTION', 'ALTER', 'ALTER_CONFIGS', 'CREATE', 'DELETE'] as const).map(
-  onCluster,
-);
+const CLUSTER_ACTION = onCluster('CLUSTER_ACTION');
+const OF_OPERATORS: readonly Need[] = (['ALTER', 'ALTER_CONFIGS', 'CREATE', 'DELETE'] as const).map(onCluster);
 const OF_READERS: readonly Need[] = [
   onCluster('DESCRIBE'),
   onCluster('DESCRIBE_CONFIGS'),
@@ -84,9 +82,13 @@ function reachOfRoles({ principal: { roles } }: Client, request: string): Reach 
 
 /** A Java authorizer cannot be asked about any resource, so each of its clients may have some. */
 function reachOfRights(rights: Rights, request: string): Reach {
-  const hasOneOf = (needs: readonly Need[]): boolean => needs.some((need) => rights.allowsQuietly(need));
+  // While a Java authorizer is down, its earlier yes counts for a broker only if nothing else is asked with it.
+  if (rights.allowsQuietly(CLUSTER_ACTION)) return 'the cluster';
+  // The others are all looked up, so that it gets them in one call.
+  const hasOneOf = (needs: readonly Need[]): boolean => needs.map((need) => rights.allowsQuietly(need)).includes(true);
+  const readsAll = QUERIES.includes(request) && hasOneOf(OF_READERS);
   if (hasOneOf(OF_OPERATORS)) return 'the cluster';
-  if (QUERIES.includes(request) && hasOneOf(OF_READERS)) return 'all topics';
+  if (readsAll) return 'all topics';
   return BY_RESOURCE.includes(request) && hasOneOf(ON_ANY_RESOURCE) ? 'some resources' : 'nothing';
 }
 

@@ -20,6 +20,9 @@ import { rightsOf } from './rights-of.ts';
 import { missingRoleFor, wrongBroker } from './role-rights.ts';
 
 const DELETE_ON_CLUSTER = onCluster('DELETE');
+/** Only so many denials of one command are logged, and explained to the client. */
+const MAX_DENIALS = 1000;
+const LIKE_THE_OTHERS = 'not allowed; the first refusals of this request say why';
 
 /** The part of a command that a client may run, or why it may run nothing. It reports each refusal. */
 export function authorizeCommand(client: Client, state: AccessState, command: Command): AllowedPart | Failure {
@@ -28,8 +31,7 @@ export function authorizeCommand(client: Client, state: AccessState, command: Co
   const rights = rightsOf(client, state);
   if (rights === null) return wholeOf(command);
   if (rights.retry !== null) return rights.retry;
-  const deniedOf = (part: Command): readonly Need[] =>
-    needsOf(part, rights, state).filter((need) => !rights.allows(need));
+  const deniedOf = (part: Command): readonly Need[] => firstDenied(needsOf(part, rights, state), rights);
   const refuseFor = (denied: readonly Need[], first: Need): Failure =>
     rights.retry ??
     refuse(client, command.kind, denialText(client, rights, first), denialsOf(client, rights, command.kind, denied));
@@ -52,13 +54,21 @@ export function authorizeCommand(client: Client, state: AccessState, command: Co
 
   const denied = deniedOf(command);
   if (denied[0] === undefined) return rights.retry ?? hiding(wholeOf(command));
-  refuseFor(command.kind === 'DeleteTopics' ? deniedInDeletion(command, rights, state) : denied, denied[0]);
   const items = parts.items();
+  let refusals = 0;
   const verdicts = items.map((item) => {
-    const [need] = deniedOf(item);
-    return need === undefined ? null : failure(codeOf(item), denialText(client, rights, need));
+    const need = needsOf(item, rights, state).find((each) => !rights.allows(each));
+    if (need === undefined) return null;
+    return failure(codeOf(item), ++refusals > MAX_DENIALS ? LIKE_THE_OTHERS : denialText(client, rights, need));
   });
+  refuseFor(command.kind === 'DeleteTopics' ? deniedInDeletion(command, rights, state) : denied, denied[0]);
   return rights.retry ?? hiding(allowedPart(command, items, verdicts));
+}
+
+function firstDenied(needs: readonly Need[], rights: Rights): readonly Need[] {
+  const denied: Need[] = [];
+  for (const need of needs) if (!rights.allows(need) && denied.push(need) === MAX_DENIALS) break;
+  return denied;
 }
 
 function describedNames(command: DescribeTopicsCommand, { topics }: AccessState): readonly string[] {
@@ -98,5 +108,5 @@ function deniedInDeletion(
   { topics }: AccessState,
 ): readonly Need[] {
   const asked = [...onTopics('DESCRIBE', command.topics, topics), ...onTopics('DELETE', command.topics, topics)];
-  return asked.filter((need) => !rights.allows(need));
+  return firstDenied(asked, rights);
 }

@@ -56,6 +56,12 @@ export interface PluginVerdicts {
   readonly className: string;
   /** null: the authorizer has not been asked about this action, or it had other ACLs then. */
   verdictOn(action: PluginAction, acls: AccessState['acls']): boolean | null;
+  /** The same for a list, which can have all topics. Its denials are not logged. null: a verdict is missing. */
+  verdictsOnTopics(
+    operation: AclOperation,
+    names: Iterable<string>,
+    acls: AccessState['acls'],
+  ): ((topic: string) => boolean) | null;
   /** Asks about the actions that had no verdict. Calls back once, later, also if the authorizer has failed. */
   askAgain(done: (problem: Failure | null) => void): void;
 }

@@ -8,7 +8,7 @@
  */
 import { type Failure, failure } from '../../base/error.ts';
 import type { Command } from '../../schema/commands/commands.ts';
-import { type Need, onCluster, onTopic } from '../../schema/commands/needs.ts';
+import { type Need, onCluster } from '../../schema/commands/needs.ts';
 import type { AccessState, PluginVerdicts } from './client.ts';
 import type { Rights } from './rights.ts';
 
@@ -64,8 +64,9 @@ export class PluginRights implements Rights {
   }
 
   topicsWith(operation: Need['operation'], names: () => Iterable<string>): (topic: string) => boolean {
-    const allowed = new Set([...names()].filter((name) => this.allowsQuietly(onTopic(operation, name))));
-    return (name) => allowed.has(name);
+    const isAllowed = this.#verdicts.verdictsOnTopics(operation, names(), this.#state.acls);
+    if (isAllowed === null) this.#isUndecided = true;
+    return isAllowed ?? (() => false);
   }
 
   ruleAgainst(): string {

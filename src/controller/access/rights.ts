@@ -1,5 +1,6 @@
 /** The rights of one client on one state, if ACLs or a Java authorizer decide, and the words for a refusal. */
 import { type Failure, failure } from '../../base/error.ts';
+import { excerptOf } from '../../base/text/excerpt.ts';
 import type { Command } from '../../schema/commands/commands.ts';
 import type { Need } from '../../schema/commands/needs.ts';
 import type { Client, Denial, Lag, Principal } from './client.ts';
@@ -25,6 +26,9 @@ export interface Rights {
   ruleAgainst(denial: Omit<Denial, 'rule'>): string;
 }
 
+/** A client can make up names of any length, and refusals are logged. No topic has a name as long as this. */
+const MAX_NAME_LETTERS = 300;
+
 export const LOGIN_ENDED = 'the user of this connection was removed, or its password has changed; log in again';
 
 /** Reports a refusal to the node's log, and returns it. */
@@ -45,7 +49,11 @@ export function nameOf({ name, subject }: Principal): string {
 
 function resourceText({ resourceType, resourceName, topicId }: Need): string {
   if (topicId !== undefined) return `the topic with the id ${topicId}`;
-  return resourceName === null ? `any ${resourceType}` : `${resourceType} ${resourceName}`;
+  return resourceName === null ? `any ${resourceType}` : `${resourceType} ${shownName(resourceName)}`;
+}
+
+function shownName(name: string): string {
+  return name.length > MAX_NAME_LETTERS ? excerptOf(name, MAX_NAME_LETTERS) : name;
 }
 
 /** What Kafka would log about these denied needs. */
@@ -55,7 +63,7 @@ export function denialsOf(client: Client, rights: Rights, request: string, denie
     if (resourceName === null) return [];
     const action = { operation, resourceType, resourceName };
     const denial = { principal: principal.name ?? principal.subject, host, ...action, request };
-    return { ...denial, rule: rights.ruleAgainst(denial) };
+    return { ...denial, resourceName: shownName(resourceName), rule: rights.ruleAgainst(denial) };
   });
 }
 

@@ -71,6 +71,10 @@ export function plugin(
     title: 'the authorizer com.example.Rules',
     className: 'com.example.Rules',
     verdictOn: ({ operation, resourceName }) => verdictOn(`${operation} ${resourceName}`),
+    verdictsOnTopics: (operation, names) => {
+      const byName = new Map(Array.from(names, (name) => [name, verdictOn(`${operation} ${name}`)]));
+      return [...byName.values()].includes(null) ? null : (name) => byName.get(name) === true;
+    },
     askAgain,
   };
   return { kind: 'plugin', verdicts };

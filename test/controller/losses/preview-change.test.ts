@@ -7,7 +7,7 @@ import type { Acl } from '../../../src/metadata/security/security-records.ts';
 import type { ConfigResource } from '../../../src/schema/commands/commands.ts';
 import type { DestructiveCommand, PreviewChangeReply } from '../../../src/schema/commands/previews.ts';
 import { lossText, possibleLosses } from '../../../src/schema/loss-text.ts';
-import { allow, client, deny } from '../access/clients.ts';
+import { allow, client, deny, plugin } from '../access/clients.ts';
 import { createTopics, topic, worldOf } from '../requests.ts';
 import { activeWorld, type World } from '../world.ts';
 
@@ -199,11 +199,8 @@ describe('a client', () => {
     const shorter = setting(ALL_BROKERS, 'log.retention.ms', '1');
     const acls = [allow('ALL', null), deny('DESCRIBE', 'salaries')];
     expect(replyTo(client('alice'), acls, shorter)).toContain('"topics":["logs"]');
-    const verdictOn = ({ resourceName }: { readonly resourceName: string }): boolean => resourceName !== 'salaries';
-    const verdicts = { title: 'rules', className: 'Rules', verdictOn, askAgain: () => {} };
-    expect(replyTo(client('alice', { rules: { kind: 'plugin', verdicts } }), [], shorter)).toContain(
-      '"topics":["logs"]',
-    );
+    const rules = plugin((action) => !action.endsWith(' salaries'));
+    expect(replyTo(client('alice', { rules }), [], shorter)).toContain('"topics":["logs"]');
   });
 
   test('needs the rights for the change, and for the old values', () => {

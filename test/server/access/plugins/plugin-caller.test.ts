@@ -31,7 +31,7 @@ listeners=CONTROLLER://127.0.0.1:9093
 controller.listener.names=CONTROLLER
 authorizer.class.name=com.example.Rules
 super.users=User:node;User:ignored`;
-const TOPICS = Array.from({ length: 120 }, (_, at) => ({ name: `t${at}` }));
+const TOPICS = Array.from({ length: 2500 }, (_, at) => ({ name: `t${at}` }));
 const HEARTBEAT = heartbeatCommand();
 const [VOTER_ID, FENCED_ID] = [71, 72];
 
@@ -109,11 +109,43 @@ test('needs DELETE on the cluster, or both DESCRIBE and DELETE on a topic, and l
   expect(denials).toEqual(['t2']);
 });
 
+test('logs and explains only the first thousand denials of a command, and refuses the others too', async () => {
+  allowed = /alice \w+ t2400$/;
+  const part = succeeded(await partOf(callerOf('alice'), deletion(...TOPICS.map(({ name }) => name))));
+  expect(part.command).toEqual(deletion('t2400'));
+  expect(denials).toHaveLength(1000);
+  const { topics } = part.completion()({
+    kind: 'DeleteTopics',
+    topics: [{ name: 't2400', topicId: null, failure: null }],
+  });
+  expect(topics.map(({ name }) => name)).toEqual(TOPICS.map(({ name }) => name));
+  expect(topics.slice(999, 1001)).toMatchObject([
+    { failure: { code: 'TOPIC_AUTHORIZATION_FAILED', message: expect.stringContaining('TOPIC t999') } },
+    { failure: { code: 'TOPIC_AUTHORIZATION_FAILED', message: expect.stringContaining('the first refusals') } },
+  ]);
+});
+
+test('logs only the beginning of a long name', async () => {
+  await partOf(callerOf('alice'), deletion('x'.repeat(30_000)));
+  expect(new Set(denials)).toEqual(new Set([`${'x'.repeat(300)}…`]));
+});
+
+test('lets a broker send a large request on an earlier yes while the JVM is down', async () => {
+  const head = { api: 'AlterPartition', member: { id: HEARTBEAT.brokerId } };
+  const check = (caller: Caller) => caller.allowanceFor(head.api);
+  const allowanceOf = async (user: string) => check(await consulted(callerOf(user), head, check));
+  allowed = /broker CLUSTER_ACTION/;
+  expect(await allowanceOf('broker')).toBeNull();
+  expect(await allowanceOf('bob')).toMatchObject({ limit: { items: 1000 } });
+  allowed = null;
+  expect(await allowanceOf('broker')).toBeNull();
+});
+
 test('lists only the topics that the authorizer has allowed', async () => {
-  allowed = /DESCRIBE (kafka-cluster|t7|t119|later)$/;
+  allowed = /DESCRIBE (kafka-cluster|t7|t2499|later)$/;
   const complete = succeeded(await partOf(callerOf('alice'), { kind: 'ListTopics' })).completion();
   const reply = complete({ kind: 'ListTopics', topics: [...TOPICS, { name: 'later' }] } as never);
-  expect(reply).toMatchObject({ topics: [{ name: 't7' }, { name: 't119' }] });
+  expect(reply).toMatchObject({ topics: [{ name: 't7' }, { name: 't2499' }] });
 });
 
 test('asks about the names of kept topics, which only the driver knows, and hides those that are denied', async () => {
