@@ -8,7 +8,7 @@ import type { Role } from '../../base/roles.ts';
 import { type BrokerKinds, COMMANDS, type Command } from '../../schema/commands/commands.ts';
 import { asBuffer } from './stream-writer.ts';
 
-/** `anyone`: also clients that have not authenticated. */
+/** `anyone`: no role is needed. Without a principal, a client gets only `Check` (`unauthenticated-calls.ts`). */
 type RequiredRole = Role | 'anyone';
 
 /** A method whose messages are bytes. */

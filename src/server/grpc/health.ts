@@ -4,10 +4,10 @@ import { status as Status } from '@grpc/grpc-js';
 import { QuorateError } from '../../base/error.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import { MAX_KEPT_REQUEST_BYTES } from '../../net/channel/options.ts';
-import { presentable } from '../../net/channel/status.ts';
+import { type FailedCall, failedCall, presentable } from '../../net/channel/status.ts';
 import { asBuffer } from '../../net/channel/stream-writer.ts';
 import { healthCheckRequest, healthCheckResponse } from '../../schema/health-check.ts';
-import { refuse } from '../../schema/refuse.ts';
+import { failureOf, refuse } from '../../schema/refuse.ts';
 
 type Watcher = ServerWritableStream<Buffer, Buffer>;
 
@@ -39,13 +39,24 @@ export class Health {
     for (const service of this.#serving.keys()) this.set(service, false);
   }
 
+  /** The response to a request of `Check`, or the error with which that call ends. */
+  responseTo(request: Buffer): Buffer | Pick<FailedCall, 'code' | 'details'> {
+    try {
+      const { service } = healthCheckRequest.decode(request);
+      if (this.#serving.has(service)) return this.#responseFor(service);
+      return { code: Status.NOT_FOUND, details: presentable(`service '${service.slice(0, 200)}' is not known`) };
+    } catch (thrown) {
+      return failedCall(failureOf(thrown));
+    }
+  }
+
   check(call: Watcher): void {
-    const { service } = healthCheckRequest.decode(call.request);
-    const details = presentable(`service '${service.slice(0, 200)}' is not known`);
-    if (this.#serving.has(service)) {
-      call.write(this.#responseFor(service));
+    const response = this.responseTo(call.request);
+    if ('code' in response) call.emit('error', response);
+    else {
+      call.write(response);
       call.end();
-    } else call.emit('error', { code: Status.NOT_FOUND, details });
+    }
   }
 
   watch(call: Watcher): void {

@@ -14,7 +14,8 @@ import {
   setLogVerbosity,
   type UntypedHandleCall,
 } from '@grpc/grpc-js';
-import { failure, QuorateError } from '../../base/error.ts';
+import { must } from '../../base/assert.ts';
+import { type Failure, failure, QuorateError } from '../../base/error.ts';
 import type { BoundUse } from '../../base/limiter.ts';
 import { packageFile } from '../../base/package-files.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
@@ -44,7 +45,7 @@ import type { DescribeNode } from '../../schema/node-description.ts';
 import { failureOf } from '../../schema/refuse.ts';
 import type { Authorizer } from '../access/authorizer.ts';
 import type { Caller } from '../access/caller.ts';
-import { AccessControl } from './access-control.ts';
+import { AccessControl, methodRefusal } from './access-control.ts';
 import { CommandStreams } from './command-streams.ts';
 import { serveFollow } from './follow-stream.ts';
 import { takeFramed } from './framed-connections.ts';
@@ -53,6 +54,7 @@ import { meterCall, meteredInjector } from './metered-streams.ts';
 import { type IdentifyPeer, peerGuard } from './peer-guard.ts';
 import { reflection } from './reflection.ts';
 import { UnaryMethods } from './unary-methods.ts';
+import { UnauthenticatedCalls } from './unauthenticated-calls.ts';
 
 export interface GrpcServerOptions {
   readonly service: ControllerService;
@@ -191,6 +193,12 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
     take(arrival) {
       if (takeFramed(arrival, framed)) return;
       const { socket, certificateProblem } = arrival;
+      const caller = access?.callerAt(arrival);
+      if (caller?.isKnown === false) {
+        const refusal = (): Failure => must(methodRefusal(caller, ADMIN_SERVICE.Commands), 'it has no role');
+        new UnauthenticatedCalls(socket, { refusal, checkHealth: (request) => health.responseTo(request) });
+        return;
+      }
       access?.remember(arrival);
       const client = clientOf(socket);
       accounts.set(client, accountOf(socket));

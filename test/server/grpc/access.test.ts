@@ -281,7 +281,7 @@ describe('a listener with mTLS', () => {
     head.writeUInt32BE(size, 1);
     call.write(head);
     const [response] = await once(call, 'response');
-    expect(response['grpc-status']).toBe(String(Status.RESOURCE_EXHAUSTED));
+    expect(response['grpc-status']).toBe(String(Status.UNAUTHENTICATED));
     const read = await unary(client('admin'), ADMIN_SERVICE.CreateTopics, Buffer.alloc(size, 255));
     expect(read).toMatchObject({ code: Status.INVALID_ARGUMENT });
   });
