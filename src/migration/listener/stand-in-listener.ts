@@ -10,8 +10,10 @@ import type { NodeConfig } from '../../config/config.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
 import type { ChannelTls } from '../../net/channel/channel-tls.ts';
 import { OutgoingConnection } from '../../net/kafka/outgoing-connection.ts';
+import { EXTENSIONS, fieldsOf } from '../../net/tls/certificate-fields.ts';
+import { hex } from '../../net/tls/der.ts';
 import { Principals } from '../../server/access/principals.ts';
-import { KafkaListener } from '../../server/kafka/listener.ts';
+import { type Entry, KafkaListener } from '../../server/kafka/listener.ts';
 import type { OwnNode } from '../../server/kafka/own-node.ts';
 import { type Context, endpointOf } from '../../server/kafka/serving.ts';
 import { PROCESS_TURNS } from '../../server/kafka/turns.ts';
@@ -62,7 +64,7 @@ export class StandInListener extends KafkaListener {
       listenerName,
       maxRequestBytes: config.limits.maxRequestBytes,
       log,
-      intercept: (socket, via) => requests.interceptor((client) => isOwn(client, socket, via)),
+      intercept: (socket, entry) => requests.interceptor((client) => isOwn(client, socket, entry)),
     });
   }
 }
@@ -71,27 +73,28 @@ export class StandInListener extends KafkaListener {
 function ownPrincipalCheck(
   { ports, kafkaListenerName, security }: NodeConfig,
   relay: ChannelTls | null,
-): (client: Context, socket: Socket, via: string) => boolean {
+): (client: Context, socket: Socket, entry: Entry) => boolean {
   const port = ports.find(({ names }) => names.includes(kafkaListenerName));
   const hasBuilder = security.plugins?.listeners.some(({ principalBuilder }) => principalBuilder !== null) ?? false;
   const principals = new Principals(security);
-  return ({ caller, sasl }, socket, via) => {
+  return ({ caller, sasl }, socket, { via, identity }) => {
     // Another listener may be open to clients that cannot use the one between the controllers.
     if (relay === null || port === undefined || !port.names.includes(via)) return false;
     const isAnonymous = caller?.isAnonymous ?? true;
     if (relay.user !== null) return sasl?.isLoggedInAs(relay.user) ?? false;
     if (port.security.protocol !== 'mtls') return isAnonymous;
     const own = socket instanceof TLSSocket ? (socket.getCertificate() as PeerCertificate | null) : null;
-    if (hasBuilder)
-      return !isAnonymous && own !== null && hasSameNames(own, (socket as TLSSocket).getPeerCertificate());
-    const name = own === null ? null : principals.of(own).name;
+    if (own === null || identity.certificate === null) return false;
+    if (hasBuilder) return !isAnonymous && isDeepStrictEqual(namesIn(own.raw), namesIn(identity.certificate.raw));
+    const { name } = principals.of(own);
     return name !== null && caller?.name === name;
   };
 }
 
 /** A principal builder may use any of these. They stay the same when a certificate is renewed. */
-function hasSameNames(own: PeerCertificate, other: PeerCertificate): boolean {
-  return (['subject', 'subjectaltname', 'issuer'] as const).every((part) => isDeepStrictEqual(own[part], other[part]));
+function namesIn(certificate: Buffer): readonly string[] {
+  const { subject, issuer, extensions } = fieldsOf(certificate);
+  return [subject, issuer, extensions.get(EXTENSIONS.altNames)].map(hex);
 }
 
 function linesOver(tls: ChannelTls): OpenLine {

@@ -7,7 +7,7 @@ import type { Socket } from 'node:net';
 import { totalLength } from '../../base/bytes.ts';
 import { type Account, CHUNK_OVERHEAD_BYTES } from '../budget/connection-budget.ts';
 import { MAX_PEER_MESSAGE_BYTES } from '../channel/options.ts';
-import { clientOf } from '../port/port.ts';
+import { clientOf } from '../port/client-identity.ts';
 
 /**
  * `refused` says why the connection ends. All others except `ping` and `pong` have the same content as the gRPC streams

@@ -4,8 +4,8 @@
  *
  * 1. A client that sends nothing, or does not finish the TLS handshake, is disconnected after a timeout.
  * 2. A client without a valid certificate passes the handshake; the handler then refuses it with an error message.
- * 3. TLS sessions are not resumed: each connection's certificate is checked against the authorities that are trusted at
- *    that time.
+ * 3. TLS sessions are neither resumed nor renegotiated: each connection's certificate is checked once, against the
+ *    authorities that are trusted at that time.
  * 4. The connection of a refused client ends after a timeout. A Kafka broker would otherwise repeat its requests on it
  *    for ever, and never present a certificate that it has loaded since.
  */
@@ -14,30 +14,21 @@ import { lookup } from 'node:dns/promises';
 import { once } from 'node:events';
 import { createServer as createPlainServer, isIP, type Server, type Socket } from 'node:net';
 import type { TLSSocket } from 'node:tls';
+import { must } from '../../base/assert.ts';
 import { messageOf, QuorateError, systemCodeOf } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
-import type { SaslLogin } from '../../base/sasl-login.ts';
 import { accountOf, type ConnectionBudget } from '../budget/connection-budget.ts';
-import { checkPeer, NO_CERTIFICATE } from '../tls/peer-verdict.ts';
+import { NO_CERTIFICATE } from '../tls/peer-verdict.ts';
 import { createTlsServer } from '../tls/tls-server.ts';
 import type { TlsSource } from '../tls/tls-source.ts';
+import { type ClientIdentity, verifyCertificate, withoutCertificate } from './client-identity.ts';
 import { detectProtocol } from './detect-protocol.ts';
 import { FailedHandshakes } from './failed-handshakes.ts';
 
 /** A new connection. All bytes that the client has sent are still to be read. */
 export interface Arrival {
   readonly socket: Socket;
-  /**
-   * With mtls, why the client's certificate is not accepted, as the end of a sentence that begins with "it"; null: it
-   * is accepted.
-   */
-  readonly certificateProblem: string | null;
-  /** The user that logged in with a password, without `User:`; null: none. */
-  readonly user: string | null;
-  /** How that user has logged in. */
-  readonly login?: SaslLogin | undefined;
-  /** Whether that password is still valid. If left out, it is. */
-  readonly isCurrent?: () => boolean;
+  readonly identity: ClientIdentity;
 }
 
 /** Serves a connection, and owns its socket from then on. */
@@ -79,8 +70,8 @@ export class Port {
   readonly #timeoutMs: number;
   readonly #failures: FailedHandshakes;
   readonly #servers: Server[] = [];
-  /** Connections without a handler yet, by the address and port of the client. */
-  readonly #waiting = new Map<string, Socket>();
+  /** Accepted connections without a handler yet. */
+  readonly #waiting = new Set<Socket>();
   #number = 0;
 
   private constructor(options: PortOptions) {
@@ -110,7 +101,7 @@ export class Port {
   close(): void {
     this.#failures.close();
     for (const server of this.#servers) server.close();
-    for (const socket of this.#waiting.values()) socket.destroy();
+    for (const socket of this.#waiting) socket.destroy();
   }
 
   async #bind(): Promise<void> {
@@ -140,7 +131,11 @@ export class Port {
 
   #createServer(): Server {
     const { tls, mutual } = this.#options;
-    if (tls === null) return createPlainServer((socket) => this.#begin(socket, null));
+    if (tls === null)
+      return createPlainServer((socket) => {
+        this.#wait(socket);
+        this.#begin(socket, { socket, identity: withoutCertificate(socket) });
+      });
     // Browsers use the first of their protocols that the port offers. Kafka's clients do not choose one by TLS.
     const offered = this.#options.handlers.http === undefined ? 'h2' : 'http/1.1';
     const server = createTlsServer(tls, {
@@ -151,42 +146,41 @@ export class Port {
     server.on('connection', (socket) => this.#wait(socket));
     server.on('tlsClientError', (error, socket) => this.#failures.note(error, socket));
     server.on('secureConnection', (socket) => {
-      if (mutual) this.#begin(socket, checkPeer(socket, tls.context, 'client'));
-      else if (tls.requestsCertificate) this.#beginUnlessUntrusted(socket, tls);
-      else this.#begin(socket, null);
+      const accepted = acceptedSocketOf(socket);
+      accountOf(accepted).attach(socket);
+      const identity = this.#identify(socket, tls);
+      if (identity !== null) this.#begin(accepted, { socket, identity });
     });
     return server;
   }
 
-  /** An optional certificate gives no rights. Kafka still ends the connection if it does not accept it. */
-  #beginUnlessUntrusted(socket: TLSSocket, { context }: TlsSource): void {
-    const problem = checkPeer(socket, context, 'client');
-    socket.authorized = false;
-    if (problem === null || problem === NO_CERTIFICATE) this.#begin(socket, null);
-    else this.#failures.noteUntrusted(socket, problem);
+  /** null: the connection has been ended. */
+  #identify(socket: TLSSocket, { context, requestsCertificate }: TlsSource): ClientIdentity | null {
+    if (this.#options.mutual) return verifyCertificate(socket, context);
+    // An optional certificate gives no rights. Kafka still ends the connection if it does not accept it.
+    const problem = requestsCertificate ? verifyCertificate(socket, context).certificateProblem : null;
+    if (problem === null || problem === NO_CERTIFICATE) return withoutCertificate(socket);
+    this.#failures.noteUntrusted(socket, problem);
+    return null;
   }
 
-  #wait(socket: Socket): void {
-    const client = clientOf(socket);
-    this.#options.budget?.open(socket);
-    this.#waiting.set(client, socket);
-    socket.once('close', () => this.#waiting.delete(client));
+  #wait(accepted: Socket): void {
+    this.#options.budget?.open(accepted);
+    this.#waiting.add(accepted);
+    accepted.once('close', () => this.#waiting.delete(accepted));
   }
 
   /** Detects the protocol of a client, and passes the connection to the handler. */
-  #begin(socket: Socket, certificateProblem: string | null): void {
-    const client = clientOf(socket);
-    const accepted = this.#waiting.get(client);
-    if (accepted === undefined) this.#wait(socket);
-    else accountOf(accepted).attach(socket);
+  #begin(accepted: Socket, arrival: Arrival): void {
+    const { socket, identity } = arrival;
     // The handler notices the end of the connection itself.
     socket.on('error', () => {});
     detectProtocol(socket, this.#timeoutMs, (protocol) => {
-      this.#waiting.delete(client);
+      this.#waiting.delete(accepted);
       // Probes need no certificate, and HTTP ends idle connections by itself.
-      if (certificateProblem !== null && protocol !== 'http') this.#endAfterTimeout(socket);
+      if (identity.certificateProblem !== null && protocol !== 'http') this.#endAfterTimeout(socket);
       const take = protocol === 'tls' ? undefined : this.#options.handlers[protocol];
-      if (take !== undefined) take({ socket, certificateProblem, user: null });
+      if (take !== undefined) take(arrival);
       else if (protocol === 'tls') this.#failures.noteTlsOnPlainPort(socket);
       else if (protocol === 'http') socket.end(NO_HTTP);
       else socket.destroy();
@@ -209,9 +203,9 @@ const NO_HTTP = [
   "This port of a Quorate controller speaks gRPC and Kafka's protocol, not HTTP/1.\n",
 ].join('\r\n');
 
-/** The same format as in grpc-js. */
-export function clientOf(socket: Socket): string {
-  return `${socket.remoteAddress}:${socket.remotePort}`;
+/** Node has no public way from a TLS socket to the one below it. */
+function acceptedSocketOf(socket: TLSSocket): Socket {
+  return must(Reflect.get(socket, '_parent'), 'a TLS socket of a server must wrap an accepted socket');
 }
 
 export function isNotHere(thrown: unknown): boolean {

@@ -14,7 +14,9 @@ import type { Log } from '../../base/log.ts';
 import { ROLES } from '../../base/roles.ts';
 import type { AccessState, Client, Principal, Rules } from '../../controller/access/client.ts';
 import { MetadataState } from '../../metadata/metadata-state.ts';
-import { type Caller, type Connected, refusing } from './caller.ts';
+import type { ClientIdentity } from '../../net/port/client-identity.ts';
+import { NO_CERTIFICATE } from '../../net/tls/peer-verdict.ts';
+import { type Caller, refusing } from './caller.ts';
 import { logDenial } from './denial.ts';
 import type { ListenerPlugins } from './plugins/access-plugins.ts';
 import { type PluginCallerOptions, pluginCaller } from './plugins/plugin-caller.ts';
@@ -22,7 +24,7 @@ import { PrincipalCaller } from './principal-caller.ts';
 import { type AccessRules, Principals } from './principals.ts';
 
 /** The connection of a caller, which is the same for all principals that a broker names on it. */
-type Connection = Required<Pick<Connected, 'peer' | 'isCurrent'>> & Pick<Client, 'password'>;
+type Connection = Required<Pick<ClientIdentity, 'peer' | 'isCurrent'>> & Pick<Client, 'password'>;
 
 /** Number of refusals that are remembered as logged. */
 const MAX_LOGGED = 1000;
@@ -66,11 +68,7 @@ export class Authorizer {
     this.#state = options.state ?? noMetadata();
   }
 
-  get hasPlugins(): boolean {
-    return Boolean(this.#options.plugins);
-  }
-
-  callerOf(connected: Connected): Caller {
+  callerOf(connected: ClientIdentity): Caller {
     const usual = this.#withoutPlugins(connected);
     const { plugins = null } = this.#options;
     if (plugins === null || !usual.isKnown) return usual;
@@ -100,19 +98,20 @@ export class Authorizer {
     peer,
     certificate,
     certificateProblem,
-    user = null,
+    user,
     login,
     isCurrent = () => true,
-  }: Connected): Caller {
+  }: ClientIdentity): Caller {
     const connection = { peer, isCurrent, password: login?.password };
     const host = hostOf(peer);
     const { anonymous } = this.#options;
-    if (user !== null)
+    if (user !== undefined)
       return this.#known(connection, host, this.#principals.named(login?.principal?.name ?? `User:${user}`));
     if (certificate !== null && this.#options.needsLogin !== true)
       return this.#known(connection, host, this.#principals.of(certificate));
     if (anonymous !== null) return this.#known(connection, host, this.#principals.named(anonymous), true);
-    return this.#unauthenticated(connection, certificateProblem ?? 'it presented no certificate');
+    const problem = this.#options.needsLogin === true ? 'it is not authenticated' : certificateProblem;
+    return this.#unauthenticated(connection, problem ?? NO_CERTIFICATE);
   }
 
   /** A client without a principal: all its requests are refused. */

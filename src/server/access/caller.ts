@@ -1,8 +1,5 @@
-import type { Socket } from 'node:net';
-import type { PeerCertificate } from 'node:tls';
 import type { Failure } from '../../base/error.ts';
 import type { Role } from '../../base/roles.ts';
-import type { SaslLogin } from '../../base/sasl-login.ts';
 import type { Allowance } from '../../controller/access/allowance.ts';
 import type { AllowedPart } from '../../controller/access/allowed-part.ts';
 import type { PeerRequest } from '../../controller/access/authorize-peer.ts';
@@ -10,24 +7,6 @@ import type { Client } from '../../controller/access/client.ts';
 import type { ServiceForClients } from '../../engine/driver/ports.ts';
 import type { Command } from '../../schema/commands/commands.ts';
 import type { Need } from '../../schema/commands/needs.ts';
-
-/** The client of a connection. */
-export interface Connected {
-  /** `address:port` */
-  readonly peer: string;
-  /** The certificate, if TLS has verified it; null: there is none. */
-  readonly certificate: PeerCertificate | null;
-  /** Why there is none, as the end of a sentence that begins with "it". */
-  readonly certificateProblem: string | null;
-  /** The user that has logged in, without `User:`; left out: none. Takes precedence over the certificate. */
-  readonly user?: string | null;
-  /** How that user has logged in. */
-  readonly login?: SaslLogin | undefined;
-  /** For a principal builder, which can read the TLS session. */
-  readonly socket?: Socket | undefined;
-  /** Whether that password is still valid. If left out, it is. */
-  readonly isCurrent?: () => boolean;
-}
 
 /** The controller or the broker that a request claims to come from. */
 export interface Member {

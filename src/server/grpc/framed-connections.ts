@@ -6,9 +6,8 @@ import { ADMIN_SERVICE, type BytesMethod, RAFT_SERVICE } from '../../net/channel
 import type { FramedStreams } from '../../net/peer/framed-streams.ts';
 import type { RaftStreamLimiters, RaftStreams } from '../../net/peer/raft-streams.ts';
 import { GREETINGS, type Greeting, greetingOf } from '../../net/port/detect-protocol.ts';
-import type { Arrival } from '../../net/port/port.ts';
 import type { Caller } from '../access/caller.ts';
-import { type AccessControl, consultOnMethod, methodRefusal } from './access-control.ts';
+import { consultOnMethod, methodRefusal } from './access-control.ts';
 import type { CommandStreams } from './command-streams.ts';
 import { type IdentifyPeer, peerGuard } from './peer-guard.ts';
 
@@ -22,16 +21,15 @@ export interface FramedServices {
   readonly identifyPeer: IdentifyPeer;
   readonly commands: CommandStreams;
   readonly limits: GrpcLimits;
-  /** null: everybody may do everything. */
-  readonly access: AccessControl | null;
 }
 
-/** Serves a connection that begins with a greeting. False: there is none, and the connection is unchanged. */
-export function takeFramed(arrival: Arrival, services: FramedServices): boolean {
-  const { socket } = arrival;
+/**
+ * Serves a connection that begins with a greeting. False: there is none, and the connection is unchanged. If `caller`
+ * is null, everybody may do everything.
+ */
+export function takeFramed(socket: Socket, caller: Caller | null, services: FramedServices): boolean {
   const greeting = greetingOf(socket);
   if (greeting === null) return false;
-  const caller = services.access?.callerAt(arrival) ?? null;
   if (caller?.consult === undefined) serve(socket, greeting, caller, services);
   else
     void consultOnMethod(caller, methodOf(greeting)).then((client) => {

@@ -1,10 +1,7 @@
 /** Counts the memory of gRPC calls in the budget of their connections. grpc-js itself limits only single messages. */
-import type { Http2Server, ServerHttp2Stream } from 'node:http2';
-import type { Socket } from 'node:net';
+import type { ServerHttp2Stream } from 'node:http2';
 import type { Readable, Writable } from 'node:stream';
-import { type Server, ServerCredentials } from '@grpc/grpc-js';
-import { must } from '../../base/assert.ts';
-import { type Account, accountOf, CHUNK_OVERHEAD_BYTES } from '../../net/budget/connection-budget.ts';
+import { type Account, CHUNK_OVERHEAD_BYTES } from '../../net/budget/connection-budget.ts';
 
 /** The objects of an open call. */
 const CALL_BYTES = 8 * 1024;
@@ -48,37 +45,8 @@ export class MessageMeter {
   }
 }
 
-/**
- * Returns the function that passes connections to `server`, without TLS, which has ended at the port.
- * `isDuplex`: whether the method at a path has many requests. Other methods keep their request until the call ends.
- */
-export function meteredInjector(
-  server: Server,
-  maxMessageBytes: number,
-  isDuplex: (path: string) => boolean,
-): (socket: Socket) => void {
-  const injector = server.createConnectionInjector(ServerCredentials.createInsecure());
-  // grpc-js has no public way to its HTTP/2 streams.
-  const servers: Map<Http2Server, unknown> = Reflect.get(server, 'http2Servers');
-  const http2 = must([...servers.keys()][0], 'grpc-js did not create an HTTP/2 server for the connection injector');
-  const serve = must(http2.listeners('stream')[0], 'grpc-js does not listen for HTTP/2 streams');
-  // grpc-js throws if it responds to a call that the client has cancelled already.
-  http2.removeAllListeners('stream').on('stream', (stream, headers) => {
-    if (stream.closed || stream.destroyed) stream.on('error', () => {}).destroy();
-    else serve(stream, headers);
-  });
-  return (socket) => {
-    const account = accountOf(socket);
-    http2.once('session', (session) =>
-      session.on('stream', (stream, headers) =>
-        meterStream(stream, account, new MessageMeter(maxMessageBytes), isDuplex(headers[':path'] ?? '')),
-      ),
-    );
-    injector.injectConnection(socket);
-  };
-}
-
-function meterStream(stream: ServerHttp2Stream, account: Account, meter: MessageMeter, isDuplex: boolean): void {
+/** `isDuplex`: the method has many requests. Other methods keep their request until the call ends. */
+export function meterStream(stream: ServerHttp2Stream, account: Account, meter: MessageMeter, isDuplex: boolean): void {
   let held = 0;
   const update = (): void => {
     const before = held;

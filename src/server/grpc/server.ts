@@ -5,17 +5,18 @@
  */
 
 import { readFileSync } from 'node:fs';
+import type { Socket } from 'node:net';
 import {
   type ChannelOptions,
   logVerbosity,
-  Server,
+  type Server,
   type ServerDuplexStream,
   type ServerWritableStream,
   setLogVerbosity,
   type UntypedHandleCall,
 } from '@grpc/grpc-js';
 import { must } from '../../base/assert.ts';
-import { type Failure, failure, QuorateError } from '../../base/error.ts';
+import { type Failure, QuorateError } from '../../base/error.ts';
 import type { BoundUse } from '../../base/limiter.ts';
 import { packageFile } from '../../base/package-files.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
@@ -35,7 +36,7 @@ import {
 import { failedCall } from '../../net/channel/status.ts';
 import { FramedStreams } from '../../net/peer/framed-streams.ts';
 import { type RaftStreams, raftStreamLimiters } from '../../net/peer/raft-streams.ts';
-import { type Arrival, clientOf } from '../../net/port/port.ts';
+import type { Arrival } from '../../net/port/port.ts';
 import type { OtherHistory } from '../../raft/identity/other-history.ts';
 import type { AuditLogDescription, AuditQuery } from '../../schema/audit.ts';
 import type { ControllerDescription, ElectionHistory } from '../../schema/descriptions.ts';
@@ -44,15 +45,16 @@ import type { LimitUse } from '../../schema/machine-limits.ts';
 import type { DescribeNode } from '../../schema/node-description.ts';
 import { failureOf } from '../../schema/refuse.ts';
 import type { Authorizer } from '../access/authorizer.ts';
-import type { Caller } from '../access/caller.ts';
-import { AccessControl, methodRefusal } from './access-control.ts';
+import { callerOf, consultOnCall, methodRefusal } from './access-control.ts';
 import { CommandStreams } from './command-streams.ts';
 import { serveFollow } from './follow-stream.ts';
 import { takeFramed } from './framed-connections.ts';
 import { Health } from './health.ts';
-import { meterCall, meteredInjector } from './metered-streams.ts';
+import { connectionOf, Http2Connections } from './http2-connections.ts';
+import { meterCall } from './metered-streams.ts';
 import { type IdentifyPeer, peerGuard } from './peer-guard.ts';
 import { reflection } from './reflection.ts';
+import { UnaryConnection } from './unary-connection.ts';
 import { UnaryMethods } from './unary-methods.ts';
 import { UnauthenticatedCalls } from './unauthenticated-calls.ts';
 
@@ -109,8 +111,6 @@ export interface GrpcServer {
   close(graceMs?: number): Promise<void>;
 }
 
-/** The largest message from a client that has not authenticated: enough for a health check. */
-const UNAUTHENTICATED_REQUEST_BYTES = 4096;
 /** How long to wait for connections that were ended by force. */
 const FORCED_CLOSE_MS = 100;
 
@@ -119,12 +119,13 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
   const limits = resolveGrpcLimits(options.limits);
   silenceGrpc();
   const health = new Health(Object.values(SERVICE_NAMES), limits.maxHealthWatchers);
-  const server = new Server(channelOptions(limits));
-  // Calls are read before they are refused, so clients that have not authenticated get a server with a small limit.
-  const unauthenticated = new Server(channelOptions({ ...limits, maxRequestBytes: UNAUTHENTICATED_REQUEST_BYTES }));
-  const servers = [server, unauthenticated];
+  const duplexPaths = new Set<string>();
+  const http2 = new Http2Connections({
+    channel: channelOptions(limits),
+    maxMessageBytes: limits.maxRequestBytes,
+    isDuplex: (path) => duplexPaths.has(path),
+  });
   const { service, raft, identifyPeer = () => 'no voter' } = options;
-  const access = options.authorizer && new AccessControl(options.authorizer);
   const raftLimiters = raftStreamLimiters(limits);
   const commands = new CommandStreams(service, limits);
   const bounds = (): readonly BoundUse[] => [
@@ -134,7 +135,7 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
     ...unary.bounds(),
     health.limitUse(),
   ];
-  const unary: UnaryMethods = new UnaryMethods(service, limits, access);
+  const unary: UnaryMethods = new UnaryMethods(service, limits);
   const describe = (): ControllerDescription => ({
     ...service.status(),
     bounds: bounds(),
@@ -149,17 +150,13 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
     options.prepareHandBack ?? refuseHandBack,
     options.describeNode ?? refuseDescription,
   );
-  const callerOf = (call: Call): Caller | null => access?.callerOf(call) ?? null;
-  /** The account of each connection, by `address:port`, which is all that a call knows of it. */
-  const accounts = new Map<string, Account>();
-  const duplexPaths = new Set<string>();
   const add = <Name extends string>(
     methods: Record<Name, BytesMethod>,
     handlers: Record<NoInfer<Name>, Handler>,
   ): void => {
     for (const name in methods) {
       if (methods[name].requestStream) duplexPaths.add(methods[name].path);
-      register(servers, methods[name], handlers[name], access, accounts);
+      register(http2.server, methods[name], handlers[name]);
     }
   };
   const ofController = (name: 'fetch' | 'epoch'): Handler =>
@@ -182,35 +179,30 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
   const ServerReflectionInfo = reflection(() => readFileSync(packageFile('dist/descriptors.binpb')));
   add(REFLECTION_SERVICE, { ServerReflectionInfo });
   add(FIRST_REFLECTION_SERVICE, { ServerReflectionInfo });
-  const framed = { streams: new FramedStreams(), raft, raftLimiters, identifyPeer, commands, limits, access };
-  const isDuplex = (path: string): boolean => duplexPaths.has(path);
-  const connections = {
-    accepted: meteredInjector(server, limits.maxRequestBytes, isDuplex),
-    refused: meteredInjector(unauthenticated, UNAUTHENTICATED_REQUEST_BYTES, isDuplex),
-  };
+  const framed = { streams: new FramedStreams(), raft, raftLimiters, identifyPeer, commands, limits };
+  const unauthenticated = new Set<Socket>();
   return {
     service,
-    take(arrival) {
-      if (takeFramed(arrival, framed)) return;
-      const { socket, certificateProblem } = arrival;
-      const caller = access?.callerAt(arrival);
+    take({ socket, identity }) {
+      const caller = options.authorizer?.callerOf(identity) ?? null;
+      if (takeFramed(socket, caller, framed)) return;
       if (caller?.isKnown === false) {
-        const refusal = (): Failure => must(methodRefusal(caller, ADMIN_SERVICE.Commands), 'it has no role');
+        const refusal = (): Failure =>
+          must(methodRefusal(caller, ADMIN_SERVICE.Commands), 'a client without a principal has no role');
         new UnauthenticatedCalls(socket, { refusal, checkHealth: (request) => health.responseTo(request) });
+        unauthenticated.add(socket.once('close', () => unauthenticated.delete(socket)));
         return;
       }
-      access?.remember(arrival);
-      const client = clientOf(socket);
-      accounts.set(client, accountOf(socket));
-      socket.once('close', () => accounts.delete(client));
-      socket.once('close', unary.open(client));
-      (certificateProblem === null ? connections.accepted : connections.refused)(socket);
+      const connection = { account: accountOf(socket), caller, unary: new UnaryConnection(service) };
+      socket.once('close', () => connection.unary.close());
+      http2.take(socket, connection);
     },
     bounds,
     describe,
     setServing: (service, serving) => health.set(service, serving),
     close: async (graceMs = 500) => {
-      await Promise.all([framed.streams.close(graceMs), closed(servers, health, graceMs)]);
+      await Promise.all([framed.streams.close(graceMs), closed(http2.server, health, graceMs)]);
+      for (const socket of unauthenticated) socket.destroy();
     },
   };
 }
@@ -253,19 +245,9 @@ function ofMember(handler: Handler): Handler {
 }
 
 /** Serves a method: checks the client's role, runs the handler, and ends the call with the error that it throws. */
-function register(
-  servers: readonly Server[],
-  method: BytesMethod,
-  handler: Handler,
-  access: AccessControl | null,
-  accounts: ReadonlyMap<string, Account>,
-): void {
+function register(server: Server, method: BytesMethod, handler: Handler): void {
   const serve = (call: Call): void => {
-    const account = accounts.get(call.getPeer());
-    if (account === undefined) {
-      call.emit('error', failedCall(failure('UNREACHABLE', 'the connection is closed')));
-      return;
-    }
+    const { account } = connectionOf(call);
     meterCall(call, account, method.requestStream);
     // A stream needs its listeners at once, and does its work in steps itself.
     if (method.responseStream) handle(call, account);
@@ -278,7 +260,7 @@ function register(
   const handle: Handler = (call, account) => {
     let verdict: Promise<unknown> | null;
     try {
-      verdict = access?.consult(call, method) ?? null;
+      verdict = consultOnCall(call, method);
     } catch (error) {
       verdict = Promise.reject(error);
     }
@@ -299,9 +281,10 @@ function register(
   };
   const handleNow: Handler = (call, account) => {
     try {
-      const refusal = access?.refusedCall(call, method) ?? null;
+      const caller = callerOf(call);
+      const refusal = caller && methodRefusal(caller, method);
       if (refusal === null) handler(call, account);
-      else call.emit('error', refusal);
+      else call.emit('error', failedCall(refusal));
     } catch (error) {
       call.emit('error', failedCall(failureOf(error)));
     }
@@ -309,23 +292,22 @@ function register(
   // On the wire, a single response is a stream with one message. Served as a stream, it reports when the client has
   // read the response, which gRPC does not do for unary calls.
   const definition = { serve: { ...method, responseStream: true } };
-  for (const server of servers) server.addService(definition, { serve: serve as UntypedHandleCall });
+  server.addService(definition, { serve: serve as UntypedHandleCall });
 }
 
-function closed(servers: readonly Server[], health: Health, graceMs: number): Promise<void> {
+function closed(server: Server, health: Health, graceMs: number): Promise<void> {
   health.setAllNotServing();
   return new Promise((resolve) => {
     let over: NodeJS.Timeout | null = null;
     const cut = setTimeout(() => {
-      for (const server of servers) server.forceShutdown();
+      server.forceShutdown();
       // A client that is frozen or cut off never closes its side of a connection, so the server does not wait for it.
       // Otherwise a controller whose disk has failed would keep its directory locked all that time.
       over = setTimeout(resolve, FORCED_CLOSE_MS);
     }, graceMs);
     // The watchers already know NOT_SERVING. Their streams would otherwise delay the shutdown.
     health.close();
-    const all = servers.map((server) => new Promise<void>((ended) => server.tryShutdown(() => ended())));
-    void Promise.all(all).then(() => {
+    server.tryShutdown(() => {
       clearTimeout(cut);
       if (over !== null) clearTimeout(over);
       resolve();

@@ -35,9 +35,9 @@ import { givenBy } from '../access/mutation-client.ts';
 import { withRequester } from '../access/requester.ts';
 import { consultedOn, isPermittedHeartbeat, senderOf, submitFor } from '../access/submit-for.ts';
 import { auditLogFor } from '../audit/entry-needs.ts';
-import type { AccessControl } from './access-control.ts';
+import { callerOf } from './access-control.ts';
+import { connectionOf } from './http2-connections.ts';
 import { EncodedParts, joinedReply, responseTooLarge } from './reply-parts.ts';
-import { UnaryConnection } from './unary-connection.ts';
 
 const EMPTY = message<object>({});
 
@@ -50,36 +50,21 @@ type UnaryName = Exclude<keyof typeof BROKER_SERVICE | keyof typeof ADMIN_SERVIC
 export class UnaryMethods {
   readonly #service: ServiceForClients;
   readonly #limits: GrpcLimits;
-  readonly #access: AccessControl | null;
   readonly #limiter: Limiter;
   readonly #responseBytes: Limiter;
-  /** By `address:port`, which is all that a call knows of its connection. */
-  readonly #connections = new Map<string, UnaryConnection>();
   #inFlight = 0;
   /** Bytes of responses that the clients have not read yet. */
   #unreadBytes = 0;
 
-  /** If `access` is null, everybody may do everything. */
-  constructor(service: ServiceForClients, limits: GrpcLimits, access: AccessControl | null) {
+  constructor(service: ServiceForClients, limits: GrpcLimits) {
     this.#service = service;
     this.#limits = limits;
-    this.#access = access;
     this.#limiter = new Limiter('unary_calls', limits.maxUnaryCalls);
     this.#responseBytes = new Limiter('unary_answer_bytes', limits.maxUnaryResponseBytes);
   }
 
   bounds(): readonly BoundUse[] {
     return [this.#limiter.use(this.#inFlight), this.#responseBytes.use(this.#unreadBytes)];
-  }
-
-  /** Notes the connection of a client. Returns the function to call when it has closed. */
-  open(client: string): () => void {
-    const connection = new UnaryConnection(this.#service);
-    this.#connections.set(client, connection);
-    return () => {
-      if (this.#connections.get(client) === connection) this.#connections.delete(client);
-      connection.close();
-    };
   }
 
   /** One handler for each method. The arguments return what this controller knows about itself. */
@@ -97,7 +82,7 @@ export class UnaryMethods {
       DescribeCluster: (call) => this.#send(call, controllerDescription.encode(description())),
       DescribeElectionHistory: (call) => this.#send(call, electionHistory.encode(history())),
       DescribeAuditLog: this.#bounded((call) => {
-        auditLogFor(this.#access?.callerOf(call) ?? null, audit, auditFilter.decode(call.request))
+        auditLogFor(callerOf(call), audit, auditFilter.decode(call.request))
           .then((log) => auditLogDescription.encode(log))
           .then(
             (bytes) => this.#reply(call, bytes),
@@ -148,11 +133,11 @@ export class UnaryMethods {
         this.#reply(call, joinedReply(parts.end(result.reply)), result.reply);
       };
       const origin = this.#originOf(call);
-      if (isPermittedHeartbeat(caller, command)) this.#connections.get(call.getPeer())?.noteHeartbeat(command.brokerId);
+      if (isPermittedHeartbeat(caller, command)) connectionOf(call).unary.noteHeartbeat(command.brokerId);
       submitFor(caller, this.#service, { command: givenBy(command, origin.principal), origin, done, parts });
     };
     return this.#bounded((call) => {
-      const caller = this.#access?.callerOf(call) ?? null;
+      const caller = callerOf(call);
       const command = withRequester(caller, request.decode(call.request));
       if (caller?.consult === undefined) submit(call, caller, command);
       else
@@ -167,12 +152,12 @@ export class UnaryMethods {
 
   /** Throws if the client may send nothing. */
   #senderOf(call: UnaryCall): Sender {
-    return succeeded(senderOf(this.#access?.callerOf(call) ?? null, this.#originOf(call)));
+    return succeeded(senderOf(callerOf(call), this.#originOf(call)));
   }
 
   #originOf(call: UnaryCall): Origin {
     const { systemUser, consoleUser } = contextOf(call.request);
-    const caller = this.#access?.callerOf(call);
+    const caller = callerOf(call);
     const isForwarded = consoleUser !== null && caller?.isAnonymous === false;
     const origin = { principal: caller?.name ?? null, address: isForwarded ? consoleUser.address : call.getPeer() };
     return systemUser === null ? origin : { ...origin, systemUser };

@@ -20,7 +20,7 @@ import { QuorateError } from '../../base/error.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import type { Log } from '../../base/log.ts';
 import { accountOf, mostIdle } from '../../net/budget/connection-budget.ts';
-import { clientOf } from '../../net/port/port.ts';
+import { clientOf } from '../../net/port/client-identity.ts';
 import type { Caller } from '../access/caller.ts';
 import { admit, type GuardedNode, loginAtBrokers, runRoute } from './http-access.ts';
 import { type HttpEvents, type HttpRequest, type HttpResponse, parametersOf, REST, type Route } from './http-route.ts';

@@ -3,11 +3,11 @@ import { messageOf, QuorateError } from '../../base/error.ts';
 import type { Account } from '../../net/budget/connection-budget.ts';
 import { APIS } from '../../net/kafka/wire/apis.ts';
 import { apiKeyOf } from '../../net/kafka/wire/frames.ts';
+import type { VerifiedLogin } from '../../net/port/client-identity.ts';
 import { onCluster } from '../../schema/commands/needs.ts';
 import type { Caller } from '../access/caller.ts';
 import type { SendResponse } from './connection.ts';
 import { serveFrame } from './dispatch.ts';
-import type { UserInGrpc } from './sasl-session.ts';
 import type { Context } from './serving.ts';
 
 /** Logs the errors of one client. */
@@ -75,7 +75,7 @@ export class FrameHandler {
   }
 
   /** Calls `handOver` if the client's login is valid for gRPC too. Returns whether it is. */
-  switchToGrpc(isPeer: boolean, handOver: (user: UserInGrpc) => void): boolean {
+  switchToGrpc(isPeer: boolean, handOver: (user: VerifiedLogin) => void): boolean {
     const user = this.#context.sasl?.switchToGrpc(isPeer) ?? null;
     if (user !== null) handOver(user);
     else this.#log.refused('a gRPC client must log in with a password; delegation tokens are not accepted');

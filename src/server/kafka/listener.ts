@@ -10,6 +10,7 @@ import { ConnectedBroker } from '../../engine/driver/connected-broker.ts';
 import { followedWithoutSecrets } from '../../engine/driver/follow-without-secrets.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
 import { accountOf, mostIdle } from '../../net/budget/connection-budget.ts';
+import { type ClientIdentity, type VerifiedLogin, withoutCertificate } from '../../net/port/client-identity.ts';
 import { GREETINGS, greetingOf } from '../../net/port/detect-protocol.ts';
 import type { Caller } from '../access/caller.ts';
 import { BrokerFollower } from './broker-follower.ts';
@@ -19,7 +20,7 @@ import { EncodedBatches } from './encoded-batches.ts';
 import { type ClientLog, FrameHandler } from './frame-handler.ts';
 import type { OwnNode } from './own-node.ts';
 import { RefusalLog } from './refusal-log.ts';
-import { type LoginOptions, SaslSession, type UserInGrpc } from './sasl-session.ts';
+import { type LoginOptions, SaslSession } from './sasl-session.ts';
 import type { Context, Interceptor } from './serving.ts';
 import { SessionWatch } from './session-watch.ts';
 import { PROCESS_TURNS } from './turns.ts';
@@ -36,19 +37,27 @@ export interface KafkaListenerOptions {
   readonly noteEpoch?: Context['noteEpoch'];
   /** Gets the address of each client that has failed to log in. */
   readonly noteFailedLogin?: (host: string) => void;
-  /** Creates the interceptor of a connection. `via`: the listener that the client has reached. */
-  readonly intercept?: (socket: Socket, via: string) => Interceptor;
+  /** Creates the interceptor of a connection. */
+  readonly intercept?: (socket: Socket, entry: Entry) => Interceptor;
   /** Maximum number of connections (default 10,000); an idle one is closed for each further one. */
   readonly maxConnections?: number;
   /** Timeout for the rest of a request, and for reading a response (default 30,000). */
   readonly timeoutMs?: number;
 }
 
+/** Where a client has come in, and as whom. */
+export interface Entry {
+  /** The listener that it has reached, whose name determines which controller addresses it gets. */
+  readonly via: string;
+  /** Before any login. */
+  readonly identity: ClientIdentity;
+}
+
 /** The login on a listener with passwords. */
 export interface SaslArrival {
   readonly login: LoginOptions;
   /** The client has logged in, and uses gRPC from here on. */
-  readonly inGrpc: (socket: Socket, user: UserInGrpc) => void;
+  readonly inGrpc: (socket: Socket, user: VerifiedLogin) => void;
 }
 
 type OfConnection = Pick<
@@ -91,19 +100,22 @@ export class KafkaListener {
 
   /**
    * Serves a client whose first bytes are still to be read. `caller`: its rights before it logs in; null: it may do
-   * everything. `sasl`: left out if there is no login. `via`: the listener that the client has reached, whose name
-   * determines which controller addresses it gets.
+   * everything. `sasl`: left out if there is no login.
    */
-  take(socket: Socket, caller: Caller | null, sasl?: SaslArrival, via?: string): void {
+  take(
+    socket: Socket,
+    caller: Caller | null,
+    sasl?: SaslArrival,
+    entry: Entry = { via: this.#options.listenerName, identity: withoutCertificate(socket) },
+  ): void {
     const log = this.#clientLog(socket);
     this.#enforceConnectionLimit(log);
     const session = sasl && caller ? new SaslSession(sasl.login, caller, PROCESS_TURNS, log.loginFailed) : null;
     if (session !== null) this.#sessions.add(socket, () => session.checkLogin());
-    const listenerName = via ?? this.#options.listenerName;
     const context = this.#contextOf(log.peer, caller, {
       sasl: session,
-      listenerName,
-      interceptor: this.#options.intercept?.(socket, listenerName),
+      listenerName: entry.via,
+      interceptor: this.#options.intercept?.(socket, entry),
       noteKafkaController: (id) => this.#logKafkaController(id, log.peer),
       refused: log.refused,
       isSecure: 'encrypted' in socket,

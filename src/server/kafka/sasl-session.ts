@@ -17,8 +17,8 @@
 
 import { ERROR_NUMBERS } from '../../base/error.ts';
 import { type ClientLogin, isJavaLogin, isSaslMechanism } from '../../base/sasl.ts';
-import type { SaslLogin } from '../../base/sasl-login.ts';
 import type { ApiName, ResponseFields } from '../../net/kafka/wire/apis.ts';
+import type { VerifiedLogin } from '../../net/port/client-identity.ts';
 import type { AsyncExchange, Identity, SaslOutcome } from '../../net/sasl/exchange.ts';
 import type { Caller } from '../access/caller.ts';
 import type { Handler } from './serving.ts';
@@ -29,7 +29,7 @@ export interface LoginOptions {
   readonly mechanisms: readonly string[];
   exchange(mechanism: string): AsyncExchange;
   /** The rights of a user. */
-  callerOf(user: string, login: SaslLogin): Caller;
+  callerOf(verified: VerifiedLogin): Caller;
   /** Why this client may not log in at all. The client learns it. */
   readonly obstacle?: string | undefined;
   /** How long the response to a refused client is delayed. */
@@ -60,22 +60,11 @@ const NOT_CHECKED: LoginError = {
 };
 
 /** The result of a login. */
-interface Session {
+interface Session extends VerifiedLogin {
   readonly identity: Identity;
   readonly caller: Caller;
-  readonly login: SaslLogin;
   /** On the monotonic clock; null: until the connection ends. */
   readonly endsAtMs: number | null;
-  readonly isCurrent: () => boolean;
-}
-
-/** The user of a connection that continues with gRPC. */
-export interface UserInGrpc {
-  /** Without `User:`. */
-  readonly user: string;
-  readonly login: SaslLogin;
-  /** Whether the password is still valid. */
-  readonly isCurrent: () => boolean;
 }
 
 export class SaslSession {
@@ -108,11 +97,10 @@ export class SaslSession {
   }
 
   /** null: the client may not continue with gRPC, as with a delegation token. `isPeer`: it sends Raft's requests. */
-  switchToGrpc(isPeer: boolean): UserInGrpc | null {
+  switchToGrpc(isPeer: boolean): VerifiedLogin | null {
     if (this.#session === null || this.isByToken || this.#hasEnded()) return null;
-    const { identity, login, isCurrent } = this.#session;
     this.#switched = isPeer ? 'peer' : 'client';
-    return { user: identity.user, login, isCurrent };
+    return this.#session;
   }
 
   /** Call this regularly. False: the connection must end (invariants 4, 6 and 7). */
@@ -246,13 +234,13 @@ export class SaslSession {
 
   /** Returns the duration of the session; null: until the connection ends. */
   #begin(mechanism: string, identity: Identity): number | null {
-    const { user, validForMs, isCurrent = () => true } = identity;
+    const { validForMs } = identity;
     const maxSessionMs = this.#login.maxSessionMsOf?.[mechanism] ?? this.#login.maxSessionMs;
     const ends = [...(maxSessionMs > 0 ? [maxSessionMs] : []), ...(validForMs === null ? [] : [validForMs])];
     const lifetimeMs = ends.length === 0 ? null : Math.min(...ends, Number.MAX_SAFE_INTEGER);
     const endsAtMs = lifetimeMs === null ? null : this.#turns.nowMs() + lifetimeMs;
-    const login = loginOf(mechanism, identity);
-    this.#session = { identity, caller: this.#login.callerOf(user, login), login, endsAtMs, isCurrent };
+    const verified = verifiedLoginOf(mechanism, identity);
+    this.#session = { ...verified, identity, caller: this.#login.callerOf(verified), endsAtMs };
     return lifetimeMs;
   }
 
@@ -265,13 +253,15 @@ export class SaslSession {
   }
 }
 
-export function loginOf(mechanism: string, { byToken, java, password }: Identity): SaslLogin {
-  return {
+export function verifiedLoginOf(mechanism: string, identity: Identity): VerifiedLogin {
+  const { user, byToken, java, password, isCurrent = () => true } = identity;
+  const login = {
     mechanism,
     isByToken: byToken === true,
     ...(java && { principal: java.principal }),
     ...(password && { password }),
   };
+  return { user, login, isCurrent };
 }
 
 function principalOf({ user, java }: Identity): string {

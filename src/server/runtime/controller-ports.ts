@@ -5,7 +5,6 @@
  */
 
 import type { Server, Socket } from 'node:net';
-import { TLSSocket } from 'node:tls';
 import { must } from '../../base/assert.ts';
 import type { Log } from '../../base/log.ts';
 import { type Address, addressText, isWildcardHost } from '../../config/address.ts';
@@ -16,20 +15,19 @@ import { sharedJvm } from '../../jvm/plugin-jvm.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { ConnectionBudget } from '../../net/budget/connection-budget.ts';
 import { budgetLimits } from '../../net/budget/process-limits.ts';
-import { type Arrival, type ConnectionHandler, type ConnectionHandlers, clientOf, Port } from '../../net/port/port.ts';
+import { type VerifiedLogin, withLogin } from '../../net/port/client-identity.ts';
+import { type Arrival, type ConnectionHandler, type ConnectionHandlers, Port } from '../../net/port/port.ts';
 import type { TokenSource } from '../../net/sasl/known-tokens.ts';
 import type { CredentialSource, NeedsOldPassword } from '../../net/sasl/known-users.ts';
 import type { Expiry } from '../../net/tls/chains.ts';
 import { TlsSource } from '../../net/tls/tls-source.ts';
 import { Authorizer } from '../access/authorizer.ts';
-import type { Caller } from '../access/caller.ts';
 import { AccessPlugins } from '../access/plugins/access-plugins.ts';
 import type { AuthorizedState } from '../access/plugins/java-authorizer.ts';
 import type { GrpcServer } from '../grpc/server.ts';
 import type { HttpListener, Login } from '../http/http-listener.ts';
 import type { KafkaListener } from '../kafka/listener.ts';
 import { RefusalLog } from '../kafka/refusal-log.ts';
-import type { UserInGrpc } from '../kafka/sasl-session.ts';
 import { JavaLogins } from './java-logins.ts';
 import { Logins, loginOptionsOf } from './logins.ts';
 import { tryRenewal } from './try-certificates.ts';
@@ -154,7 +152,7 @@ export class ControllerPorts {
         isFirst ? this.#current.servers.grpc.take(arrival) : void arrival.socket.destroy();
       const { host } = listener.port;
       const port = await this.#bind(listener.port, listener, {
-        grpc: (arrival) => toGrpc(withoutPassword(arrival, listener)),
+        grpc: toGrpc,
         kafka: this.#kafkaHandler(listener, toGrpc, metadata),
       });
       const where = { host, port, tls: listener.tls !== null };
@@ -207,10 +205,11 @@ export class ControllerPorts {
       metadata.needsOldPassword,
     );
     const via = listener.port.names.find((name) => name !== QUORATE) ?? QUORATE;
-    const inGrpc = (socket: Socket, user: UserInGrpc): void => toGrpc({ socket, certificateProblem: null, ...user });
-    return (arrival) => {
-      const sasl = login === null ? undefined : { login: login(arrival), inGrpc };
-      this.#current.servers.kafka.take(arrival.socket, callerOf(arrival, listener, authorizer), sasl, via);
+    return ({ socket, identity }) => {
+      const inGrpc = (left: Socket, verified: VerifiedLogin): void =>
+        toGrpc({ socket: left, identity: withLogin(identity, verified) });
+      const sasl = login === null ? undefined : { login: login(identity), inGrpc };
+      this.#current.servers.kafka.take(socket, authorizer?.callerOf(identity) ?? null, sasl, { via, identity });
     };
   }
 
@@ -227,12 +226,11 @@ export class ControllerPorts {
     );
     const failures = new RefusalLog((peer, message) => this.#log('warn', 'authentication-failed', { peer, message }));
     const logins = new Logins();
-    return (arrival) => {
-      const { socket } = arrival;
-      const peer = clientOf(socket);
+    return ({ socket, identity }) => {
+      const { peer } = identity;
       const failed = (message: string): void => failures.note(socket.remoteAddress ?? '', peer, message, message);
-      const check: Login | null = login && ((name, password) => logins.login(login(arrival), name, password, failed));
-      this.#current.servers.http.take(socket, callerOf(arrival, this.first, authorizer), check);
+      const check: Login | null = login && ((name, password) => logins.login(login(identity), name, password, failed));
+      this.#current.servers.http.take(socket, authorizer?.callerOf(identity) ?? null, check);
     };
   }
 
@@ -253,20 +251,6 @@ function accessState({ state, lag }: NodeMetadata): AuthorizedState {
 function loginWanted({ security: { sasl } }: PortConfig): string {
   if (sasl?.java === undefined) return PASSWORD_WANTED;
   return `Log in by ${[...sasl.mechanisms, ...sasl.java.mechanisms].join(' or ')}, as with --command-config`;
-}
-
-/** Marks clients as not authenticated if the port requires a password. */
-function withoutPassword(arrival: Arrival, { mutual, hasPasswords }: Listener): Arrival {
-  return hasPasswords && !mutual ? { ...arrival, certificateProblem: 'it is not authenticated' } : arrival;
-}
-
-/** The rights of a client before it logs in; null: it may do everything. */
-function callerOf(arrival: Arrival, listener: Listener, authorizer: Authorizer | null): Caller | null {
-  if (authorizer === null) return null;
-  const { socket, certificateProblem } = withoutPassword(arrival, listener);
-  const isAccepted = certificateProblem === null && socket instanceof TLSSocket && socket.authorized;
-  const certificate = isAccepted ? socket.getPeerCertificate() : null;
-  return authorizer.callerOf({ peer: clientOf(socket), socket, certificate, certificateProblem });
 }
 
 function createListener(port: PortConfig, config: NodeConfig, log: Log): Listener {

@@ -5,17 +5,16 @@ import { NEEDS_CERTIFICATE_TOO } from '../../base/common-errors.ts';
 import { QuorateError } from '../../base/error.ts';
 import { isSaslMechanism } from '../../base/sasl.ts';
 import type { NodeConfig, PortConfig } from '../../config/config.ts';
-import { type Arrival, clientOf } from '../../net/port/port.ts';
+import { type ClientIdentity, withLogin } from '../../net/port/client-identity.ts';
 import { authenticate } from '../../net/sasl/client-exchange.ts';
 import type { Identity, SaslOutcome } from '../../net/sasl/exchange.ts';
 import type { LoginClient } from '../../net/sasl/java-exchange.ts';
 import { KnownTokens, type TokenSource } from '../../net/sasl/known-tokens.ts';
 import { type CredentialSource, KnownUsers, type NeedsOldPassword } from '../../net/sasl/known-users.ts';
 import { tokenSigner } from '../../net/sasl/token-signer.ts';
-import { tlsSessionOf } from '../../net/tls/tls-session.ts';
 import type { Authorizer } from '../access/authorizer.ts';
 import type { LoggedIn } from '../http/http-listener.ts';
-import { type LoginOptions, loginOf } from '../kafka/sasl-session.ts';
+import { type LoginOptions, verifiedLoginOf } from '../kafka/sasl-session.ts';
 import type { JavaLogins } from './java-logins.ts';
 
 /**
@@ -29,7 +28,7 @@ export function loginOptionsOf(
   state: () => CredentialSource & TokenSource,
   java: Pick<JavaLogins, 'exchange'>,
   needsOldPassword?: NeedsOldPassword,
-): ((arrival: Arrival) => LoginOptions) | null {
+): ((before: ClientIdentity) => LoginOptions) | null {
   const { sasl } = port.security;
   if (sasl === null || authorizer === null) return null;
   const signToken = tokenSigner(tokenSecretKey);
@@ -42,18 +41,17 @@ export function loginOptionsOf(
     needsOldPassword,
   );
   const mechanisms = [...sasl.mechanisms, ...(sasl.java?.mechanisms ?? [])];
-  return ({ socket, certificateProblem }) => {
-    const peer = clientOf(socket);
-    const client = (): LoginClient => ({ address: peer.slice(0, peer.lastIndexOf(':')), tls: tlsSessionOf(socket) });
+  return (before) => {
+    const { peer, certificateProblem, tls = null } = before;
+    const client: LoginClient = { address: peer.slice(0, peer.lastIndexOf(':')), tls };
     const lacksCertificate = sasl.needsCertificate === true && certificateProblem !== null;
     return {
       mechanisms,
       exchange: (wanted) => {
         const own = sasl.mechanisms.find((mechanism) => mechanism === wanted);
-        return own === undefined ? java.exchange(port, wanted, client()) : users.exchange(own);
+        return own === undefined ? java.exchange(port, wanted, client) : users.exchange(own);
       },
-      callerOf: (user, login) =>
-        authorizer.callerOf({ peer, certificate: null, certificateProblem: null, user, login, socket }),
+      callerOf: (verified) => authorizer.callerOf(withLogin(before, verified)),
       obstacle: lacksCertificate ? `${NEEDS_CERTIFICATE_TOO}${certificateProblem}` : undefined,
       failureDelayMs: timers.failedAuthenticationDelayMs,
       maxSessionMs: timers.maxReauthMs,
@@ -127,8 +125,8 @@ async function tryLogin(
       });
       const [identity] = accepted;
       if (identity === undefined) continue;
-      const { user, isCurrent = () => true } = identity;
-      return { caller: login.callerOf(user, loginOf(mechanism, identity)), isCurrent };
+      const verified = verifiedLoginOf(mechanism, identity);
+      return { caller: login.callerOf(verified), isCurrent: verified.isCurrent };
     } catch (thrown) {
       if (!(thrown instanceof QuorateError)) throw thrown;
       reasons.add(thrown.message);

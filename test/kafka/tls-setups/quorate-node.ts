@@ -1,6 +1,5 @@
 /** Both ends of a connection, set up by Quorate from a controller's file. They talk as those of `KafkaEnds.java`. */
 import type { Socket } from 'node:net';
-import { TLSSocket } from 'node:tls';
 import { must } from '../../../src/base/assert.ts';
 import { caught, messageOf, type QuorateError } from '../../../src/base/error.ts';
 import { asksForCertificate, type NodeConfig, type PortConfig } from '../../../src/config/config.ts';
@@ -54,9 +53,8 @@ export class QuorateNode {
   /** Returns the port. */
   async serve(): Promise<number> {
     const principals = new Principals(this.#config.security);
-    const kafka = ({ socket, certificateProblem }: Arrival): void => {
-      const isNamed = socket instanceof TLSSocket && socket.authorized;
-      const name = isNamed ? principals.of(socket.getPeerCertificate()).name : ANONYMOUS;
+    const kafka = ({ socket, identity: { certificate, certificateProblem } }: Arrival): void => {
+      const name = certificate === null ? ANONYMOUS : principals.of(certificate).name;
       // As with a real controller, the request of a rejected client gets no result.
       socket.resume().end(certificateProblem === null ? String(name) : '');
     };

@@ -51,7 +51,7 @@ async function open(options: Partial<PortOptions> = {}): Promise<{ port: Port; t
   });
   const take =
     (handler: Taken['handler']) =>
-    ({ socket, certificateProblem }: Arrival): void => {
+    ({ socket, identity: { certificateProblem } }: Arrival): void => {
       let text = '';
       socket.on('data', (bytes: Buffer) => {
         text += bytes.toString('latin1');

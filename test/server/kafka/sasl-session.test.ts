@@ -64,7 +64,12 @@ beforeEach(async () => {
   }));
   const authorizer = new Authorizer({ roles: ROLES, principalRules: [], superUsers: [] }, () => {});
   const callerOf = (user: string | null): ReturnType<Authorizer['callerOf']> =>
-    authorizer.callerOf({ peer: '10.0.0.1:1', certificate: null, certificateProblem: 'it is not authenticated', user });
+    authorizer.callerOf({
+      peer: '10.0.0.1:1',
+      certificate: null,
+      certificateProblem: 'it is not authenticated',
+      ...(user !== null && { user }),
+    });
   server = createServer((socket) => {
     sockets.push(socket);
     const login: LoginOptions = {
@@ -81,7 +86,7 @@ beforeEach(async () => {
         const accepted = { kind: 'accepted', bytes: new Uint8Array(), identity } as const;
         return byToken ? { next: () => accepted } : users.exchange(mechanism);
       },
-      callerOf,
+      callerOf: ({ user }) => callerOf(user),
       failureDelayMs,
       maxSessionMs,
       maxSessionMsOf,

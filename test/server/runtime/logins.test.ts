@@ -37,7 +37,12 @@ beforeEach(async () => {
   const known = new KnownUsers(plain, null, () => ({ scramCredentials: { of } }));
   const authorizer = new Authorizer({ roles: ROLES, principalRules: [], superUsers: [] }, () => {});
   const callerOf = (user: string | null): ReturnType<Authorizer['callerOf']> =>
-    authorizer.callerOf({ peer: '10.0.0.1:1', certificate: null, certificateProblem: 'it is not authenticated', user });
+    authorizer.callerOf({
+      peer: '10.0.0.1:1',
+      certificate: null,
+      certificateProblem: 'it is not authenticated',
+      ...(user !== null && { user }),
+    });
   login = {
     mechanisms: ['PLAIN', 'SCRAM-SHA-512'],
     exchange: (mechanism: SaslMechanism) => {
@@ -51,7 +56,7 @@ beforeEach(async () => {
         },
       };
     },
-    callerOf,
+    callerOf: ({ user }) => callerOf(user),
     failureDelayMs: 1,
     maxSessionMs: 0,
   };

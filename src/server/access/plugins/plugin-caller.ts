@@ -13,9 +13,10 @@ import type { Client, PluginVerdicts } from '../../../controller/access/client.t
 import { LOGIN_ENDED } from '../../../controller/access/rights.ts';
 import type { ServiceForClients } from '../../../engine/driver/ports.ts';
 import { PluginError } from '../../../jvm/plugin-error.ts';
+import type { ClientIdentity } from '../../../net/port/client-identity.ts';
 import type { Command } from '../../../schema/commands/commands.ts';
 import type { Need } from '../../../schema/commands/needs.ts';
-import { type Caller, type Checks, type Connected, type Forwarded, type RequestHead, refusing } from '../caller.ts';
+import { type Caller, type Checks, type Forwarded, type RequestHead, refusing } from '../caller.ts';
 import { readForwarded } from '../forwarded.ts';
 import type { ListenerPlugins } from './access-plugins.ts';
 import { isAclCommand } from './acl-commands.ts';
@@ -25,7 +26,7 @@ import { Verdicts } from './verdicts.ts';
 
 export interface PluginCallerOptions {
   readonly plugins: ListenerPlugins;
-  readonly connected: Connected;
+  readonly connected: ClientIdentity;
   /** The rights of a principal if there is no Java authorizer. */
   readonly builtIn: (name: string, host: string) => Caller;
   /** The rights of a principal by the verdicts of the Java authorizer. */

@@ -2,8 +2,7 @@
 import { createHash } from 'node:crypto';
 import type { Failure } from '../../../base/error.ts';
 import type { JavaService } from '../../../jvm/java-service.ts';
-import { tlsSessionOf } from '../../../net/tls/tls-session.ts';
-import type { Connected } from '../caller.ts';
+import type { ClientIdentity } from '../../../net/port/client-identity.ts';
 import { unreadablePrincipal } from '../forwarded.ts';
 import { LastResults, type MayUseEarlierYes } from './last-results.ts';
 import type { PluginPrincipal } from './request-context.ts';
@@ -27,17 +26,16 @@ export class PrincipalBuilder {
   forConnection(
     listener: string,
     host: string,
-    { socket, user = null, login }: Connected,
+    { tls, user, login }: ClientIdentity,
   ): (mayUseEarlierYes: MayUseEarlierYes | null) => Promise<PluginPrincipal | null> {
-    const tls = tlsSessionOf(socket);
-    const client = { listener, host, user, mechanism: login?.mechanism ?? '' };
+    const client = { listener, host, user: user ?? null, mechanism: login?.mechanism ?? '' };
     // A node's broker and its controller agree on different ciphers, but are the same client.
     const key = createHash('sha256')
       .update(JSON.stringify([client, tls?.certificates[0]]))
       .digest('base64');
     let built: PluginPrincipal | null | undefined;
     const build = async (): Promise<PluginPrincipal | null> => {
-      built = (await this.#service.call('build', { ...client, tls }, key)) as PluginPrincipal | null;
+      built = (await this.#service.call('build', { ...client, tls: tls ?? null }, key)) as PluginPrincipal | null;
       return built;
     };
     return async (mayUseEarlierYes) => {
