@@ -12,10 +12,11 @@
  * 5. A position that the leader has lost is never waited for, because the log would reach it with other records.
  */
 
+import { FairLimiter } from '../../base/collections/fair-limiter.ts';
 import { sometimes } from '../../base/coverage.ts';
 import { type Failure, failure, isFailure, QuorateError } from '../../base/error.ts';
 import { type Offset, type OffsetAndEpoch, offset } from '../../base/ids.ts';
-import { type BoundUse, Limiter } from '../../base/limiter.ts';
+import type { BoundUse } from '../../base/limiter.ts';
 import { type AppliedState, StreamPermit } from '../../controller/access/stream-permit.ts';
 import type { Raft } from '../../raft/raft.ts';
 import { readBatchHeader } from '../../schema/bytes/batch.ts';
@@ -57,8 +58,7 @@ export class FollowStreams {
   readonly #snapshots: Snapshots;
   readonly #losses: Pick<LossGuard, 'checkNativeBroker'>;
   readonly #messageBytes: number;
-  readonly #limiter: Limiter;
-  readonly #streams = new Set<Stream>();
+  readonly #streams: FairLimiter<Stream>;
   #stableOffset: Offset | null = null;
 
   constructor(context: Dependencies, snapshots: Snapshots, losses: Pick<LossGuard, 'checkNativeBroker'>) {
@@ -67,7 +67,7 @@ export class FollowStreams {
     this.#snapshots = snapshots;
     this.#losses = losses;
     this.#messageBytes = followMessageBytes;
-    this.#limiter = new Limiter('follow_streams', maxFollowStreams);
+    this.#streams = new FairLimiter('follow_streams', maxFollowStreams, (stream) => this.#refuse(stream));
   }
 
   get size(): number {
@@ -75,7 +75,7 @@ export class FollowStreams {
   }
 
   limitUse(): BoundUse {
-    return this.#limiter.use(this.size);
+    return this.#streams.use();
   }
 
   add(request: LocalFollowRequest, sink: FollowSink): FollowHandle {
@@ -92,16 +92,10 @@ export class FollowStreams {
       minSnapshotOffset: request.minSnapshotOffset ?? 0,
       brokerId: request.brokerId ?? null,
     };
-    if (!this.#limiter.tryAdmit(this.size)) {
-      sink.failed(
-        failure(
-          'OVERLOADED',
-          `the limit of ${this.#limiter.limit} streams that follow the metadata is reached (limits.maxFollowStreams)`,
-        ),
-      );
+    if (!this.#streams.tryAdd(client?.principal.name ?? '', stream)) {
+      this.#refuse(stream);
       return { resume: () => {}, cancel: () => {} };
     }
-    this.#streams.add(stream);
     return {
       resume: () => {
         stream.ready = true;
@@ -111,6 +105,11 @@ export class FollowStreams {
         this.#streams.delete(stream);
       },
     };
+  }
+
+  #refuse({ sink }: Stream): void {
+    const what = `the limit of ${this.#streams.limit} streams that follow the metadata is reached`;
+    sink.failed(failure('OVERLOADED', `${what} (limits.maxFollowStreams)`));
   }
 
   /** Sends all followers what has become stable. */

@@ -1,6 +1,7 @@
 /**
- * One budget of connections, memory and work for all protocols. At a limit it closes the connections that waste the
- * most, and does not reject new ones: otherwise the first client could lock out all others.
+ * One budget of connections, memory and work for all protocols. At a limit it closes connections of the client
+ * that has the most (`fair-share.ts`), and does not reject new ones: otherwise the first client could lock out all
+ * others.
  *
  * Invariants:
  * 1. At most `maxConnections` are open, and together they hold at most `maxBytes` after each check.
@@ -9,12 +10,9 @@
 import type { Socket } from 'node:net';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import { destroySocket } from './destroy-socket.ts';
+import { givingWay, type Holder, largestShare, type Rank } from './fair-share.ts';
 import type { BudgetLimits } from './process-limits.ts';
 import { type Step, WorkQueue } from './work-queue.ts';
-
-/** `new`: has not sent a request yet. `member`: has sent a request of a controller or a broker. */
-const RANKS = ['new', 'client', 'member'] as const;
-type Rank = (typeof RANKS)[number];
 
 /** The memory for a received chunk besides its bytes. It matters if a client sends byte by byte. */
 export const CHUNK_OVERHEAD_BYTES = 512;
@@ -28,11 +26,13 @@ export function accountOf(socket: Socket): Account {
 }
 
 /** What one connection uses. */
-export class Account {
+export class Account implements Holder {
   readonly #budget: ConnectionBudget;
   #socket: Socket;
   #heldBytes = 0;
   rank: Rank = 'new';
+  owner: string;
+  hasPrincipal = false;
   /** Held bytes and the buffers of the socket, as of the last {@link measure}. */
   bytes = 0;
   /** When the connection was opened, or last completed a request. */
@@ -42,6 +42,7 @@ export class Account {
   constructor(budget: ConnectionBudget, socket: Socket) {
     this.#budget = budget;
     this.#socket = socket;
+    this.owner = socket.remoteAddress ?? 'unknown';
     ACCOUNTS.set(socket, this);
   }
 
@@ -53,6 +54,12 @@ export class Account {
   attach(socket: Socket): void {
     this.#socket = socket;
     ACCOUNTS.set(socket, this);
+  }
+
+  /** The client has authenticated. From now on, the connection counts for this name instead of its address. */
+  notePrincipal(name: string): void {
+    this.owner = name;
+    this.hasPrincipal = true;
   }
 
   /** Notes a complete request. The rank never falls. */
@@ -106,7 +113,7 @@ export class ConnectionBudget {
 
   /** Counts a new connection until it closes. At the limit, an idle one makes way for it. */
   open(socket: Socket): Account {
-    if (!this.#connections.tryAdmit(this.#accounts.size)) mostIdle([...this.#accounts])?.close();
+    if (!this.#connections.tryAdmit(this.#accounts.size)) givingWay([...this.#accounts])?.close();
     // Node accepts one connection in each turn of the event loop, and more may be waiting.
     this.clientWork.postpone();
     const account = new Account(this, socket);
@@ -138,30 +145,20 @@ export class ConnectionBudget {
     for (const account of this.#accounts) this.#bytes += account.measure();
   }
 
-  /** Closes the connections that have held the most for the longest time, until an eighth of the memory is free. */
+  /** Closes connections until an eighth of the memory is free. Of one share, those that waste the most go first. */
   #freeMemory(): void {
-    const { limit } = this.#memory;
+    const targetBytes = (7 / 8) * this.#memory.limit;
     const nowMs = performance.now();
     const waste = ({ bytes, activeMs }: Account): number => bytes * (100 + Math.min(nowMs - activeMs, 1000));
-    const accounts = [...this.#accounts].sort((a, b) => waste(b) - waste(a));
-    let memberBytes = accounts.reduce((sum, { rank, bytes }) => sum + (rank === 'member' ? bytes : 0), 0);
-    for (const account of accounts) {
-      if (this.#bytes <= (7 / 8) * limit) return;
-      if (account.rank === 'member') {
-        if (memberBytes <= limit / 2) continue;
-        memberBytes -= account.bytes;
+    while (this.#bytes > targetBytes) {
+      const holding = [...this.#accounts].filter(({ bytes }) => bytes > 0);
+      // Finding the largest share takes time, so each round frees a good part.
+      const untilBytes = Math.max(targetBytes, this.#bytes - this.#memory.limit / 32);
+      for (const account of largestShare(holding, ({ bytes }) => bytes).toSorted((a, b) => waste(b) - waste(a))) {
+        if (this.#bytes <= untilBytes) break;
+        this.#memory.noteRefused();
+        account.close();
       }
-      this.#memory.noteRefused();
-      account.close();
     }
   }
-}
-
-/** The longest idle connection of the lowest rank that has more than an eighth of them. So each rank keeps a share. */
-export function mostIdle(accounts: readonly Account[]): Account | undefined {
-  for (const rank of RANKS) {
-    const ofRank = accounts.filter((account) => account.rank === rank);
-    if (ofRank.length > accounts.length / 8) return ofRank.reduce((a, b) => (b.activeMs < a.activeMs ? b : a));
-  }
-  return undefined;
 }

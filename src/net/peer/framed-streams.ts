@@ -55,7 +55,7 @@ export class FramedStreams {
             }
             calls.set(kind, call);
           }
-          account.noteRequest(greeting === GREETINGS.peer || kind === 'session' ? 'member' : 'client');
+          account.noteRequest(greeting === GREETINGS.peer ? 'member' : 'client');
           call.emit('data', bytes);
         },
         closed: () => {

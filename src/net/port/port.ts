@@ -19,6 +19,7 @@ import { messageOf, QuorateError, systemCodeOf } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
 import { accountOf, type ConnectionBudget } from '../budget/connection-budget.ts';
 import { NO_CERTIFICATE } from '../tls/peer-verdict.ts';
+import { subjectOf } from '../tls/subject.ts';
 import { createTlsServer } from '../tls/tls-server.ts';
 import type { TlsSource } from '../tls/tls-source.ts';
 import { type ClientIdentity, verifyCertificate, withoutCertificate } from './client-identity.ts';
@@ -173,6 +174,8 @@ export class Port {
   /** Detects the protocol of a client, and passes the connection to the handler. */
   #begin(accepted: Socket, arrival: Arrival): void {
     const { socket, identity } = arrival;
+    if (identity.certificate !== null)
+      accountOf(socket).notePrincipal(`subject ${subjectOf(identity.certificate.raw)}`);
     // The handler notices the end of the connection itself.
     socket.on('error', () => {});
     detectProtocol(socket, this.#timeoutMs, (protocol) => {
@@ -187,9 +190,9 @@ export class Port {
     });
   }
 
-  /** Invariant 4. */
+  /** Invariant 4. Some listeners take a password in place of a certificate. */
   #endAfterTimeout(socket: Socket): void {
-    const timer = setTimeout(() => socket.destroy(), this.#timeoutMs).unref();
+    const timer = setTimeout(() => accountOf(socket).hasPrincipal || socket.destroy(), this.#timeoutMs).unref();
     socket.once('close', () => clearTimeout(timer));
   }
 }

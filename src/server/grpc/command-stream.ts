@@ -131,6 +131,12 @@ export class CommandStream {
     return this.#responseBytes + this.#writer.pendingBytes;
   }
 
+  /** Ends the stream with an error. Commands in flight get no response. */
+  end(why: Failure): void {
+    this.#call.emit('error', failedCall(why));
+    this.#close();
+  }
+
   #receive(bytes: Buffer): void {
     if (this.#state !== 'open') return;
     const frame = {
@@ -159,8 +165,7 @@ export class CommandStream {
     try {
       next = this.#waitingRead ?? frame.next();
     } catch (error) {
-      this.#call.emit('error', failedCall(failureOf(error)));
-      this.#close();
+      this.end(failureOf(error));
       return false;
     }
     if (next === 'unfinished') return true;
@@ -222,6 +227,7 @@ export class CommandStream {
     const reads = isRead(command) ? 1 : 0;
     this.#readsInFlight += reads;
     noteBroker(this.#broker, caller, command);
+    if (this.#broker.isIdentified) this.#account.noteRequest('member');
     const parts = new EncodedParts((reply) => encodeResultFrame(number, { kind: 'reply', reply }));
     const done = (result: CommandResult): void => {
       this.#submittedBytes -= Math.ceil(this.#submittedBytes / this.#inFlight--);

@@ -1,5 +1,6 @@
 /** All pipelined command streams of a listener, with the limit of their number and the load of the fullest one. */
 
+import { FairLimiter } from '../../base/collections/fair-limiter.ts';
 import { failure } from '../../base/error.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import type { ServiceForClients } from '../../engine/driver/ports.ts';
@@ -13,41 +14,51 @@ import { type CommandCall, CommandStream } from './command-stream.ts';
 export class CommandStreams {
   readonly #service: ServiceForClients;
   readonly #limits: GrpcLimits;
-  readonly #open = new Set<CommandStream>();
-  readonly #streams: Limiter;
+  readonly #calls: FairLimiter<CommandCall>;
+  readonly #open = new Map<CommandCall, CommandStream>();
   readonly #commands: Limiter;
   readonly #responseBytes: Limiter;
 
   constructor(service: ServiceForClients, limits: GrpcLimits) {
     this.#service = service;
     this.#limits = limits;
-    this.#streams = new Limiter('command_streams', limits.maxCommandStreams);
+    this.#calls = new FairLimiter('command_streams', limits.maxCommandStreams, (call) => this.#refuse(call));
     this.#commands = new Limiter('commands_per_stream', limits.maxCommandsPerStream);
     this.#responseBytes = new Limiter('answer_bytes_per_stream', limits.maxWaitingResponseBytes);
   }
 
   /** Serves one stream of `Commands` or `Session`. If `caller` is null, everybody may do everything. */
   serve(name: CommandStreamName, call: CommandCall, caller: Caller | null, account: Account): void {
-    if (!this.#streams.tryAdmit(this.#open.size)) {
-      const message = `the limit of ${this.#streams.limit} command streams is reached; use fewer streams`;
-      call.emit('error', failedCall(failure('OVERLOADED', message)));
+    if (!this.#calls.tryAdd(account.owner, call)) {
+      this.#refuse(call);
       return;
     }
     const stream = new CommandStream(name, call, this.#service, this.#limits, caller, account, {
       commands: this.#commands,
       responseBytes: this.#responseBytes,
-      closed: () => this.#open.delete(stream),
+      closed: () => {
+        this.#calls.delete(call);
+        this.#open.delete(call);
+      },
     });
-    this.#open.add(stream);
+    this.#open.set(call, stream);
+  }
+
+  /** OVERLOADED would say that the commands in flight were not applied, so an open stream ends as a broken one does. */
+  #refuse(call: CommandCall): void {
+    const message = `the limit of ${this.#calls.limit} command streams is reached; use fewer streams`;
+    const stream = this.#open.get(call);
+    if (stream === undefined) call.emit('error', failedCall(failure('OVERLOADED', message)));
+    else stream.end(failure('UNREACHABLE', message));
   }
 
   bounds(): readonly BoundUse[] {
     let commands = 0;
     let responseBytes = 0;
-    for (const stream of this.#open) {
+    for (const stream of this.#open.values()) {
       commands = Math.max(commands, stream.inFlight);
       responseBytes = Math.max(responseBytes, stream.responseBytes);
     }
-    return [this.#streams.use(this.#open.size), this.#commands.use(commands), this.#responseBytes.use(responseBytes)];
+    return [this.#calls.use(), this.#commands.use(commands), this.#responseBytes.use(responseBytes)];
   }
 }

@@ -1,8 +1,9 @@
 /** gRPC's standard health service. The service "" stands for the whole server. */
 import type { ServerWritableStream } from '@grpc/grpc-js';
 import { status as Status } from '@grpc/grpc-js';
-import { QuorateError } from '../../base/error.ts';
-import { type BoundUse, Limiter } from '../../base/limiter.ts';
+import { FairLimiter } from '../../base/collections/fair-limiter.ts';
+import { failure } from '../../base/error.ts';
+import type { BoundUse } from '../../base/limiter.ts';
 import { MAX_KEPT_REQUEST_BYTES } from '../../net/channel/options.ts';
 import { type FailedCall, failedCall, presentable } from '../../net/channel/status.ts';
 import { asBuffer } from '../../net/channel/stream-writer.ts';
@@ -11,27 +12,29 @@ import { failureOf, refuse } from '../../schema/refuse.ts';
 
 type Watcher = ServerWritableStream<Buffer, Buffer>;
 
+interface Watch {
+  readonly call: Watcher;
+  readonly service: string;
+}
+
 export class Health {
   readonly #serving = new Map<string, boolean>();
-  readonly #watchers = new Map<Watcher, string>();
-  readonly #limiter: Limiter;
+  readonly #watches: FairLimiter<Watch>;
 
   constructor(services: readonly string[], maxWatchers: number) {
-    this.#limiter = new Limiter('health_watchers', maxWatchers);
+    this.#watches = new FairLimiter('health_watchers', maxWatchers, ({ call }) => this.#refuse(call));
     for (const service of ['', ...services]) this.#serving.set(service, true);
   }
 
   limitUse(): BoundUse {
-    return this.#limiter.use(this.#watchers.size);
+    return this.#watches.use();
   }
 
   /** Sets whether a service (or "", the whole server) is ready, and notifies the watchers if that has changed. */
   set(service: string, serving: boolean): void {
     if (this.#serving.get(service) === serving) return;
     this.#serving.set(service, serving);
-    for (const [watcher, watched] of this.#watchers) {
-      if (watched === service) watcher.write(this.#responseFor(service));
-    }
+    for (const watch of this.#watches) if (watch.service === service) watch.call.write(this.#responseFor(service));
   }
 
   /** Reports that nothing is ready any more, so that load balancers switch to other nodes before connections close. */
@@ -59,23 +62,31 @@ export class Health {
     }
   }
 
-  watch(call: Watcher): void {
-    if (!this.#limiter.tryAdmit(this.#watchers.size))
-      throw new QuorateError('OVERLOADED', `the limit of ${this.#limiter.limit} health watchers is reached`);
+  /** `owner`: the client's principal, or else its address. */
+  watch(call: Watcher, owner: string): void {
     const { length } = call.request;
     if (length > MAX_KEPT_REQUEST_BYTES)
       refuse(`a request to watch has ${length} bytes, at most ${MAX_KEPT_REQUEST_BYTES} are allowed`);
     const { service } = healthCheckRequest.decode(call.request);
-    this.#watchers.set(call, service);
-    call.on('cancelled', () => this.#watchers.delete(call));
-    call.on('close', () => this.#watchers.delete(call));
+    const watch = { call, service };
+    if (!this.#watches.tryAdd(owner, watch)) {
+      this.#refuse(call);
+      return;
+    }
+    call.on('cancelled', () => this.#watches.delete(watch));
+    call.on('close', () => this.#watches.delete(watch));
     call.write(this.#responseFor(service));
   }
 
   /** Ends every watch. */
   close(): void {
-    for (const watcher of this.#watchers.keys()) watcher.end();
-    this.#watchers.clear();
+    for (const { call } of this.#watches) call.end();
+    this.#watches.clear();
+  }
+
+  #refuse(call: Watcher): void {
+    const message = `the limit of ${this.#watches.limit} health watchers is reached`;
+    call.emit('error', failedCall(failure('OVERLOADED', message)));
   }
 
   #responseFor(service: string): Buffer {

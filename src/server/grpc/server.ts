@@ -174,7 +174,7 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
     ...calls,
     Commands: (call, account) => commands.serve('commands', call, callerOf(call), account),
   });
-  add(HEALTH_SERVICE, { Check: (call) => health.check(call), Watch: (call) => health.watch(call) });
+  add(HEALTH_SERVICE, { Check: (call) => health.check(call), Watch: (call, { owner }) => health.watch(call, owner) });
   // The build creates the file from `proto/`.
   const ServerReflectionInfo = reflection(() => readFileSync(packageFile('dist/descriptors.binpb')));
   add(REFLECTION_SERVICE, { ServerReflectionInfo });

@@ -2,6 +2,7 @@
 
 import type { ServerWritableStream } from '@grpc/grpc-js';
 import { assert } from '../../base/assert.ts';
+import { FairLimiter } from '../../base/collections/fair-limiter.ts';
 import { type Failure, failure, isFailure, QuorateError, succeeded } from '../../base/error.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import type { LeadershipTransferDone, QuorumChangeDone, Sender, ServiceForClients } from '../../engine/driver/ports.ts';
@@ -50,21 +51,23 @@ type UnaryName = Exclude<keyof typeof BROKER_SERVICE | keyof typeof ADMIN_SERVIC
 export class UnaryMethods {
   readonly #service: ServiceForClients;
   readonly #limits: GrpcLimits;
-  readonly #limiter: Limiter;
+  readonly #inFlight: FairLimiter<UnaryCall>;
   readonly #responseBytes: Limiter;
-  #inFlight = 0;
   /** Bytes of responses that the clients have not read yet. */
   #unreadBytes = 0;
+  /** The same for each principal or address that has any. */
+  readonly #unreadOf = new Map<string, number>();
 
   constructor(service: ServiceForClients, limits: GrpcLimits) {
     this.#service = service;
     this.#limits = limits;
-    this.#limiter = new Limiter('unary_calls', limits.maxUnaryCalls);
+    // A command cannot be taken back. So a call that gives way still gets its response, and only stops counting.
+    this.#inFlight = new FairLimiter('unary_calls', limits.maxUnaryCalls, () => {});
     this.#responseBytes = new Limiter('unary_answer_bytes', limits.maxUnaryResponseBytes);
   }
 
   bounds(): readonly BoundUse[] {
-    return [this.#limiter.use(this.#inFlight), this.#responseBytes.use(this.#unreadBytes)];
+    return [this.#inFlight.use(), this.#responseBytes.use(this.#unreadBytes)];
   }
 
   /** One handler for each method. The arguments return what this controller knows about itself. */
@@ -172,12 +175,11 @@ export class UnaryMethods {
   /** Counts the call against the limit, and reports errors of `run` to the client. */
   #bounded(run: UnaryHandler): UnaryHandler {
     return (call) => {
-      if (!this.#limiter.tryAdmit(this.#inFlight))
+      if (!this.#inFlight.tryAdd(connectionOf(call).account.owner, call))
         throw new QuorateError(
           'OVERLOADED',
-          `${this.#limiter.limit} unary calls are in flight already; try again later`,
+          `${this.#inFlight.limit} unary calls are in flight already; try again later`,
         );
-      this.#inFlight++;
       try {
         run(call);
       } catch (error) {
@@ -191,29 +193,44 @@ export class UnaryMethods {
     const { maxResponseBytes } = this.#limits;
     const { limit } = this.#responseBytes;
     if (bytes.length > maxResponseBytes) this.#fail(call, responseTooLarge(reply, bytes.length, maxResponseBytes));
-    else if ((reply === null || isRead(reply)) && this.#unreadBytes + bytes.length > limit) {
+    else if ((reply === null || isRead(reply)) && this.#exceedsShare(call, bytes.length)) {
       this.#responseBytes.noteRefused();
       this.#fail(call, failure('OVERLOADED', `${limit} bytes of responses are unread on this listener already`));
     } else {
-      this.#inFlight--;
+      this.#inFlight.delete(call);
       this.#send(call, bytes);
     }
   }
 
+  /** At the limit of unread responses, only the clients that have at least the average get no further ones. */
+  #exceedsShare(call: UnaryCall, bytes: number): boolean {
+    const own = this.#unreadOf.get(connectionOf(call).account.owner) ?? 0;
+    const average = this.#unreadBytes / Math.max(1, this.#unreadOf.size);
+    return this.#unreadBytes + bytes > this.#responseBytes.limit && own >= average;
+  }
+
+  #countUnread(owner: string, bytes: number): void {
+    this.#unreadBytes += bytes;
+    const own = (this.#unreadOf.get(owner) ?? 0) + bytes;
+    if (own === 0) this.#unreadOf.delete(owner);
+    else this.#unreadOf.set(owner, own);
+  }
+
   #send(call: UnaryCall, bytes: Uint8Array): void {
+    const { owner } = connectionOf(call).account;
     let left = bytes.length;
     const taken = (): void => {
-      this.#unreadBytes -= left;
+      this.#countUnread(owner, -left);
       left = 0;
     };
-    this.#unreadBytes += left;
+    this.#countUnread(owner, left);
     call.on('close', taken);
     call.write(asBuffer(bytes), taken);
     call.end();
   }
 
   #fail(call: UnaryCall, problem: Failure, leader: LeaderAddress | null = null): void {
-    this.#inFlight--;
+    this.#inFlight.delete(call);
     call.emit('error', failedCall(problem, leader));
   }
 }

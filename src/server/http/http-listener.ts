@@ -19,7 +19,8 @@ import { must } from '../../base/assert.ts';
 import { QuorateError } from '../../base/error.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import type { Log } from '../../base/log.ts';
-import { accountOf, mostIdle } from '../../net/budget/connection-budget.ts';
+import { accountOf } from '../../net/budget/connection-budget.ts';
+import { givingWay } from '../../net/budget/fair-share.ts';
 import { clientOf } from '../../net/port/client-identity.ts';
 import type { Caller } from '../access/caller.ts';
 import { admit, type GuardedNode, loginAtBrokers, runRoute } from './http-access.ts';
@@ -122,7 +123,7 @@ export class HttpListener {
    */
   take(socket: Socket, caller: Caller | null, login: Login | null = null): void {
     if (!this.#maxConnections.tryAdmit(this.#connections.size))
-      mostIdle([...this.#connections].map(accountOf).filter(({ isOpen }) => isOpen))?.close();
+      givingWay([...this.#connections].map(accountOf).filter(({ isOpen }) => isOpen))?.close();
     this.#connections.add(socket);
     socket.once('close', () => this.#connections.delete(socket));
     this.#clients.set(socket, { caller, login, last: null, requests: 0 });

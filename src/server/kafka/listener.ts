@@ -9,7 +9,8 @@ import type { Log } from '../../base/log.ts';
 import { ConnectedBroker } from '../../engine/driver/connected-broker.ts';
 import { followedWithoutSecrets } from '../../engine/driver/follow-without-secrets.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
-import { accountOf, mostIdle } from '../../net/budget/connection-budget.ts';
+import { accountOf } from '../../net/budget/connection-budget.ts';
+import { givingWay } from '../../net/budget/fair-share.ts';
 import { type ClientIdentity, type VerifiedLogin, withoutCertificate } from '../../net/port/client-identity.ts';
 import { GREETINGS, greetingOf } from '../../net/port/detect-protocol.ts';
 import type { Caller } from '../access/caller.ts';
@@ -110,7 +111,9 @@ export class KafkaListener {
   ): void {
     const log = this.#clientLog(socket);
     this.#enforceConnectionLimit(log);
-    const session = sasl && caller ? new SaslSession(sasl.login, caller, PROCESS_TURNS, log.loginFailed) : null;
+    const account = accountOf(socket);
+    const events = { failed: log.loginFailed, loggedIn: (principal: string) => account.notePrincipal(principal) };
+    const session = sasl && caller ? new SaslSession(sasl.login, caller, PROCESS_TURNS, events) : null;
     if (session !== null) this.#sessions.add(socket, () => session.checkLogin());
     const context = this.#contextOf(log.peer, caller, {
       sasl: session,
@@ -121,7 +124,7 @@ export class KafkaListener {
       isSecure: 'encrypted' in socket,
     });
     const maxRequestBytes = Math.min(MAX_REQUEST_BYTES, this.#options.maxRequestBytes);
-    const handler = new FrameHandler(context, accountOf(socket), maxRequestBytes, log);
+    const handler = new FrameHandler(context, account, maxRequestBytes, log);
     const timeoutMs = this.#options.timeoutMs ?? TIMEOUT_MS;
     const cancelLoginTimeout = PROCESS_TURNS.after(timeoutMs, () => {
       if (session === null || session.caller.isKnown) return;
@@ -169,7 +172,7 @@ export class KafkaListener {
   #enforceConnectionLimit(log: ClientLog): void {
     if (this.#limiter.tryAdmit(this.#connections.size)) return;
     log.refuse('connections', `the limit of ${this.#limiter.limit} connections is reached`);
-    mostIdle([...this.#connections].map(({ account }) => account).filter(({ isOpen }) => isOpen))?.close();
+    givingWay([...this.#connections].map(({ account }) => account).filter(({ isOpen }) => isOpen))?.close();
   }
 
   /** The context for all requests of a connection. `caller`: the client's rights before it logs in. */

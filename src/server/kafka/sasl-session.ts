@@ -40,6 +40,12 @@ export interface LoginOptions {
   readonly maxSessionMsOf?: Readonly<Record<string, number>> | undefined;
 }
 
+export interface LoginEvents {
+  /** Reports a refused client with its name and the reason, for the log. */
+  readonly failed: (message: string) => void;
+  readonly loggedIn: (principal: string) => void;
+}
+
 export const PEER_GRACE_MS: number = 5 * 60_000;
 /** How long a controller has for its next login when the plug-in is back. Its own JVM may need a moment longer. */
 export const PEER_RECOVERY_MS = 15_000;
@@ -72,7 +78,7 @@ export class SaslSession {
   readonly #turns: Turns;
   /** The rights of the client without a login. */
   readonly #before: Caller;
-  readonly #failed: (message: string) => void;
+  readonly #events: LoginEvents;
   /** `isBare`: its messages have no Kafka headers. */
   #exchange: { readonly mechanism: string; readonly of: AsyncExchange; readonly isBare: boolean } | null = null;
   #session: Session | null = null;
@@ -84,12 +90,11 @@ export class SaslSession {
   #outageMs = Number.NEGATIVE_INFINITY;
   #stopWaiting: () => void = () => {};
 
-  /** `failed`: reports a refused client with its name and the reason, for the log. */
-  constructor(login: LoginOptions, before: Caller, turns: Turns, failed: (message: string) => void) {
+  constructor(login: LoginOptions, before: Caller, turns: Turns, events: LoginEvents) {
     this.#login = login;
     this.#before = before;
     this.#turns = turns;
-    this.#failed = failed;
+    this.#events = events;
   }
 
   get caller(): Caller {
@@ -241,11 +246,12 @@ export class SaslSession {
     const endsAtMs = lifetimeMs === null ? null : this.#turns.nowMs() + lifetimeMs;
     const verified = verifiedLoginOf(mechanism, identity);
     this.#session = { ...verified, identity, caller: this.#login.callerOf(verified), endsAtMs };
+    this.#events.loggedIn(principalOf(identity));
     return lifetimeMs;
   }
 
   #refuse(message: string, respond: () => void): void {
-    this.#failed(message);
+    this.#events.failed(message);
     this.#stopWaiting = this.#turns.after(this.#login.failureDelayMs, () => {
       this.#isOver = true;
       respond();

@@ -44,7 +44,12 @@ function ask<A extends ApiName>(
   version: number,
   fields: RequestFields<A>,
 ): Promise<ResponseBody<A> | null> {
-  const caller = authorizer.callerOf({ peer: '10.0.0.1:1', certificate: null, certificateProblem: null, user });
+  const caller = authorizer.callerOf({
+    peer: '10.0.0.1:1',
+    certificate: null,
+    certificateProblem: null,
+    ...(user !== null && { user }),
+  });
   const route: Interceptor['route'] = (request, _frame, _context, _done, serveHere) => {
     handled.push(request.api);
     serveHere();
