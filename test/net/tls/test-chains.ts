@@ -7,7 +7,7 @@ import { tryHandshake } from '../../../src/net/tls/try-handshake.ts';
 import { type Content, issue, keyFor } from './any-certificate.ts';
 import { JAVA_DEFAULTS } from './test-certificates.ts';
 
-export const ROOT: Content = { name: [[['CN', 'root']]], key: keyFor('RSA 1024', 'root'), isAuthority: true };
+export const ROOT: Content = { name: [[['CN', 'root']]], key: keyFor('RSA 2048', 'root'), isAuthority: true };
 export const ISSUER: Content = { name: [[['CN', 'issuer']]], key: keyFor('P-256', 'issuer'), isAuthority: true };
 export const NODE: Content = { name: [[['CN', 'node']]], key: keyFor('P-256', 'node'), hosts: ['kafka-1'] };
 
