@@ -9,7 +9,7 @@ import { type Failure, failure } from '../base/error.ts';
 import { LOGIN_REFUSED } from '../net/channel/channel-tls.ts';
 import { nameLookups } from '../net/channel/name-lookups.ts';
 import { wordsOf } from '../net/channel/status.ts';
-import { UNTRUSTED_SERVER } from '../net/tls/tls-client.ts';
+import { hideChain, optionsForCheck, UNTRUSTED_SERVER } from '../net/tls/tls-client.ts';
 
 /** Timeout for a port that accepts connections and sends nothing. Milliseconds. */
 const HANDSHAKE_MS = 1_000;
@@ -74,7 +74,7 @@ export function isSilent({ code, details }: ServiceError): boolean {
 function probeTls(host: string, port: number): Promise<boolean> {
   return new Promise((resolve) => {
     // No data is sent and nothing trusted, so the certificate does not matter.
-    const socket = connect({ host, port, ALPNProtocols: ['h2'], rejectUnauthorized: false }, () => end(true));
+    const socket = hideChain(connect({ host, port, ALPNProtocols: ['h2'], ...optionsForCheck(null) }, () => end(true)));
     const end = (responds: boolean): void => {
       socket.destroy();
       resolve(responds);

@@ -3,7 +3,6 @@
 import { MessageChannel, parentPort } from 'node:worker_threads';
 import type { SASLOptions } from '@platformatic/kafka';
 import { QuorateError } from '../../base/error.ts';
-import { libraryOptions } from '../../net/tls/library-options.ts';
 import { BrokerRejection, loginRejected, notAvailable } from '../broker-errors.ts';
 import { BrokerReader } from './broker-reader.ts';
 import { improveDecompression } from './decompression.ts';
@@ -61,7 +60,7 @@ async function withConnections<T>(
   for (const [index, user] of attempts.entries()) {
     const connections = new LibraryConnections(login.brokers, {
       ...(login.tls !== null && {
-        tls: libraryOptions({ context: login.tls.context, checkHostName: login.tls.checksHostName }),
+        tls: { context: login.tls.context, checkHostName: login.tls.checksHostName },
       }),
       ...(user !== null && { sasl: saslOptions(user) }),
     });

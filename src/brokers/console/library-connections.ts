@@ -3,22 +3,29 @@
  * library's own search for leaders fails if any partition is offline.
  */
 
-import { type API, type ConnectionOptions, ConnectionPool, ResponseError } from '@platformatic/kafka';
+import { type API, type ConnectionPool, ResponseError, type SASLOptions } from '@platformatic/kafka';
+import type { Certificates } from '../../net/tls/tls-client.ts';
 import { askAll } from '../ask-all.ts';
 import type { BrokerAddress } from '../broker-login.ts';
+import { checkedPool } from './checked-pool.ts';
 
 const CLIENT_ID = 'quorate';
 const TIMEOUTS = { connectTimeout: 1_500, requestTimeout: 3_000 };
 /** Errors of single topics or partitions, such as a missing leader. The rest of the response is still valid. */
 const PARTIAL: ReadonlySet<number> = new Set([3, 5, 6, 9, 72]);
 
+export interface LibrarySecurity {
+  readonly tls?: Certificates;
+  readonly sasl?: SASLOptions;
+}
+
 export class LibraryConnections {
   readonly #pool: ConnectionPool;
   readonly #brokers: readonly BrokerAddress[];
 
-  constructor(brokers: readonly BrokerAddress[], security: ConnectionOptions) {
+  constructor(brokers: readonly BrokerAddress[], { tls, sasl }: LibrarySecurity) {
     this.#brokers = brokers;
-    this.#pool = new ConnectionPool(CLIENT_ID, { ...TIMEOUTS, ...security });
+    this.#pool = checkedPool(CLIENT_ID, { ...TIMEOUTS, ...(sasl && { sasl }) }, tls ?? null);
   }
 
   close(): Promise<void> {

@@ -2,13 +2,12 @@
 import { isIP } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { type ConnectionOptions, connect, type SecureContext, type TLSSocket } from 'node:tls';
-import { must } from '../../base/assert.ts';
 import { QuorateError } from '../../base/error.ts';
 import { hostProblem } from './host-check.ts';
 import { isHostName } from './java/host-names.ts';
 import { peerCertificateOf } from './peer-certificate.ts';
-import { checkPeer } from './peer-verdict.ts';
-import { secureContextOf, type TlsContext } from './tls-context.ts';
+import { checkPeer, NO_CERTIFICATE } from './peer-verdict.ts';
+import { ONE_HANDSHAKE, secureContextOf, type TlsContext } from './tls-context.ts';
 
 export interface Certificates {
   readonly context: TlsContext;
@@ -36,20 +35,17 @@ export class UntrustedServerError extends QuorateError {
 export async function secureAsClient(
   connection: Duplex,
   host: string,
-  { context, checkHostName }: Certificates,
+  certificates: Certificates,
   options: Pick<ConnectionOptions, 'ALPNProtocols'> = {},
 ): Promise<TLSSocket> {
-  const socket = connectForCheck(connection, host, secureContextOf(context), options);
+  const socket = connectForCheck(connection, host, secureContextOf(certificates.context), options);
   await new Promise((resolve, reject) => {
     socket.once('secureConnect', resolve).once('error', reject);
     socket.once('close', () =>
       reject(new QuorateError('UNREACHABLE', 'the connection has closed during the handshake')),
     );
   });
-  const shown = peerCertificateOf(socket);
-  const problem =
-    checkPeer(socket, context, 'server') ??
-    (checkHostName ? hostProblem(host, must(shown, 'an accepted server has a certificate'), context) : null);
+  const problem = checkServer(socket, host, certificates);
   if (problem === null) return socket;
   socket.destroy();
   throw new UntrustedServerError(problem);
@@ -65,13 +61,32 @@ export function connectForCheck(
   const servername = host.replace(/\.$/, '').toLowerCase();
   const socket = connect({
     socket: connection,
-    ...(secureContext && { secureContext }),
+    ...optionsForCheck(secureContext),
     // A server name cannot be an address (RFC 6066). Java's servers also reject a name with an underscore.
     ...(isIP(host) === 0 && isHostName(servername) && { servername }),
     ...options,
+  });
+  return hideChain(socket);
+}
+
+/** Gives the verdict on a server after the handshake: the end of a sentence that begins with "it", or null. */
+export function checkServer(socket: TLSSocket, host: string, { context, checkHostName }: Certificates): string | null {
+  const problem = checkPeer(socket, context, 'server');
+  if (problem !== null || !checkHostName) return problem;
+  const shown = peerCertificateOf(socket);
+  return shown === null ? NO_CERTIFICATE : hostProblem(host, shown, context);
+}
+
+/** With these, Node accepts any server. The socket also needs {@link hideChain}. */
+export function optionsForCheck(secureContext: SecureContext | null): ConnectionOptions {
+  return {
+    ...(secureContext === null ? ONE_HANDSHAKE : { secureContext }),
     rejectUnauthorized: false,
     checkServerIdentity: () => undefined,
-  });
-  // Node would read the whole chain for its own check of the host, which is not safe (see `peer-certificate.ts`).
+  };
+}
+
+/** Node would read the whole chain for its own check of the host, which is not safe (see `peer-certificate.ts`). */
+export function hideChain(socket: TLSSocket): TLSSocket {
   return Object.assign(socket, { getPeerCertificate: () => ({}) });
 }

@@ -1,5 +1,5 @@
 /** The certificates and rules of one end of a connection, and what is derived from them once. */
-import type { X509Certificate } from 'node:crypto';
+import { constants, type X509Certificate } from 'node:crypto';
 import { createSecureContext, type SecureContext, type SecureContextOptions } from 'node:tls';
 import { BoundedMap } from '../../base/collections/bounded-map.ts';
 import { fingerprintOf } from './chains.ts';
@@ -16,6 +16,9 @@ export interface TlsContext extends SecureContextOptions {
   readonly clientMaxVersion?: 'TLSv1.2';
 }
 
+/** In a second handshake, the peer could present another certificate, which nobody would check. */
+export const ONE_HANDSHAKE: SecureContextOptions = { secureOptions: constants.SSL_OP_NO_RENEGOTIATION };
+
 const MADE = new WeakMap<TlsContext, SecureContext>();
 const SOURCES = new WeakMap<SecureContext, TlsContext>();
 /** Any client can cause a refusal, whose message needs them. Parsing them each time would stall the node. */
@@ -31,8 +34,8 @@ export function secureContextOf(context: TlsContext): SecureContext {
   return made;
 }
 
-export function clientOptions(context: TlsContext): SecureContextOptions {
-  return { ...context, maxVersion: context.clientMaxVersion ?? context.maxVersion };
+function clientOptions(context: TlsContext): SecureContextOptions {
+  return { ...context, maxVersion: context.clientMaxVersion ?? context.maxVersion, ...ONE_HANDSHAKE };
 }
 
 /** What {@link secureContextOf} has made it from. null has the defaults of Node. */

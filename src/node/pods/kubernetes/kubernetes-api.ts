@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { messageOf, QuorateError } from '../../../base/error.ts';
 import type { Environment } from '../../../config/environment/placeholders.ts';
+import { ONE_HANDSHAKE } from '../../../net/tls/tls-context.ts';
 
 export const ACCOUNT_DIRECTORY = '/var/run/secrets/kubernetes.io/serviceaccount';
 const TIMEOUT_MS = 5_000;
@@ -56,7 +57,7 @@ export function openKubernetes(environment: Environment, directory: string): Kub
     let result: unknown;
     try {
       const response = await new Promise<IncomingMessage>((resolve, reject) => {
-        const sent = request({ ...options, agent: false }, resolve).on('error', reject);
+        const sent = request({ ...options, ...ONE_HANDSHAKE, agent: false }, resolve).on('error', reject);
         sent.end(body === null ? undefined : JSON.stringify(body));
       });
       status = response.statusCode ?? 0;

@@ -12,7 +12,10 @@ import { pipeline } from 'node:stream/promises';
 import { createSecureContext, TLSSocket } from 'node:tls';
 import { messageOf } from '../../../../base/error.ts';
 import { ChannelTls } from '../../../../net/channel/channel-tls.ts';
+import { peerCertificateOf } from '../../../../net/tls/peer-certificate.ts';
+import { certificatesOf } from '../../../../net/tls/read-certificates.ts';
 import type { Certificates } from '../../../../net/tls/tls-client.ts';
+import { ONE_HANDSHAKE } from '../../../../net/tls/tls-context.ts';
 
 export interface Heartbeat {
   /** host:port of the other voters; empty: the broker must not reach any. */
@@ -110,11 +113,11 @@ async function forward(client: Socket, voter: string, own: Certificates | null, 
  * decrypted connection, and the certificates for the connection to the voter (invariant 2).
  */
 async function acceptTls(client: Socket, own: Certificates, signal: AbortSignal): Promise<[Socket, Certificates]> {
-  const secureContext = createSecureContext(own.context);
+  const secureContext = createSecureContext({ ...own.context, ...ONE_HANDSHAKE });
   const socket = new TLSSocket(client, { isServer: true, secureContext, requestCert: true, rejectUnauthorized: false });
   socket.on('error', () => client.destroy());
   await once(socket, 'secure', { signal });
-  const shown = socket.getPeerX509Certificate()?.fingerprint256;
-  const isOwn = shown !== undefined && shown === socket.getX509Certificate()?.fingerprint256;
+  const [certificate] = certificatesOf(own.context.cert ?? '');
+  const isOwn = certificate !== undefined && peerCertificateOf(socket)?.equals(certificate.raw) === true;
   return [socket, isOwn ? own : { ...own, context: { ...own.context, cert: undefined, key: undefined } }];
 }
