@@ -1,5 +1,5 @@
 /** The parts of a certificate that Node does not show (RFC 5280, section 4.1). */
-import { type Element, elements, hex, membersOf } from './der.ts';
+import { type Element, elements, hex, membersOf, TAGS } from './der.ts';
 
 /** The object identifiers of extensions, as the hexadecimal bytes of their DER. */
 export const EXTENSIONS = {
@@ -8,7 +8,11 @@ export const EXTENSIONS = {
   altNames: '551d11',
   basicConstraints: '551d13',
   nameConstraints: '551d1e',
+  policies: '551d20',
+  policyMappings: '551d21',
+  policyConstraints: '551d24',
   extendedKeyUsage: '551d25',
+  inhibitAnyPolicy: '551d36',
 } as const;
 
 /** The bits of the extension keyUsage. */
@@ -33,6 +37,8 @@ export interface CertificateFields {
   readonly signature: Uint8Array;
   /** The value of each extension, by the keys of {@link EXTENSIONS}. */
   readonly extensions: ReadonlyMap<string, Uint8Array>;
+  /** The keys of the extensions that a reader must understand. */
+  readonly critical: readonly string[];
 }
 
 export function fieldsOf(certificate: Uint8Array): CertificateFields {
@@ -42,7 +48,11 @@ export function fieldsOf(certificate: Uint8Array): CertificateFields {
   const [serialNumber, signatureAlgorithm, issuer, , subject, publicKey, ...rest] = isFirstVersion ? all : all.slice(1);
   const extensions = membersOf(rest.find(({ tag }) => tag === EXTENSIONS_TAG)?.content).map(({ content }) => {
     const parts = elements(content);
-    return [hex(parts[0]?.content), parts.at(-1)?.content ?? new Uint8Array()] as const;
+    return {
+      id: hex(parts[0]?.content),
+      value: parts.at(-1)?.content ?? new Uint8Array(),
+      isCritical: isTrue(parts[1]),
+    };
   });
   return {
     isFirstVersion,
@@ -52,7 +62,8 @@ export function fieldsOf(certificate: Uint8Array): CertificateFields {
     subject: bytesOf(subject),
     publicKey: bytesOf(publicKey),
     signature: bytesOf(signature),
-    extensions: new Map(extensions),
+    extensions: new Map(extensions.map(({ id, value }) => [id, value])),
+    critical: extensions.filter(({ isCritical }) => isCritical).map(({ id }) => id),
   };
 }
 
@@ -67,6 +78,14 @@ export function allowsUsage({ extensions }: CertificateFields, usage: KeyUsage):
 export function allowsPurpose({ extensions }: CertificateFields, purpose: keyof typeof PURPOSES): boolean {
   const value = extensions.get(EXTENSIONS.extendedKeyUsage);
   return value === undefined || membersOf(value).some(({ content }) => hex(content) === PURPOSES[purpose]);
+}
+
+export function isMarkedAsAuthority({ extensions }: CertificateFields): boolean {
+  return isTrue(membersOf(extensions.get(EXTENSIONS.basicConstraints))[0]);
+}
+
+function isTrue(element: Element | undefined): boolean {
+  return element?.tag === TAGS.boolean && element.content[0] !== 0;
 }
 
 function bytesOf(element: Element | undefined): Uint8Array {

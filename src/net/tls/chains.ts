@@ -1,7 +1,6 @@
 /** Follows a certificate to its authorities. It gives no verdicts. */
 import { createHash, type X509Certificate } from 'node:crypto';
-import type { DetailedPeerCertificate } from 'node:tls';
-import { certificateFromDer } from './read-certificates.ts';
+import { fieldsOf } from './certificate-fields.ts';
 import { nameLine } from './subject.ts';
 
 /** A peer chooses its own name. */
@@ -19,12 +18,9 @@ export function fingerprintOf(certificate: Uint8Array): string {
   return createHash('sha256').update(certificate).digest('base64');
 }
 
-/** Node links what a peer has presented by names and key ids, and adds the authorities from the own trust store. */
-export function linkedChain(first: DetailedPeerCertificate): readonly X509Certificate[] {
-  const chain = new Set<DetailedPeerCertificate>();
-  // A root is its own issuer.
-  for (let next = first; next?.raw !== undefined && !chain.has(next); next = next.issuerCertificate) chain.add(next);
-  return [...chain].map(({ raw }) => certificateFromDer(raw));
+/** Compares the bytes, because the key of a peer's certificate may be one that Node cannot decode. */
+export function hasSameKey(one: X509Certificate, other: X509Certificate): boolean {
+  return Buffer.compare(fieldsOf(one.raw).publicKey, fieldsOf(other.raw).publicKey) === 0;
 }
 
 export function isSignedBy(certificate: X509Certificate, issuer: X509Certificate): boolean {
@@ -33,7 +29,7 @@ export function isSignedBy(certificate: X509Certificate, issuer: X509Certificate
 
 /** The authorities above a certificate, as far as they are known. Of a renewed authority, it takes the newest. */
 export function authoritiesAbove(own: X509Certificate, known: readonly X509Certificate[]): readonly X509Certificate[] {
-  const isCopy = (one: X509Certificate): boolean => one.subject === own.subject && one.publicKey.equals(own.publicKey);
+  const isCopy = (one: X509Certificate): boolean => one.subject === own.subject && hasSameKey(one, own);
   const issuers = known.filter((one) => isSignedBy(own, one) && !isCopy(one));
   const [issuer] = issuers.toSorted((a, b) => endOf(b) - endOf(a));
   if (issuer === undefined) return [];
@@ -59,6 +55,15 @@ export function expiryOf(certificate: X509Certificate): Expiry {
 /** In milliseconds since 1970; 0 for a date that cannot be read. */
 export function endOf({ validTo }: X509Certificate): number {
   return Date.parse(validTo) || 0;
+}
+
+export function isCurrent(certificate: X509Certificate): boolean {
+  const nowMs = Date.now();
+  return Date.parse(certificate.validFrom) <= nowMs && nowMs <= endOf(certificate);
+}
+
+export function isSelfIssued({ subject, issuer }: X509Certificate): boolean {
+  return subject === issuer;
 }
 
 /** A subject or an issuer for a message. */

@@ -1,8 +1,8 @@
 /** Decides whether new certificates may replace those of a running node. Each set is usable by itself. */
 import { usageError } from '../../base/common-errors.ts';
 import { fileName } from '../../base/file-reference.ts';
+import { hostsIn } from './alt-names.ts';
 import { endOf } from './chains.ts';
-import { hostsIn } from './host-check.ts';
 import { certificatesOf } from './read-certificates.ts';
 import { nameLine } from './subject.ts';
 import { isTrustedItself, type TlsContext, trustedIn } from './tls-context.ts';

@@ -19,30 +19,46 @@ const KEYWORDS: ReadonlyMap<string, string> = new Map([
   ['0992268993f22c640119', 'DC'],
 ]);
 const UTF8_STRING = 0x0c;
-const UNIVERSAL_STRING = 0x1c;
 const BMP_STRING = 0x1e;
 /** Tags of UTF-8, printable, teletex, IA5, general and BMP strings. */
 const TEXTS: ReadonlySet<number> = new Set([UTF8_STRING, 0x13, 0x14, 0x16, 0x1b, BMP_STRING]);
+/** The size of a character in numeric, printable, teletex, IA5, universal and BMP strings. */
+const CHARACTER_BYTES: ReadonlyMap<number, number> = new Map([
+  [0x12, 1],
+  [0x13, 1],
+  [0x14, 1],
+  [0x16, 1],
+  [0x1c, 4],
+  [BMP_STRING, 2],
+]);
 
 /** The subject, most specific part first, such as `CN=x,OU=y`. The certificate is in DER form, and must be valid. */
 export function subjectOf(certificate: Uint8Array): string {
   return nameText(fieldsOf(certificate).subject);
 }
 
-/** The common names of the subject. The most specific one is last. */
+/** The common names of the subject that are text. The most specific one is last. */
 export function commonNamesIn(certificate: Uint8Array): readonly string[] {
+  return commonNameValues(certificate).flatMap((value) => textOf(value) ?? []);
+}
+
+export function hasTextAsCommonNames(certificate: Uint8Array): boolean {
+  return commonNameValues(certificate).every((value) => textOf(value) !== null);
+}
+
+function commonNameValues(certificate: Uint8Array): readonly Element[] {
   return membersOf(fieldsOf(certificate).subject)
     .flatMap(({ content }) => elements(content))
     .map(({ content }) => elements(content))
-    .filter(([type]) => hex(type?.content) === COMMON_NAME)
-    .map(([, value]) => textOf(value));
+    .flatMap(([type, value]) => (value !== undefined && hex(type?.content) === COMMON_NAME ? [value] : []));
 }
 
-/** Decodes a string by its type, as OpenSSL does. OpenSSL reads no certificate with a name that it cannot decode. */
-function textOf(value: Element | undefined): string {
-  const bytes = Buffer.from(value?.content ?? []);
-  if (value?.tag === UTF8_STRING) return bytes.toString();
-  const width = value?.tag === UNIVERSAL_STRING ? 4 : value?.tag === BMP_STRING ? 2 : 1;
+/** Decodes a string by its type, as OpenSSL does. OpenSSL reads no certificate with a string that it cannot decode. */
+function textOf({ tag, content }: Element): string | null {
+  const bytes = Buffer.from(content);
+  if (tag === UTF8_STRING) return bytes.toString();
+  const width = CHARACTER_BYTES.get(tag);
+  if (width === undefined) return null;
   let text = '';
   for (let at = 0; at < bytes.length; at += width) text += String.fromCodePoint(bytes.readUIntBE(at, width));
   return text;
@@ -75,7 +91,7 @@ function escaped(text: string): string {
   return text
     .replace(/[,=+<>#;"\\]/g, '\\$&')
     .replaceAll('\0', '\\00')
-    .replace(/^[ \r]+|[ \r]+$/g, (spaces) => spaces.replace(/./gs, '\\$&'));
+    .replace(/^[ \r]+|(?<![ \r])[ \r]+$/g, (spaces) => spaces.replace(/./gs, '\\$&'));
 }
 
 /** An object identifier as numbers. */

@@ -42,6 +42,15 @@ export function verificationText(
   }
 }
 
+/** Returns the problem that a check of a peer's certificates finds, or else the one that it throws. */
+export function refuseIfThrown(check: () => string | null): string | null {
+  try {
+    return check();
+  } catch (thrown) {
+    return `its certificates cannot be read (${opensslReason(thrown)})`;
+  }
+}
+
 /** The short cause of a failed handshake, without OpenSSL's codes and source files. */
 export function opensslReason(thrown: unknown): string {
   return thrown instanceof Error && 'reason' in thrown ? String(thrown.reason) : messageOf(thrown).trim();

@@ -1,6 +1,16 @@
 /** Draws the certificates and settings of two nodes. One of them connects to the other. */
 import type { KeyObject, X509Certificate } from 'node:crypto';
 import { type Content, issue, KEY_TYPES, type KeyType, keyFor, type Name } from '../../net/tls/any-certificate.ts';
+import {
+  inhibitAnyPolicy,
+  nameConstraint,
+  netscapeType,
+  policies,
+  policyConstraints,
+  policyMapping,
+  qualifiedPolicy,
+  revocationList,
+} from '../../net/tls/test-extensions.ts';
 import { Quirks, type Side } from './quirks.ts';
 
 export interface KeyEntry {
@@ -100,6 +110,7 @@ function drawAuthorities(quirks: Quirks): readonly Authority[] {
   ]);
   const authorities: Authority[] = [];
   for (const role of roles ?? []) {
+    const permittedDomain = quirks.choose(`constraint of the ${role}`, 8, ['example.com', 'example.org']);
     const content: Content = {
       name: [[['O', 'Example']], [['CN', role]]],
       key: keyFor(quirks.choose(`key of the ${role}`, 4, KEYS) ?? 'RSA 2048', role),
@@ -110,9 +121,10 @@ function drawAuthorities(quirks: Quirks): readonly Authority[] {
       pathLength: quirks.choose(`path length of the ${role}`, 10, [0]),
       usages: quirks.choose(`usages of the ${role}`, 6, [['keyCertSign'], ['keyCertSign'], ['digitalSignature']]),
       purposes: quirks.choose(`purposes of the ${role}`, 14, [['server'], ['client', 'server'], ['any']]),
-      permittedDomain: quirks.choose(`constraint of the ${role}`, 8, ['example.com', 'example.org']),
+      permittedDomain,
       hasKeyIds: !quirks.has(`no key ids in the ${role}`, 6),
       hasUnknownCriticalExtension: quirks.has(`unknown extension in the ${role}`, 40),
+      extensions: drawExtensions(quirks, role, permittedDomain === undefined),
     };
     authorities.unshift({ ...content, certificate: issue(content, authorities[0]) });
   }
@@ -145,6 +157,7 @@ function drawOwn(
     hosts,
     hasKeyIds: !quirks.has('no key ids', 4, side),
     hasUnknownCriticalExtension: quirks.has('unknown extension', 40, side),
+    extensions: drawExtensions(quirks, 'node', false, side),
   };
   const certificate = issue(content, issuer);
   const chain = [certificate, ...drawChain(quirks, side, authorities)];
@@ -156,6 +169,34 @@ function drawOwn(
   const otherChain = isSelfSigned ? [issue(other)] : [issue(other, issuer), ...chain.slice(1)];
   const alias = quirks.choose('alias', 1, ['a', 'localhost', 'mykey', 'Server']) ?? '';
   return { host, certificate, keys: [...keys, { alias, key: other.key.privateKey, chain: otherChain }] };
+}
+
+/** Of each group, a certificate has at most one. */
+const EXTENSIONS: Readonly<Record<string, Readonly<Record<string, Buffer>>>> = {
+  policies: {
+    a: policies('a'),
+    b: policies('b'),
+    any: policies('any'),
+    'critical with qualifiers': qualifiedPolicy(true),
+  },
+  'policy constraints': { now: policyConstraints(0), later: policyConstraints(2) },
+  'policy rule': { mapping: policyMapping('a', 'b'), 'not any': inhibitAnyPolicy(0) },
+  'rare extension': {
+    'revocation list': revocationList(false),
+    'critical revocation list': revocationList(true),
+    "Netscape's type": netscapeType(false),
+  },
+};
+const EXCLUDED = {
+  name: nameConstraint('excluded', 'kafka-1'),
+  addresses: nameConstraint('excluded', [10, 0, 0, 0, 255, 0, 0, 0]),
+};
+
+function drawExtensions(quirks: Quirks, role: string, mayExclude: boolean, side?: Side): readonly Buffer[] {
+  return Object.entries({ ...EXTENSIONS, ...(mayExclude && { exclusion: EXCLUDED }) }).flatMap(
+    ([group, values]: [string, Readonly<Record<string, Buffer>>]) =>
+      values[quirks.choose(`${group} of the ${role}`, 14, Object.keys(values), side) ?? ''] ?? [],
+  );
 }
 
 const LEAF_USAGES: readonly NonNullable<Content['usages']>[] = [
@@ -198,6 +239,11 @@ function drawChain(quirks: Quirks, side: Side, authorities: readonly Authority[]
     'with an expired cross-signed root': () => [...all.slice(0, -1), issue({ ...root, period: 'past' }, otherRoot())],
     'with an expired copy': () => [issue({ ...first, period: 'past' }, second), ...all.slice(1)],
     'with an expired copy too': () => [issue({ ...first, period: 'past' }, second), ...all],
+    'with a forged copy before one with MD5': () => [
+      issue({ ...first, period: 'past' }, namesakeOf(root)),
+      root.certificate,
+      issue({ ...first, hash: 'md5' }, second),
+    ],
     'with a namesake': () => [issue(namesakeOf(first), second), ...all.slice(1)],
   };
   return chains[quirks.choose('chain', 2, Object.keys(chains), side) ?? '']?.() ?? all;

@@ -4,6 +4,7 @@ import type { JavaTls } from '../../../src/base/tls/java-tls.ts';
 import type { TlsContext } from '../../../src/net/tls/tls-context.ts';
 import { tryHandshake } from '../../../src/net/tls/try-handshake.ts';
 import { type Content, issue, keyFor } from './any-certificate.ts';
+import { RESTRICTED_CHAINS } from './restricted-chains.ts';
 import { below, type Chain, ISSUER, NODE, nodeWith, ROOT, read, rootWith, verdictOn } from './test-chains.ts';
 
 const NAMESAKE: Content = { ...ROOT, key: keyFor('RSA 1024', 'namesake'), period: 'longer' };
@@ -15,6 +16,7 @@ test.each<[string, Chain, Chain]>([
   ['an authority of the first version', USUAL, rootWith({ isFirstVersion: true })],
   ['the name constraints of a trusted authority', USUAL, rootWith({ permittedDomain: 'example.org' })],
   ['the path length of a trusted authority', below(), rootWith({ pathLength: 0 })],
+  ['an authority with a key of 1024 bits', nodeWith({}, NAMESAKE), [issue(NAMESAKE)]],
   ['a signature with SHA-1', nodeWith({ hash: 'sha1' }), rootWith({})],
   ['an expired certificate that is itself trusted', EXPIRED_ITSELF, EXPIRED_ITSELF],
   [
@@ -45,6 +47,10 @@ test.each<[string, Chain, Chain]>([
   ],
 ])('a Kafka file keeps a client out, and says: %s', async (problem, chain, trusted) => {
   expect(await verdictOn(chain, trusted)).toContain(problem);
+});
+
+test.each(RESTRICTED_CHAINS)("a Kafka file gives Java's verdict on a chain with %s", async (_, chain, verdict) => {
+  expect(await verdictOn(chain, rootWith({}))).toContain(verdict);
 });
 
 test('a cluster.yaml keeps its rules, and names the authority that has expired', async () => {

@@ -4,8 +4,16 @@ import { fieldsOf } from '../certificate-fields.ts';
 import { hex, membersOf } from '../der.ts';
 
 const MIN_KEY_BITS = 1024;
-/** Java 17 has no other curves. */
-const CURVES = ['prime256v1', 'secp384r1', 'secp521r1'];
+/** The object identifiers of P-256, P-384 and P-521. Java 17 has no other curves. */
+const CURVES = ['2a8648ce3d030107', '2b81040022', '2b81040023'];
+const KEY_TYPES = {
+  rsa: '2a864886f70d010101',
+  pss: '2a864886f70d01010a',
+  dsa: '2a8648ce380401',
+  ec: '2a8648ce3d0201',
+  ed25519: '2b6570',
+  ed448: '2b6571',
+} as const;
 
 /** The object identifiers of signature algorithms, as the hexadecimal bytes of their DER. */
 const SIGNATURES = [
@@ -26,11 +34,34 @@ export const HANDSHAKE_SIGNATURES: string = [
 ].join(':');
 
 /** Follows the certificate in a sentence; null: Java accepts its key. */
-export function keyProblem({ publicKey }: X509Certificate): string | null {
-  const { modulusLength = MIN_KEY_BITS, namedCurve } = publicKey.asymmetricKeyDetails ?? {};
-  if (modulusLength < MIN_KEY_BITS) return `has a key of only ${modulusLength} bits`;
-  const isKnown = publicKey.asymmetricKeyType !== 'ec' || CURVES.includes(namedCurve ?? '');
-  return isKnown ? null : `has a key on a curve that Java lacks (${namedCurve ?? 'unnamed'})`;
+export function keyProblem({ raw }: X509Certificate): string | null {
+  const [algorithm, key] = membersOf(fieldsOf(raw).publicKey);
+  const [type, parameters] = membersOf(algorithm?.whole);
+  switch (hex(type?.content)) {
+    case KEY_TYPES.rsa:
+    case KEY_TYPES.pss:
+      // The first byte counts the unused bits.
+      return sizeProblem(key?.content.subarray(1));
+    case KEY_TYPES.dsa:
+      return sizeProblem(parameters?.whole);
+    case KEY_TYPES.ec:
+      return CURVES.includes(hex(parameters?.content))
+        ? null
+        : 'has a key on a curve other than P-256, P-384 and P-521';
+    case KEY_TYPES.ed25519:
+    case KEY_TYPES.ed448:
+      return null;
+    default:
+      return 'has a key of a type that Java lacks';
+  }
+}
+
+/** `numbers`: a sequence that begins with the modulus. */
+function sizeProblem(numbers: Uint8Array | undefined): string | null {
+  const modulus = membersOf(numbers)[0]?.content ?? new Uint8Array();
+  const start = modulus.findIndex((byte) => byte !== 0);
+  const bits = start < 0 ? 0 : (modulus.length - start - 1) * 8 + (32 - Math.clz32(modulus[start] ?? 0));
+  return bits < MIN_KEY_BITS ? `has a key of only ${bits} bits` : null;
 }
 
 /** Follows the certificate in a sentence; null: Java accepts the algorithm of its signature. */

@@ -1,12 +1,10 @@
 /** Matches a host with the names in a certificate, as Java does for `ssl.endpoint.identification.algorithm=https`. */
 import { isIP } from 'node:net';
 import { domainToASCII } from 'node:url';
-import { EXTENSIONS, fieldsOf } from '../certificate-fields.ts';
-import { membersOf } from '../der.ts';
+import { dnsNamesIn } from '../alt-names.ts';
 import { certificateFromDer } from '../read-certificates.ts';
 import { commonNamesIn } from '../subject.ts';
 
-export const DNS_NAME_TAG = 0x82;
 const LABEL = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
 
 export function namesHostForJava(certificate: Uint8Array, host: string): boolean {
@@ -19,12 +17,6 @@ export function namesHostForJava(certificate: Uint8Array, host: string): boolean
 /** Java refuses other hosts, such as those with an underscore, whatever the certificate says. */
 export function isHostName(name: string): boolean {
   return name.split('.').every((label) => LABEL.test(label));
-}
-
-export function dnsNamesIn(certificate: Uint8Array): readonly string[] {
-  return membersOf(fieldsOf(certificate).extensions.get(EXTENSIONS.altNames))
-    .filter(({ tag }) => tag === DNS_NAME_TAG)
-    .map(({ content }) => Buffer.from(content).toString('latin1'));
 }
 
 /** The common name counts only in a certificate without DNS names. */

@@ -10,9 +10,10 @@ import {
   EXTENSIONS,
   EXTENSIONS_TAG,
   fieldsOf,
+  isMarkedAsAuthority,
   VERSION_TAG,
 } from '../certificate-fields.ts';
-import { fingerprintOf } from '../chains.ts';
+import { fingerprintOf, hasSameKey } from '../chains.ts';
 import { elements, encode, membersOf, TAGS } from '../der.ts';
 import { certificatesOf, pemOf } from '../read-certificates.ts';
 import { keyProblem } from './algorithms.ts';
@@ -46,8 +47,13 @@ export class JavaTrust {
   }
 
   /** Whether an entry has this name and this key, so that a chain ends here. */
-  endsChain({ subject, publicKey }: X509Certificate): boolean {
-    return this.entries.some((one) => isSameName(one.subject, subject) && one.publicKey.equals(publicKey));
+  endsChain(certificate: X509Certificate): boolean {
+    return this.entries.some((one) => isSameName(one.subject, certificate.subject) && hasSameKey(one, certificate));
+  }
+
+  /** The trusted authorities whose key has signed a certificate. */
+  signersOf(certificate: X509Certificate): readonly X509Certificate[] {
+    return this.#authorities.filter((one) => namesAsIssuer(certificate, one) && certificate.verify(one.publicKey));
   }
 
   authoritiesNamed(name: string | undefined): readonly X509Certificate[] {
@@ -78,15 +84,19 @@ export class JavaTrust {
 
 /** Node gives no name for an empty one, in spite of its types. */
 export function isSameName(one: string | undefined, other: string | undefined): boolean {
-  return one?.toLowerCase() === other?.toLowerCase();
+  return one?.length === other?.length && one?.toLowerCase() === other?.toLowerCase();
+}
+
+/** Java goes by the names alone. OpenSSL may find two names equal that are printed differently. */
+export function namesAsIssuer(certificate: X509Certificate, issuer: X509Certificate): boolean {
+  return isSameName(issuer.subject, certificate.issuer) || certificate.checkIssued(issuer);
 }
 
 function isAuthority(certificate: X509Certificate): boolean {
   const fields = fieldsOf(certificate.raw);
-  const [first] = membersOf(fields.extensions.get(EXTENSIONS.basicConstraints));
-  const isMarked = first?.tag === TAGS.boolean && first.content[0] !== 0;
   return (
-    (fields.isFirstVersion || (isMarked && allowsUsage(fields, 'keyCertSign'))) && keyProblem(certificate) === null
+    (fields.isFirstVersion || (isMarkedAsAuthority(fields) && allowsUsage(fields, 'keyCertSign'))) &&
+    keyProblem(certificate) === null
   );
 }
 

@@ -4,20 +4,38 @@
  */
 import type { X509Certificate } from 'node:crypto';
 import { allowsUsage, EXTENSIONS, fieldsOf, type KeyUsage } from '../certificate-fields.ts';
-import { endOf, shownName } from '../chains.ts';
-import { elements, hex, membersOf } from '../der.ts';
-import { commonNamesIn } from '../subject.ts';
+import { formProblem } from '../certificate-form.ts';
+import { isCurrent, isSelfIssued, shownName } from '../chains.ts';
+import { membersOf, numberOf } from '../der.ts';
+import { certificateFromDer } from '../read-certificates.ts';
 import { keyProblem, signatureProblem } from './algorithms.ts';
-import { DNS_NAME_TAG, dnsNamesIn, isHostName } from './host-names.ts';
+import { genuinePaths, type Path } from './genuine-paths.ts';
 import { isSameName, type JavaTrust } from './java-trust.ts';
+import { forbiddenCommonName } from './name-constraints.ts';
+import { policyProblem } from './policies.ts';
 
-const PERMITTED_NAMES_TAG = 0xa0;
+/** The defaults of `jdk.tls.maxCertificateChainLength` and `jdk.tls.maxHandshakeMessageSize`. */
+const MAX_CERTIFICATES = 10;
+const MAX_CHAIN_BYTES = 32_768;
+
+/** The extensions that may be critical. OpenSSL allows a few more, such as the places of revocation lists. */
+const SUPPORTED: ReadonlySet<string> = new Set([
+  EXTENSIONS.keyUsage,
+  EXTENSIONS.extendedKeyUsage,
+  EXTENSIONS.altNames,
+  EXTENSIONS.basicConstraints,
+  EXTENSIONS.nameConstraints,
+  EXTENSIONS.policies,
+  EXTENSIONS.policyMappings,
+  EXTENSIONS.policyConstraints,
+  EXTENSIONS.inhibitAnyPolicy,
+]);
 
 /** OpenSSL is content with any usage that some key exchange could need. */
-export function usageProblem(certificate: Uint8Array, needed: KeyUsage, name: () => string): string | null {
+export function usageProblem(certificate: Uint8Array, needed: KeyUsage): string | null {
   return allowsUsage(fieldsOf(certificate), needed)
     ? null
-    : `its certificate (${name()}) lacks the key usage ${needed}`;
+    : `its certificate (${shownName(certificateFromDer(certificate).subject)}) lacks the key usage ${needed}`;
 }
 
 /** For a certificate that is itself in the trust store. */
@@ -26,25 +44,20 @@ export function entryProblem(entry: X509Certificate): string | null {
   return problem && `its certificate (${shownName(entry.subject)}) ${problem}`;
 }
 
-/** `presented`: the peer's own certificate, and the others in the order in which it has sent them. */
+/**
+ * `presented`: the peer's own certificate, and the others in the order in which it has sent them. Java must find a path
+ * in them. And since OpenSSL may have verified any path, all must keep Java's rules.
+ */
 export function chainProblem(presented: readonly X509Certificate[], trust: JavaTrust): string | null {
-  const ordered = orderedPath(presented, trust);
-  const path = ordered ?? possiblePath(presented, trust);
-  if (path === null)
-    return 'its chain is out of order, which Java allows only below a current and unrestricted authority';
-  for (const [index, certificate] of path.entries()) {
-    const issuer = ordered?.[index + 1];
-    const problem =
-      keyProblem(certificate) ??
-      signatureProblem(certificate) ??
-      commonNameProblem(path[0], certificate) ??
-      (issuer === undefined || certificate.verify(issuer.publicKey)
-        ? null
-        : "is followed by a certificate that has its issuer's name, but has not signed it");
-    if (problem !== null)
-      return `its ${index === 0 ? 'certificate' : 'authority'} (${shownName(certificate.subject)}) ${problem}`;
-  }
-  return null;
+  const [own, ...others] = presented;
+  if (own === undefined) return 'its chain cannot be read';
+  if (presented.length > MAX_CERTIFICATES || presented.reduce((sum, { raw }) => sum + raw.length, 0) > MAX_CHAIN_BYTES)
+    return `its chain has more than ${MAX_CERTIFICATES} certificates or ${MAX_CHAIN_BYTES} bytes, which Java refuses`;
+  const paths = genuinePaths(own, others, trust);
+  if (paths === null) return 'its chain has too many authorities with the same name';
+  let problem = orderProblem(orderedPath(presented, trust), paths);
+  for (const { certificates } of paths) problem ??= pathProblem(certificates);
+  return problem;
 }
 
 /** Java takes a chain as it is if each certificate has the name of the issuer before it. null: it looks for a path. */
@@ -58,37 +71,48 @@ function orderedPath(presented: readonly X509Certificate[], trust: JavaTrust): r
   return trust.authoritiesNamed(presented.at(-1)?.issuer).length > 0 ? presented : null;
 }
 
-/** All certificates that OpenSSL may have used, because Node does not tell which. null: Java finds no path in them. */
-function possiblePath(presented: readonly X509Certificate[], trust: JavaTrust): readonly X509Certificate[] | null {
-  const depths = new Map(presented.slice(0, 1).map((own) => [own, 0]));
-  let isComplete = false;
-  for (const [certificate, depth] of depths) {
-    const signers = trust.authoritiesNamed(certificate.issuer).filter((one) => certificate.verify(one.publicKey));
-    if (signers.some((signer) => endsSearch(signer, depth))) isComplete = true;
-    else
-      for (const other of presented)
-        if (!depths.has(other) && certificate.checkIssued(other)) depths.set(other, depth + 1);
-  }
-  return isComplete ? [...depths.keys()] : null;
+function orderProblem(ordered: readonly X509Certificate[] | null, paths: readonly Path[]): string | null {
+  if (ordered === null)
+    return paths.some(({ certificates, signers }) => signers.some((one) => endsSearch(one, certificates.length - 1)))
+      ? null
+      : 'its chain is out of order, which Java allows only below a current and unrestricted authority';
+  const isOrdered = ({ certificates }: Path): boolean =>
+    certificates.length === ordered.length && ordered.every(({ raw }, index) => certificates[index]?.raw.equals(raw));
+  return paths.some(isOrdered)
+    ? null
+    : "its chain has a certificate that is no valid authority, or that has its issuer's name, but has not signed it";
 }
 
 /** Only in its search for a path does Java look at a trusted authority. `depth`: the number of authorities below it. */
 function endsSearch(authority: X509Certificate, depth: number): boolean {
   const [isMarked, limit] = membersOf(fieldsOf(authority.raw).extensions.get(EXTENSIONS.basicConstraints));
-  const isCurrent = Date.parse(authority.validFrom) <= Date.now() && Date.now() <= endOf(authority);
-  const maxDepth = limit === undefined ? depth : Number.parseInt(hex(limit.content), 16);
-  return isMarked !== undefined && depth <= maxDepth && (depth === 0 || isCurrent);
+  const maxDepth = limit === undefined ? depth : numberOf(limit.content);
+  return isMarked !== undefined && depth <= maxDepth && (depth === 0 || isCurrent(authority));
 }
 
-/** Both take a common name for a DNS name if there is no other. OpenSSL does that only if it has a dot. */
-function commonNameProblem(own: X509Certificate | undefined, authority: X509Certificate): string | null {
-  if (own === undefined || own === authority || dnsNamesIn(own.raw).length > 0) return null;
-  const name = commonNamesIn(own.raw).at(-1)?.toLowerCase() ?? '';
-  if (name.includes('.') || !isHostName(name)) return null;
-  const constraints = membersOf(fieldsOf(authority.raw).extensions.get(EXTENSIONS.nameConstraints));
-  const permitted = elements(constraints.find(({ tag }) => tag === PERMITTED_NAMES_TAG)?.content)
-    .flatMap(({ content }) => elements(content).slice(0, 1))
-    .filter(({ tag }) => tag === DNS_NAME_TAG)
-    .map(({ content }) => Buffer.from(content).toString('latin1').toLowerCase());
-  return permitted.length === 0 || permitted.includes(name) ? null : `may not issue a certificate for ${name}`;
+function pathProblem(path: readonly X509Certificate[]): string | null {
+  for (const [index, certificate] of path.entries()) {
+    const problem =
+      formProblem(certificate.raw) ??
+      keyProblem(certificate) ??
+      signatureProblem(certificate) ??
+      extensionProblem(certificate) ??
+      constraintProblem(certificate, path.slice(0, index));
+    if (problem !== null)
+      return `its ${index === 0 ? 'certificate' : 'authority'} (${shownName(certificate.subject)}) ${problem}`;
+  }
+  return policyProblem(path);
+}
+
+function extensionProblem({ raw }: X509Certificate): string | null {
+  const isSupported = fieldsOf(raw).critical.every((id) => SUPPORTED.has(id));
+  return isSupported ? null : 'has a critical extension that Java does not support';
+}
+
+/** `below`: the peer's own certificate first. An authority's certificate for its own name is exempt. */
+function constraintProblem(authority: X509Certificate, below: readonly X509Certificate[]): string | null {
+  const [name] = below
+    .filter((one, index) => index === 0 || !isSelfIssued(one))
+    .flatMap(({ raw }) => forbiddenCommonName(raw, authority.raw) ?? []);
+  return name === undefined ? null : `may not issue a certificate for ${name}`;
 }

@@ -2,7 +2,6 @@
 import { once } from 'node:events';
 import type { Socket } from 'node:net';
 import type { SecureContext, TLSSocket } from 'node:tls';
-import { must } from '../../../base/assert.ts';
 import { messageOf } from '../../../base/error.ts';
 import { withoutLinkLocal } from '../../../brokers/broker-addresses.ts';
 import { type DialResult, dial } from '../../../brokers/probe/dial.ts';
@@ -19,7 +18,7 @@ import { KNOWN_APIS } from '../../../net/kafka/wire/apis.ts';
 import { earlierAuthority, endOf } from '../../../net/tls/chains.ts';
 import { hostProblem } from '../../../net/tls/host-check.ts';
 import { peerCertificateOf } from '../../../net/tls/peer-certificate.ts';
-import { acceptedChain, checkPeer } from '../../../net/tls/peer-verdict.ts';
+import { checkPeer, genuineChain } from '../../../net/tls/peer-verdict.ts';
 import { certificateFromDer } from '../../../net/tls/read-certificates.ts';
 import { nameLine } from '../../../net/tls/subject.ts';
 import { authoritiesIn, contextBehind, isTrustedItself, type TlsContext } from '../../../net/tls/tls-context.ts';
@@ -29,6 +28,8 @@ const DIAL_TIMEOUT_MS = 3_000;
 /** From this version of ApiVersions on, a broker compares the ids in the request with its own (KIP-1242). */
 const VERSION_WITH_IDS = 5;
 const REBOOTSTRAP_REQUIRED = 129;
+/** Any server chooses the fields of its certificate, and they go into the node's report. */
+const MAX_FIELD_LENGTH = 1_000;
 
 export interface Handshake {
   readonly certificate: ServedCertificate;
@@ -96,27 +97,30 @@ async function connect({ host, port }: ListenerTarget, signal: AbortSignal): Pro
 }
 
 async function visitWithTls(socket: TLSSocket, target: ListenerTarget, options: VisitOptions): Promise<Visit> {
+  let handshake: Handshake;
   try {
     await once(socket, 'secureConnect', { signal: options.signal });
+    handshake = handshakeOf(socket, target.host, contextBehind(options.secureContext));
   } catch (thrown) {
     return { kind: 'reached', peer: handshakeFailureOf(thrown), handshake: null };
   }
-  const handshake = handshakeOf(socket, target.host, contextBehind(options.secureContext));
   const peer = await identify(socket, target, options.clusterId);
   // With TLS 1.3, a client learns only after its handshake that it is rejected.
   return { kind: 'reached', peer: peer === 'closed' ? 'tls-rejected' : peer, handshake };
 }
 
+/** Throws if the server's certificate cannot be read. */
 function handshakeOf(socket: TLSSocket, host: string, context: TlsContext): Handshake {
-  const shown = must(peerCertificateOf(socket), 'a server shows a certificate');
+  const shown = peerCertificateOf(socket);
+  if (shown === null) throw new Error('the server has shown no certificate');
   const own = certificateFromDer(shown);
   const distrust = checkPeer(socket, context, 'server');
-  const chain = acceptedChain(socket).map((der) => certificateFromDer(der));
-  const first = earlierAuthority(own, authoritiesIn(context, chain));
+  const first = earlierAuthority(own, authoritiesIn(context, genuineChain(socket, context)));
   const authority = first && { subject: first.subject, expiryTimestampMs: Math.max(0, Date.parse(first.validTo)) };
-  const { subject, serialNumber } = own;
+  const subject = nameLine(own.subject).slice(0, MAX_FIELD_LENGTH);
+  const serialNumber = own.serialNumber.slice(0, MAX_FIELD_LENGTH);
   return {
-    certificate: { subject: nameLine(subject), serialNumber, expiryTimestampMs: Math.max(0, endOf(own)), authority },
+    certificate: { subject, serialNumber, expiryTimestampMs: Math.max(0, endOf(own)), authority },
     namesHost: hostProblem(host, shown, context) === null,
     isTrustedItself: isTrustedItself(context, shown),
     distrust,
