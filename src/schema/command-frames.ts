@@ -5,7 +5,8 @@
  */
 import protobuf from 'protobufjs/minimal.js';
 import { type Failure, failure } from '../base/error.ts';
-import { boundedReader, MAX_ITEMS } from './bounded-reader.ts';
+import type { RequestSize } from '../base/request-size.ts';
+import { BoundedReader, MAX_ITEMS, OVER_LIMIT } from './bounded-reader.ts';
 import { COMMANDS, type Command, declarationOf, type Reply } from './commands/commands.ts';
 import type { Declaration } from './commands/declared.ts';
 import type { CommandResult } from './descriptions.ts';
@@ -25,7 +26,15 @@ export interface NumberedCommand {
   readonly command: Command | Failure;
 }
 
-export type CommandCursor = () => NumberedCommand | 'unfinished' | null;
+/** A command that exceeds the limit with which it was read. */
+export interface LargeCommand {
+  readonly number: number;
+  readonly kind: Command['kind'];
+  /** Makes the cursor read it again, with this limit or none. Otherwise it goes on with the next command. */
+  readAgain(limit: RequestSize | null): void;
+}
+
+export type CommandCursor = () => NumberedCommand | LargeCommand | 'unfinished' | null;
 
 /** One item of a response frame. */
 export interface NumberedResult {
@@ -38,6 +47,8 @@ const ERROR = 15;
 /** The field number of the items in a frame, and of the number in an item. */
 const FIRST = 1;
 const ITEM_TAG = (FIRST << 3) | LENGTH_DELIMITED;
+/** An item has a number and a command. The rest is for fields of later releases. */
+const MAX_OUTLINE_FIELDS = 100;
 
 /** Clients recognise an earlier release by this text, so it must not change. */
 const UNKNOWN_COMMAND = failure('INVALID_REQUEST', 'the command has no request that this release knows');
@@ -72,57 +83,86 @@ export function encodeCommandFrame(number: number, command: Command): Uint8Array
 
 /** Reads a request frame. An item with invalid content becomes a failure, without effect on the others. */
 export function decodeCommandFrame(stream: CommandStreamName, bytes: Uint8Array): NumberedCommand[] {
-  const reader = boundedReader(bytes);
+  const reader = new BoundedReader(bytes);
   return itemsOf(reader, (item) => {
-    const read = commandSteps(stream, reader, item);
+    const read = commandSteps(stream, reader, item, null);
     for (;;) {
       const command = read();
-      if (command !== null) return { number: item.number, command };
+      if (command !== null) return { number: item.number, command: command as Command | Failure };
     }
   });
 }
 
 /**
  * Like {@link decodeCommandFrame}, in steps: each call of the result reads one command, or a part of a large one and
- * returns 'unfinished'. It returns null at the end. `onContext` gets the user in the frame's context.
+ * returns 'unfinished'. It returns null at the end. `onContext` gets the user in the frame's context. `firstLimit`: how
+ * much of each command is read at first; null: all of it.
  */
 export function commandCursor(
   stream: CommandStreamName,
   bytes: Uint8Array,
   onContext?: (context: ClientContext) => void,
+  firstLimit: RequestSize | null = null,
 ): CommandCursor {
-  const reader = boundedReader(bytes);
-  let open: { readonly item: Item; readonly read: () => Command | Failure | null } | null = null;
+  const reader = new BoundedReader(bytes);
+  let open: { readonly item: Item; readonly read: CommandSteps } | null = null;
   const next: CommandCursor = () => {
-    while (open === null) {
+    if (open === null) {
       if (reader.pos >= reader.len) return null;
       const tag = reader.tag();
-      if (tag === ITEM_TAG) {
-        const item = openItem(reader);
-        open = { item, read: commandSteps(stream, reader, item) };
-      } else if (tag === CONTEXT_TAG && onContext !== undefined) onContext(readContext(reader));
-      else skip(reader, tag, null);
+      if (tag !== ITEM_TAG) {
+        if (tag === CONTEXT_TAG && onContext !== undefined) onContext(readContext(reader));
+        else skip(reader, tag, null);
+        return 'unfinished';
+      }
+      reader.limitFields(MAX_OUTLINE_FIELDS);
+      const item = openItem(reader);
+      reader.limitFields(null);
+      open = { item, read: commandSteps(stream, reader, item, firstLimit) };
     }
     const command = open.read();
     if (command === null) return 'unfinished';
-    const { number, end } = open.item;
+    const { item } = open;
     open = null;
-    reader.pos = end;
-    return { number, command };
+    reader.pos = item.end;
+    reader.limitFields(null);
+    if (!('rewind' in command)) return { number: item.number, command };
+    const readAgain = (limit: RequestSize | null): void => {
+      command.rewind();
+      open = { item, read: commandSteps(stream, reader, item, limit) };
+    };
+    return { number: item.number, kind: command.kind, readAgain };
   };
   return () => readBytes('frame', next);
 }
 
-/** Each call of the result reads a part of the item's command, and returns null until the last one. */
-function commandSteps(stream: CommandStreamName, reader: Reader, { field }: Item): () => Command | Failure | null {
+/** Each call reads a part of a command, and returns null until the last one. */
+type CommandSteps = () => Command | Failure | OverLimit | null;
+
+interface OverLimit {
+  readonly kind: Command['kind'];
+  /** Takes the reader back to the start of the command. */
+  rewind(): void;
+}
+
+function commandSteps(
+  stream: CommandStreamName,
+  reader: BoundedReader,
+  { field, end }: Item,
+  limit: RequestSize | null,
+): CommandSteps {
   const declaration = BY_FIELD[stream][field];
   if (declaration === undefined) return () => UNKNOWN_COMMAND;
+  const rewind = limit === null ? null : reader.mark();
   const read = declaration.request.readInSteps(reader);
+  let unchecked = limit;
   return () => {
     try {
+      if (unchecked !== null) reader.limitMessage(reader.pos, end, unchecked);
+      unchecked = null;
       return read();
     } catch (error) {
-      return failureOf(error);
+      return error === OVER_LIMIT && rewind !== null ? { kind: declaration.kind, rewind } : failureOf(error);
     }
   };
 }

@@ -24,7 +24,8 @@
  */
 import protobuf from 'protobufjs/minimal.js';
 import type { Random } from '../base/random.ts';
-import { boundedReader } from './bounded-reader.ts';
+import type { RequestSize } from '../base/request-size.ts';
+import { BoundedReader, OVER_LIMIT } from './bounded-reader.ts';
 import { MESSAGE_ONLY, type ProtoType } from './proto-type.ts';
 import { readBytes, refuse } from './refuse.ts';
 import type { AnyFields, Shape } from './shape.ts';
@@ -68,6 +69,8 @@ export interface Message<T> extends ValueCodec<T> {
   readonly encode: (value: T) => Uint8Array;
   /** Throws MALFORMED_MESSAGE for invalid bytes. */
   readonly decode: (bytes: Uint8Array) => T;
+  /** The same with a limit; null: the message exceeds it. */
+  readonly decodeUpTo: (bytes: Uint8Array, limit: RequestSize) => T | null;
   /** Like `readValue`, in steps: each call of the result reads some fields, and returns null until the last one. */
   readonly readInSteps: (reader: Reader) => () => T | null;
 }
@@ -148,7 +151,18 @@ function messageCodec<T extends object>(properties: Properties<T>, proto: ProtoT
       properties.write(writer, value);
       return writer.finish();
     },
-    decode: (bytes) => readBytes('message', () => readTo(boundedReader(bytes), bytes.length)),
+    decode: (bytes) => readBytes('message', () => readTo(new BoundedReader(bytes), bytes.length)),
+    decodeUpTo: (bytes, limit) =>
+      readBytes('message', () => {
+        const reader = new BoundedReader(bytes);
+        try {
+          reader.limitMessage(0, bytes.length, limit);
+          return readTo(reader, bytes.length);
+        } catch (thrown) {
+          if (thrown === OVER_LIMIT) return null;
+          throw thrown;
+        }
+      }),
     readInSteps: (reader) => {
       const end = readEnd(reader);
       const found = properties.begin();

@@ -1,11 +1,18 @@
 /** What a client says about itself beside its request. Every request has this field, and earlier releases skip it. */
+
+import type { RequestSize } from '../base/request-size.ts';
+import { BoundedReader } from './bounded-reader.ts';
 import { optional, string } from './fields.ts';
-import { message, type Reader } from './message.ts';
+import { message, type Reader, skip } from './message.ts';
+import { readBytes, refuse } from './refuse.ts';
 import { LENGTH_DELIMITED } from './wire-types.ts';
 
 const FIELD = 15;
 /** Longer names are cut, because they go into logs. */
 const MAX_USER_CHARACTERS = 64;
+
+/** The principal of a console's user can contain a token of a login. */
+const MAX_CONTEXT: RequestSize = { items: 100, elements: 100, textBytes: 1024 * 1024 };
 
 export const CONTEXT_TAG = (FIELD << 3) | LENGTH_DELIMITED;
 
@@ -26,6 +33,8 @@ export interface ClientContext {
   readonly consoleUser: ConsoleUser | null;
 }
 
+const NO_CONTEXT: ClientContext = { systemUser: null, consoleUser: null };
+
 const consoleUser = message<ConsoleUser>({
   principal: [1, string],
   address: [2, string],
@@ -39,16 +48,27 @@ export function encodeContext({ systemUser, consoleUser }: ClientContext): Uint8
   return request.encode({ context: { systemUser: systemUser ?? '', consoleUser } });
 }
 
-/** Throws MALFORMED_MESSAGE. */
+/** Throws MALFORMED_MESSAGE. Every client gets this far, so the rest of the request is only skipped. */
 export function contextOf(bytes: Uint8Array): ClientContext {
-  const { systemUser = '', consoleUser = null } = request.decode(bytes).context ?? {};
-  return { systemUser: shortened(systemUser), consoleUser };
+  return readBytes('message', () => {
+    const reader = new BoundedReader(bytes);
+    let start: number | null = null;
+    while (reader.pos < reader.len) {
+      const tag = reader.tag();
+      if (tag === CONTEXT_TAG) start = reader.pos;
+      skip(reader, tag, null);
+    }
+    if (start === null) return NO_CONTEXT;
+    reader.pos = start;
+    return readContext(reader);
+  });
 }
 
 /** The same for a reader that has just read {@link CONTEXT_TAG}. */
 export function readContext(reader: Reader): ClientContext {
-  const { systemUser, consoleUser } = context.readValue(reader, 'context');
-  return { systemUser: shortened(systemUser), consoleUser };
+  const bytes = reader.bytes();
+  const decoded = context.decodeUpTo(bytes, MAX_CONTEXT) ?? refuse('the context of the request is too large');
+  return { systemUser: shortened(decoded.systemUser), consoleUser: decoded.consoleUser };
 }
 
 function shortened(name: string): string | null {

@@ -18,7 +18,6 @@ import { rightsOf } from './rights-of.ts';
 export const SMALL_REQUEST: RequestSize = { items: 1000, elements: 1000, textBytes: 256 * 1024 };
 /** Kafka's controllers write at most 10,000 records for one request, so no larger change succeeds there. */
 const ON_SOME_RESOURCES: RequestSize = { items: 10_000, elements: 100_000, textBytes: 2 * 1024 * 1024 };
-const NO_LIMIT = Number.POSITIVE_INFINITY;
 
 export interface Allowance {
   readonly limit: RequestSize;
@@ -95,12 +94,14 @@ function reachOfRights(rights: Rights, request: string): Reach {
 function limitFor(reach: Exclude<Reach, 'the cluster'>, topicCount: number): RequestSize {
   if (reach === 'nothing') return SMALL_REQUEST;
   if (reach === 'some resources') return ON_SOME_RESOURCES;
-  return { items: ON_SOME_RESOURCES.items + topicCount, elements: NO_LIMIT, textBytes: NO_LIMIT };
+  // One query may name all topics.
+  const { items, elements, textBytes } = ON_SOME_RESOURCES;
+  return { items: items + topicCount, elements: elements + 10 * topicCount, textBytes: textBytes + 256 * topicCount };
 }
 
 function tooLargeText({ principal }: Client, request: string, { items, elements, textBytes }: RequestSize): string {
-  const nested = elements === NO_LIMIT ? '' : `, ${elements} list entries in all, and ${textBytes} bytes of text`;
+  const allowed = `${items} items, ${elements} list entries in all, and ${textBytes} bytes of text`;
   const problem = `${request} is too large for the permissions of ${nameOf(principal)}`;
   const todo = 'Send smaller requests, or use a principal that may alter the cluster';
-  return `${problem}: at most ${items} items${nested} are allowed. Nothing was done. ${todo}`;
+  return `${problem}: at most ${allowed} are allowed. Nothing was done. ${todo}`;
 }

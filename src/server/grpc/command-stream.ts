@@ -13,11 +13,14 @@
  * 5. At most `maxReadsPerStream` reads are in flight; the next one waits, and so do the commands behind it. A small
  *    read can have a large response, and this limits the work for a client that does not read, or has gone.
  * 6. While Java plug-ins decide about a command, those behind it wait, so that all are decided in order.
+ * 7. A command that is not small is decoded only as far as the permissions of the client allow.
  */
 
+import { must } from '../../base/assert.ts';
 import { totalLength } from '../../base/bytes.ts';
 import { type Failure, failure, isFailure } from '../../base/error.ts';
 import type { Limiter } from '../../base/limiter.ts';
+import type { Allowance } from '../../controller/access/allowance.ts';
 import { ConnectedBroker } from '../../engine/driver/connected-broker.ts';
 import type { ServiceForClients } from '../../engine/driver/ports.ts';
 import { type Account, CHUNK_OVERHEAD_BYTES } from '../../net/budget/connection-budget.ts';
@@ -29,6 +32,7 @@ import {
   type CommandStreamName,
   commandCursor,
   encodeResultFrame,
+  type LargeCommand,
   type NumberedCommand,
 } from '../../schema/command-frames.ts';
 import { type Command, isRead } from '../../schema/commands/commands.ts';
@@ -40,6 +44,7 @@ import { consoleUserOf } from '../access/console-user.ts';
 import { givenBy } from '../access/mutation-client.ts';
 import { withRequester } from '../access/requester.ts';
 import { consultedOn, noteBroker, submitFor } from '../access/submit-for.ts';
+import { allowanceFor, uncheckedSizeFor } from './large-command.ts';
 import { EncodedParts, joinedFrame, responseTooLarge } from './reply-parts.ts';
 
 /** The approximate maximum size of a frame with several answers. */
@@ -91,6 +96,8 @@ export class CommandStream {
   /** The next command of the first frame, if it is a read that waits for the response to an earlier one. */
   #waitingRead: NumberedCommand | null = null;
   #awaitsVerdict = false;
+  /** That of the large command that is being decoded; null: there is none, or it has no limit of its own. */
+  #allowance: Allowance | null = null;
   #flushScheduled = false;
   /** `draining`: the client sends no more commands, but waits for its responses. */
   #state: 'open' | 'draining' | 'closed' = 'open';
@@ -140,7 +147,7 @@ export class CommandStream {
   #receive(bytes: Buffer): void {
     if (this.#state !== 'open') return;
     const frame = {
-      next: commandCursor(this.#name, bytes, this.#noteContext),
+      next: commandCursor(this.#name, bytes, this.#noteContext, uncheckedSizeFor(this.#caller)),
       bytes: bytes.length + CHUNK_OVERHEAD_BYTES,
     };
     this.#frames.push(frame);
@@ -151,9 +158,14 @@ export class CommandStream {
 
   /** On whose behalf the console of another controller sends the commands; null: the client sends its own. */
   #consoleUser: ConsoleUser | null = null;
+  /** Any client can name one, and it is kept as long as the stream. */
+  #consoleUserBytes = 0;
 
   readonly #noteContext = ({ systemUser, consoleUser }: ClientContext): void => {
-    this.#consoleUser = consoleUser ?? this.#consoleUser;
+    if (consoleUser !== null) {
+      this.#consoleUser = consoleUser;
+      this.#consoleUserBytes = 2 * Object.values(consoleUser).reduce((sum, { length }) => sum + length, 0);
+    }
     if (systemUser !== null) this.#origin = { ...this.#origin, systemUser };
   };
 
@@ -169,6 +181,11 @@ export class CommandStream {
       return false;
     }
     if (next === 'unfinished') return true;
+    if (next !== null && 'readAgain' in next) {
+      this.#takeLarge(next);
+      return !this.#awaitsVerdict;
+    }
+    this.#allowance = null;
     this.#waitingRead = next !== null && this.#mustWait(next.command) ? next : null;
     if (this.#waitingRead !== null) {
       this.#settle();
@@ -200,6 +217,27 @@ export class CommandStream {
     else if (caller !== null && (caller.consult !== undefined || this.#consoleUser !== null))
       void this.#submitAfterVerdict(number, command, caller);
     else this.#submit(number, command, caller);
+  }
+
+  /** Invariant 7. */
+  #takeLarge(command: LargeCommand): void {
+    const exceeded = this.#allowance;
+    this.#allowance = null;
+    if (exceeded !== null) this.#take(command.number, exceeded.refuse());
+    else void this.#readWithAllowance(command, must(this.#caller, 'only a client with a caller has a limit'));
+  }
+
+  async #readWithAllowance({ number, kind, readAgain }: LargeCommand, caller: Caller): Promise<void> {
+    this.#awaitsVerdict = true;
+    this.#settle();
+    const allowance = await allowanceFor(caller, kind).catch(failureOf);
+    if (allowance !== null && isFailure(allowance)) this.#take(number, allowance);
+    else {
+      this.#allowance = allowance;
+      readAgain(allowance?.limit ?? null);
+    }
+    this.#awaitsVerdict = false;
+    if (this.#state !== 'closed') this.#account.run(this.#step);
   }
 
   async #submitAfterVerdict(number: number, sent: Command, sender: Caller): Promise<void> {
@@ -302,7 +340,7 @@ export class CommandStream {
   /** Reports the memory in use, and reads on only if nothing waits. */
   #settle(): void {
     const before = this.#heldBytes;
-    const waiting = this.#frameBytes + this.#submittedBytes + this.#responseBytes;
+    const waiting = this.#frameBytes + this.#submittedBytes + this.#responseBytes + this.#consoleUserBytes;
     this.#heldBytes = this.#state === 'closed' ? 0 : waiting;
     if (this.#heldBytes !== before) this.#account.hold(this.#heldBytes - before);
     if (this.#state === 'closed') return;

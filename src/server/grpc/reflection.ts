@@ -5,7 +5,10 @@ import { asBuffer } from '../../net/channel/stream-writer.ts';
 import { bytesView, int32, optional, repeated, repeatedMessage, string, wrapped } from '../../schema/fields.ts';
 import { message } from '../../schema/message.ts';
 import { oneofKind } from '../../schema/oneof.ts';
-import { failureOf } from '../../schema/refuse.ts';
+import { failureOf, refuse } from '../../schema/refuse.ts';
+
+/** A request has one name, and the response repeats it. */
+const MAX_REQUEST_BYTES = 4096;
 
 /** One of the fields after `host` is set. */
 interface Request {
@@ -69,6 +72,8 @@ export function reflection(descriptors: () => Uint8Array): (call: ServerDuplexSt
   return (call) => {
     call.on('data', (bytes: Buffer) => {
       try {
+        if (bytes.length > MAX_REQUEST_BYTES)
+          refuse(`a reflection request has ${bytes.length} bytes, at most ${MAX_REQUEST_BYTES} are allowed`);
         files ??= fileSet.decode(descriptors()).files.map(describedFile);
         const decoded = request.decode(bytes);
         const result = { validHost: decoded.host, originalRequest: bytes, response: responseTo(decoded, files) };

@@ -1,7 +1,7 @@
 /** Unary methods: one command, one response. For other languages and tools; our own client uses the streams. */
 
 import type { ServerWritableStream } from '@grpc/grpc-js';
-import { assert } from '../../base/assert.ts';
+import { assert, must } from '../../base/assert.ts';
 import { FairLimiter } from '../../base/collections/fair-limiter.ts';
 import { type Failure, failure, isFailure, QuorateError, succeeded } from '../../base/error.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
@@ -38,6 +38,7 @@ import { consultedOn, isPermittedHeartbeat, senderOf, submitFor } from '../acces
 import { auditLogFor } from '../audit/entry-needs.ts';
 import { callerOf } from './access-control.ts';
 import { connectionOf } from './http2-connections.ts';
+import { allowanceFor, decodeWithin, uncheckedSizeFor } from './large-command.ts';
 import { EncodedParts, joinedReply, responseTooLarge } from './reply-parts.ts';
 
 const EMPTY = message<object>({});
@@ -139,9 +140,8 @@ export class UnaryMethods {
       if (isPermittedHeartbeat(caller, command)) connectionOf(call).unary.noteHeartbeat(command.brokerId);
       submitFor(caller, this.#service, { command: givenBy(command, origin.principal), origin, done, parts });
     };
-    return this.#bounded((call) => {
-      const caller = callerOf(call);
-      const command = withRequester(caller, request.decode(call.request));
+    const consultAndSubmit = (call: UnaryCall, caller: Caller | null, sent: Command): void => {
+      const command = withRequester(caller, sent);
       if (caller?.consult === undefined) submit(call, caller, command);
       else
         consultedOn(caller, command)
@@ -150,6 +150,28 @@ export class UnaryMethods {
             else submit(call, client, command);
           })
           .catch((thrown: unknown) => this.#fail(call, failureOf(thrown)));
+    };
+    const submitLarge = async (call: UnaryCall, caller: Caller): Promise<void> => {
+      const allowance = await allowanceFor(caller, kind);
+      // It is decoded in turns with the work of other connections, like a small one.
+      connectionOf(call).account.run(() => {
+        try {
+          consultAndSubmit(call, caller, decodeWithin(allowance, request, call.request));
+        } catch (thrown) {
+          this.#fail(call, failureOf(thrown));
+        }
+        return false;
+      });
+    };
+    return this.#bounded((call) => {
+      const caller = callerOf(call);
+      const limit = uncheckedSizeFor(caller);
+      const sent = limit === null ? request.decode(call.request) : request.decodeUpTo(call.request, limit);
+      if (sent !== null) consultAndSubmit(call, caller, sent);
+      else
+        submitLarge(call, must(caller, 'only a client with a caller has a limit')).catch((thrown: unknown) =>
+          this.#fail(call, failureOf(thrown)),
+        );
     });
   }
 
