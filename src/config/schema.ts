@@ -103,6 +103,9 @@ function optionalSection<S extends z.core.$ZodLooseShape>(shape: S): z.ZodPrefau
   return section(shape).prefault({} as never);
 }
 
+const HOSTS_ALLOWED = 'a list of host names without a port, such as console.example.com or *.example.com';
+const HOST_PATTERN = /^(\*\.)?[\w-]+(\.[\w-]+)*$/;
+
 const LISTENER_EXAMPLES = [QUORATE, 'CONTROLLER'];
 const MAP_BY_LISTENER = `a map with names of listeners, such as ${LISTENER_EXAMPLES.join(' or ')}`;
 
@@ -244,6 +247,9 @@ function clusterFile(kind: FileKind) {
     groups: optionalSection(declared('groups')),
     log: optionalSection({ ...declared('log'), level: oneOf(LOG_LEVELS).default('info') }),
     metrics: optionalSection({ compat: oneOf(METRICS_COMPAT).default('none') }),
+    console: optionalSection({
+      hostNames: z.array(text(HOSTS_ALLOWED).regex(HOST_PATTERN, HOSTS_ALLOWED), HOSTS_ALLOWED).default([]),
+    }),
     security: optionalSection({
       listeners: z
         .preprocess(withoutEmpty, z.object({ QUORATE: listenerSecurity }, MAP_BY_LISTENER).catchall(listenerSecurity))

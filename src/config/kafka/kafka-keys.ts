@@ -4,7 +4,7 @@ import { type SettingKind, settingKinds } from '../schema.ts';
 import { KAFKA_SYNONYMS, SETTINGS } from '../settings.ts';
 
 export const OWN_PREFIX = 'quorate.';
-const SECTIONS = [...Object.keys(SETTINGS), 'metrics'];
+const SECTIONS = [...Object.keys(SETTINGS), 'metrics', 'console'];
 
 /** The settings of cluster.yaml that a Kafka file can have as `quorate.PATH`, by that key. */
 export const OWN_SETTINGS: ReadonlyMap<string, SettingKind> = new Map(

@@ -34,7 +34,7 @@ export function okToStopRoute(client: ConsoleReader, kafka: Pick<KafkaViews, 'co
     });
     return json(verdict, verdict.okToStop ? 200 : 503);
   };
-  return { method: 'GET', path: '/api/ok-to-stop', role: 'readOnly', needs: ONLY_THE_ROLE, handle };
+  return { method: 'GET', path: '/api/ok-to-stop', role: 'readOnly', needs: ONLY_THE_ROLE, isProbe: true, handle };
 }
 
 /** The parameter `accept-no-spare`. Throws INVALID_ARGUMENT. */

@@ -4,7 +4,7 @@
  *
  * 1. Headers, bodies, connections, event streams and the time for each are limited, so that no client can cause much
  *    load.
- * 2. Pages of other sites cannot change anything (same-site.ts).
+ * 2. Pages of other sites cannot change anything (same-site.ts), nor read the API (own-host.ts).
  * 3. Errors of a route are answered; those that are not typed failures are also logged.
  * 4. If there are passwords, each request is authorized by the one that it contains (Basic, RFC 7617), not by an
  *    earlier one. A remembered password ends as soon as its user is removed or gets another one.
@@ -25,7 +25,8 @@ import { clientOf } from '../../net/port/client-identity.ts';
 import type { Caller } from '../access/caller.ts';
 import { admit, type GuardedNode, loginAtBrokers, runRoute } from './http-access.ts';
 import { type HttpEvents, type HttpRequest, type HttpResponse, parametersOf, REST, type Route } from './http-route.ts';
-import { failureResponse, logFault, nothingAt, refusal } from './json-response.ts';
+import { failureResponse, json, logFault, nothingAt, refusal } from './json-response.ts';
+import { foreignHost } from './own-host.ts';
 import { foreignChange } from './same-site.ts';
 
 export interface HttpListenerOptions {
@@ -203,12 +204,14 @@ export class HttpListener {
     const { caller, refused } = await admit(known.caller, route, node);
     if (refused?.status === 401 && client.login !== null) return { ...refused, headers: ASK_FOR_PASSWORD };
     if (refused !== null) return refused;
+    const foreign = needsOwnHost(route, known) ? foreignHost(request, this.#options.names) : null;
+    if (foreign !== null && route.isProbe !== true) return refusal('CLUSTER_AUTHORIZATION_FAILED', foreign, 403);
     const body = route.method === 'POST' ? await this.#readChange(request) : { json: null };
     if (!('json' in body)) return body;
     const login = await loginAtBrokers(known.login, route);
     const sender = { principal: caller?.name ?? null, login, address: clientOf(request.socket) };
     const result = await runRoute(route, { ...target, body: body.json, ...sender }, caller, node);
-    if (!('events' in result)) return result;
+    if (!('events' in result)) return foreign === null ? result : json({ message: foreign }, result.status);
     const isAllowed = async (): Promise<boolean> =>
       (await admit((await authenticate()).caller, route, node)).refused === null;
     return { ...result, isAllowed };
@@ -246,7 +249,7 @@ export class HttpListener {
   }
 
   async #readChange(request: IncomingMessage): Promise<{ readonly json: unknown } | HttpResponse> {
-    const foreign = foreignChange(request.headers, this.#options.names);
+    const foreign = foreignChange(request.headers);
     if (foreign !== null) return refusal('CLUSTER_AUTHORIZATION_FAILED', foreign, 403);
     const chunks: Buffer[] = [];
     let size = 0;
@@ -302,6 +305,12 @@ export class HttpListener {
     }
     response.end();
   }
+}
+
+/** A browser sends a password only to the host for which it was typed. Probes and Prometheus use any name. */
+function needsOwnHost({ method, path }: Route, { login }: Known): boolean {
+  const hasPassword = login !== null && 'password' in login;
+  return method === 'POST' || (path.startsWith('/api/') && !hasPassword);
 }
 
 function splitOnce(text: string, at: string): readonly string[] {

@@ -46,6 +46,8 @@ interface Served {
   readonly method: 'GET' | 'POST';
   /** Such as `/api/topics/:name`. A path that ends in `*` matches everything after it. */
   readonly path: string;
+  /** Programs need only the status of its response, which they get under any host name. */
+  readonly isProbe?: true;
   handle(request: HttpRequest): HttpResponse | HttpEvents | Promise<HttpResponse | HttpEvents>;
 }
 

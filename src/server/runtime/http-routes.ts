@@ -51,12 +51,11 @@ export function metricsRoute(metrics: Pick<NodeMetrics, 'text'>): Route {
   };
 }
 
-/**
- * Host names under which browsers may request changes: the names of this machine, and those in this node's
- * configuration.
- */
-export function namesOf({ endpoints, http, nodeId, controllers }: NodeConfig): ReadonlySet<string> {
+/** Host names under which the console is served: that of this machine, and those in this node's configuration. */
+export function namesOf(config: NodeConfig): ReadonlySet<string> {
+  const { endpoints, http, nodeId, controllers } = config;
   const own = controllers.filter(({ id }) => id === nodeId).flatMap((controller) => controller.endpoints);
   const hosts = [hostname(), http?.host ?? '', ...[...endpoints, ...own].map(({ host }) => host)];
-  return new Set(hosts.filter((host) => host !== '').map((host) => host.toLowerCase()));
+  const all = [...hosts, ...config.console.hostNames];
+  return new Set(all.filter((host) => host !== '').map((host) => host.toLowerCase()));
 }
