@@ -6,8 +6,8 @@
  *    load.
  * 2. Pages of other sites cannot change anything (same-site.ts), nor read the API (own-host.ts).
  * 3. Errors of a route are answered; those that are not typed failures are also logged.
- * 4. If there are passwords, each request is authorized by the one that it contains (Basic, RFC 7617), not by an
- *    earlier one. A remembered password ends as soon as its user is removed or gets another one.
+ * 4. If there are passwords, each request is authorized by the one that it contains (request-senders.ts). A route for
+ *    everybody checks none.
  * 5. No handler runs without the rights that its route declares (http-access.ts).
  * 6. The login and the right of an open event stream are checked again every second.
  */
@@ -23,10 +23,12 @@ import { accountOf } from '../../net/budget/connection-budget.ts';
 import { givingWay } from '../../net/budget/fair-share.ts';
 import { clientOf } from '../../net/port/client-identity.ts';
 import type { Caller } from '../access/caller.ts';
+import { FairTurns } from './fair-turns.ts';
 import { admit, type GuardedNode, loginAtBrokers, runRoute } from './http-access.ts';
 import { type HttpEvents, type HttpRequest, type HttpResponse, parametersOf, REST, type Route } from './http-route.ts';
 import { failureResponse, json, logFault, nothingAt, refusal } from './json-response.ts';
 import { foreignHost } from './own-host.ts';
+import { LOGIN_LIMITS, type Login, RequestSenders, type Sender } from './request-senders.ts';
 import { foreignChange } from './same-site.ts';
 
 export interface HttpListenerOptions {
@@ -39,45 +41,23 @@ export interface HttpListenerOptions {
   readonly node?: GuardedNode;
 }
 
-/** A user whose password was accepted. */
-export interface LoggedIn {
-  readonly caller: Caller;
-  /** Whether that password is still valid. */
-  readonly isCurrent: () => boolean;
-}
-
-/** null: no user has this password. */
-export type Login = (name: string, password: string) => Promise<LoggedIn | null>;
-
 /** Tells clients that they can send a password; browsers then ask for one. */
 const ASK_FOR_PASSWORD = { 'WWW-Authenticate': 'Basic realm="Quorate", charset="UTF-8"' };
 
 /** A connection and its client. */
 interface Client {
-  readonly caller: Caller | null;
-  readonly login: Login | null;
+  readonly senders: RequestSenders;
   /** Number of requests whose responses are not sent yet. */
   requests: number;
-  /**
-   * The credentials of the last request, who sent it, and until when that counts: deriving keys takes time, and
-   * passwords change.
-   */
-  last: (Known & { readonly credentials: string; readonly isValid: () => boolean }) | null;
 }
-
-/** Who sends a request, and how the client has logged in. */
-type Known = { readonly caller: Caller | null } & Pick<HttpRequest, 'login'>;
 
 /** An event stream, and the check of whether its client may still read it. */
 type CheckedEvents = HttpEvents & { readonly isAllowed: () => Promise<boolean> };
 
-/** How long a password is remembered on a connection. A Java plug-in does not report that one has changed. */
-const PASSWORD_MEMORY_MS = 60_000;
 const MAX_CONNECTIONS = 500;
 const MAX_EVENT_STREAMS = 100;
 /** Requests that a client may send on one connection without waiting for their responses. */
 const MAX_PIPELINED = 16;
-const MAX_LOGINS = 100;
 const MAX_BODY_BYTES = 64 * 1024;
 /** Timeout for the headers of a request, and for the whole request. */
 const REQUEST_TIMEOUT_MS = 10_000;
@@ -102,9 +82,9 @@ export class HttpListener {
   readonly #connections = new Set<Socket>();
   readonly #maxConnections = new Limiter('http_connections', MAX_CONNECTIONS);
   readonly #maxStreams = new Limiter('event_streams', MAX_EVENT_STREAMS);
-  readonly #maxLogins = new Limiter('http_logins', MAX_LOGINS);
+  readonly #maxLogins = new Limiter('http_logins', LOGIN_LIMITS.max);
+  readonly #logins = new FairTurns(LOGIN_LIMITS);
   #streams = 0;
-  #logins = 0;
 
   constructor(options: HttpListenerOptions) {
     this.#options = options;
@@ -127,7 +107,7 @@ export class HttpListener {
       givingWay([...this.#connections].map(accountOf).filter(({ isOpen }) => isOpen))?.close();
     this.#connections.add(socket);
     socket.once('close', () => this.#connections.delete(socket));
-    this.#clients.set(socket, { caller, login, last: null, requests: 0 });
+    this.#clients.set(socket, { senders: new RequestSenders(socket, caller, login, this.#logins), requests: 0 });
     this.#server.emit('connection', socket);
   }
 
@@ -135,7 +115,7 @@ export class HttpListener {
     return [
       this.#maxConnections.use(this.#connections.size),
       this.#maxStreams.use(this.#streams),
-      this.#maxLogins.use(this.#logins),
+      this.#maxLogins.use(this.#logins.running),
     ];
   }
 
@@ -198,54 +178,24 @@ export class HttpListener {
     target: Pick<HttpRequest, 'parameters' | 'query'>,
   ): Promise<HttpResponse | CheckedEvents> {
     const { node } = this.#options;
-    const client = must(this.#clients.get(request.socket), 'the connection was not accepted by this listener');
-    const authenticate = (): Promise<Known> => this.#authenticate(client, request.headers.authorization);
-    const known = await authenticate();
-    const { caller, refused } = await admit(known.caller, route, node);
-    if (refused?.status === 401 && client.login !== null) return { ...refused, headers: ASK_FOR_PASSWORD };
+    const { senders } = must(this.#clients.get(request.socket), 'the connection was not accepted by this listener');
+    let sender = route.role === null ? senders.connected : await senders.senderOf(request.headers.authorization);
+    const { caller, refused } = await admit(sender.caller, route, node);
+    if (refused?.status === 401 && senders.takesPasswords) return { ...refused, headers: ASK_FOR_PASSWORD };
     if (refused !== null) return refused;
-    const foreign = needsOwnHost(route, known) ? foreignHost(request, this.#options.names) : null;
+    const foreign = needsOwnHost(route, sender) ? foreignHost(request, this.#options.names) : null;
     if (foreign !== null && route.isProbe !== true) return refusal('CLUSTER_AUTHORIZATION_FAILED', foreign, 403);
     const body = route.method === 'POST' ? await this.#readChange(request) : { json: null };
     if (!('json' in body)) return body;
-    const login = await loginAtBrokers(known.login, route);
-    const sender = { principal: caller?.name ?? null, login, address: clientOf(request.socket) };
-    const result = await runRoute(route, { ...target, body: body.json, ...sender }, caller, node);
+    const login = await loginAtBrokers(sender.login, route);
+    const origin = { principal: caller?.name ?? null, login, address: clientOf(request.socket) };
+    const result = await runRoute(route, { ...target, body: body.json, ...origin }, caller, node);
     if (!('events' in result)) return foreign === null ? result : json({ message: foreign }, result.status);
-    const isAllowed = async (): Promise<boolean> =>
-      (await admit((await authenticate()).caller, route, node)).refused === null;
-    return { ...result, isAllowed };
-  }
-
-  /** The client of one request. A wrong password gives the same rights as none. */
-  async #authenticate(client: Client, authorization: string | undefined): Promise<Known> {
-    const { caller: peer } = client;
-    const connected: Known = {
-      caller: peer,
-      login: peer?.isKnown === true && !peer.isAnonymous ? { certificateOf: peer } : null,
+    const isAllowed = async (): Promise<boolean> => {
+      sender = await sender.renew();
+      return (await admit(sender.caller, route, node)).refused === null;
     };
-    const credentials = /^Basic +([\w+/=-]+) *$/i.exec(authorization ?? '')?.[1];
-    if (client.login === null || credentials === undefined) return connected;
-    if (client.last?.credentials !== credentials || !client.last.isValid()) {
-      const [name = '', password = ''] = splitOnce(Buffer.from(credentials, 'base64').toString(), ':');
-      const user = await this.#login(client.login, name, password);
-      const untilMs = performance.now() + PASSWORD_MEMORY_MS;
-      const known: Known = user === null ? connected : { caller: user.caller, login: { name, password } };
-      const isValid = (): boolean => performance.now() < untilMs && (user?.isCurrent() ?? true);
-      client.last = { ...known, credentials, isValid };
-    }
-    return client.last;
-  }
-
-  async #login(login: Login, name: string, password: string): Promise<LoggedIn | null> {
-    if (!this.#maxLogins.tryAdmit(this.#logins))
-      throw new QuorateError('OVERLOADED', `${MAX_LOGINS} clients are logging in already; try again`);
-    this.#logins++;
-    try {
-      return await login(name, password);
-    } finally {
-      this.#logins--;
-    }
+    return { ...result, isAllowed };
   }
 
   async #readChange(request: IncomingMessage): Promise<{ readonly json: unknown } | HttpResponse> {
@@ -308,7 +258,7 @@ export class HttpListener {
 }
 
 /** A browser sends a password only to the host for which it was typed. Probes and Prometheus use any name. */
-function needsOwnHost({ method, path }: Route, { login }: Known): boolean {
+function needsOwnHost({ method, path }: Route, { login }: Sender): boolean {
   const hasPassword = login !== null && 'password' in login;
   return method === 'POST' || (path.startsWith('/api/') && !hasPassword);
 }

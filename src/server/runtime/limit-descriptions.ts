@@ -19,7 +19,7 @@ export const LIMIT_DESCRIPTIONS = {
   kafka_connections: "Connections by Kafka's protocol. At the limit, each new one closes an idle one.",
   http_connections: 'Connections of browsers, Prometheus and probes. At the limit, each new one closes an idle one.',
   event_streams: 'Open pages of the console.',
-  http_logins: 'Logins over HTTP whose passwords are being checked.',
+  http_logins: 'Logins over HTTP whose passwords are being checked, at most four for each address. Further ones wait.',
   raft_streams: 'Streams from other controllers.',
   raft_requests_per_stream:
     'Requests on one such stream whose response is not delivered yet. At the limit, the stream is closed.',

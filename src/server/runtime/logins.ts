@@ -13,7 +13,7 @@ import { KnownTokens, type TokenSource } from '../../net/sasl/known-tokens.ts';
 import { type CredentialSource, KnownUsers, type NeedsOldPassword } from '../../net/sasl/known-users.ts';
 import { tokenSigner } from '../../net/sasl/token-signer.ts';
 import type { Authorizer } from '../access/authorizer.ts';
-import type { LoggedIn } from '../http/http-listener.ts';
+import type { LoggedIn } from '../http/request-senders.ts';
 import { type LoginOptions, verifiedLoginOf } from '../kafka/sasl-session.ts';
 import type { JavaLogins } from './java-logins.ts';
 
@@ -33,13 +33,7 @@ export function loginOptionsOf(
   if (sasl === null || authorizer === null) return null;
   const signToken = tokenSigner(tokenSecretKey);
   const tokens = signToken === null ? null : new KnownTokens(signToken, state);
-  const users = new KnownUsers(
-    sasl.users,
-    sasl.java?.mechanisms.includes(sasl.controller?.mechanism ?? '') ? null : sasl.controller,
-    state,
-    tokens,
-    needsOldPassword,
-  );
+  const users = new KnownUsers(sasl.users, sasl.controller, state, tokens, needsOldPassword);
   const mechanisms = [...sasl.mechanisms, ...(sasl.java?.mechanisms ?? [])];
   return (before) => {
     const { peer, certificateProblem, tls = null } = before;

@@ -6,8 +6,9 @@ import { text } from 'node:stream/consumers';
 import { onTestFinished } from 'vitest';
 import { Authorizer } from '../../../src/server/access/authorizer.ts';
 import type { Caller } from '../../../src/server/access/caller.ts';
-import { HttpListener, type Login } from '../../../src/server/http/http-listener.ts';
+import { HttpListener } from '../../../src/server/http/http-listener.ts';
 import type { Route } from '../../../src/server/http/http-route.ts';
+import type { Login } from '../../../src/server/http/request-senders.ts';
 
 const ROLES = { controller: [], broker: [], admin: ['User:alice', 'User:carol'], readOnly: [] };
 const authorizer = new Authorizer({ roles: ROLES, principalRules: [], superUsers: [] }, () => {});
