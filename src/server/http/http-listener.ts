@@ -9,27 +9,27 @@
  * 4. If there are passwords, each request is authorized by the one that it contains (request-senders.ts). A route for
  *    everybody checks none.
  * 5. No handler runs without the rights that its route declares (http-access.ts).
- * 6. The login and the right of an open event stream are checked again every second.
+ * 6. A principal or address has only a few requests in work at a time. Its scrapes do not wait for its console.
  */
 
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
-import { setTimeout as after } from 'node:timers/promises';
 import { must } from '../../base/assert.ts';
-import { QuorateError } from '../../base/error.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import type { Log } from '../../base/log.ts';
 import { accountOf } from '../../net/budget/connection-budget.ts';
 import { givingWay } from '../../net/budget/fair-share.ts';
 import { clientOf } from '../../net/port/client-identity.ts';
 import type { Caller } from '../access/caller.ts';
-import { FairTurns } from './fair-turns.ts';
+import { type CheckedEvents, EventStreams } from './event-streams.ts';
+import { FairTurns, type TurnLimits } from './fair-turns.ts';
 import { admit, type GuardedNode, loginAtBrokers, runRoute } from './http-access.ts';
-import { type HttpEvents, type HttpRequest, type HttpResponse, parametersOf, REST, type Route } from './http-route.ts';
+import { type HttpRequest, type HttpResponse, parametersOf, REST, type Route } from './http-route.ts';
 import { failureResponse, json, logFault, nothingAt, refusal } from './json-response.ts';
 import { foreignHost } from './own-host.ts';
 import { LOGIN_LIMITS, type Login, RequestSenders, type Sender } from './request-senders.ts';
 import { foreignChange } from './same-site.ts';
+import { sendResponse } from './send-response.ts';
 
 export interface HttpListenerOptions {
   /** The first matching route answers. */
@@ -51,29 +51,16 @@ interface Client {
   requests: number;
 }
 
-/** An event stream, and the check of whether its client may still read it. */
-type CheckedEvents = HttpEvents & { readonly isAllowed: () => Promise<boolean> };
+type Target = Pick<HttpRequest, 'parameters' | 'query'>;
 
 const MAX_CONNECTIONS = 500;
-const MAX_EVENT_STREAMS = 100;
 /** Requests that a client may send on one connection without waiting for their responses. */
 const MAX_PIPELINED = 16;
 const MAX_BODY_BYTES = 64 * 1024;
 /** Timeout for the headers of a request, and for the whole request. */
 const REQUEST_TIMEOUT_MS = 10_000;
-/** A client with this many unread event bytes is disconnected. It reconnects and gets the present state. */
-const MAX_UNREAD_BYTES = 1024 * 1024;
-/** How often a comment is sent, so that dead connections are noticed. */
-const KEEP_ALIVE_MS = 15_000;
-const STREAM_CHECK_MS = 1_000;
-
-/** The page loads nothing from other sites, and no other site may embed it. */
-const SAFE_HEADERS = {
-  'Content-Security-Policy': "default-src 'self'; frame-ancestors 'none'; base-uri 'none'; form-action 'self'",
-  'X-Content-Type-Options': 'nosniff',
-  'Referrer-Policy': 'no-referrer',
-  'Cross-Origin-Resource-Policy': 'same-origin',
-};
+/** A page of the console needs about half as many. No owner waits for another one, so there is no total. */
+const REQUEST_LIMITS: TurnLimits = { maxPerOwner: 16, max: Number.POSITIVE_INFINITY };
 
 export class HttpListener {
   readonly #options: HttpListenerOptions;
@@ -81,13 +68,15 @@ export class HttpListener {
   readonly #clients = new WeakMap<Socket, Client>();
   readonly #connections = new Set<Socket>();
   readonly #maxConnections = new Limiter('http_connections', MAX_CONNECTIONS);
-  readonly #maxStreams = new Limiter('event_streams', MAX_EVENT_STREAMS);
   readonly #maxLogins = new Limiter('http_logins', LOGIN_LIMITS.max);
   readonly #logins = new FairTurns(LOGIN_LIMITS);
-  #streams = 0;
+  readonly #apiRequests = new FairTurns(REQUEST_LIMITS);
+  readonly #scrapes = new FairTurns(REQUEST_LIMITS);
+  readonly #streams: EventStreams;
 
   constructor(options: HttpListenerOptions) {
     this.#options = options;
+    this.#streams = new EventStreams(options.log);
     this.#server = createServer({
       headersTimeout: REQUEST_TIMEOUT_MS,
       requestTimeout: REQUEST_TIMEOUT_MS,
@@ -106,7 +95,10 @@ export class HttpListener {
     if (!this.#maxConnections.tryAdmit(this.#connections.size))
       givingWay([...this.#connections].map(accountOf).filter(({ isOpen }) => isOpen))?.close();
     this.#connections.add(socket);
-    socket.once('close', () => this.#connections.delete(socket));
+    socket.once('close', () => {
+      this.#connections.delete(socket);
+      this.#streams.endAllOf(socket);
+    });
     this.#clients.set(socket, { senders: new RequestSenders(socket, caller, login, this.#logins), requests: 0 });
     this.#server.emit('connection', socket);
   }
@@ -114,7 +106,7 @@ export class HttpListener {
   bounds(): readonly BoundUse[] {
     return [
       this.#maxConnections.use(this.#connections.size),
-      this.#maxStreams.use(this.#streams),
+      this.#streams.use(),
       this.#maxLogins.use(this.#logins.running),
     ];
   }
@@ -125,9 +117,13 @@ export class HttpListener {
     for (const socket of this.#connections) socket.destroy();
   }
 
+  #clientOf(socket: Socket): Client {
+    return must(this.#clients.get(socket), 'the connection was not accepted by this listener');
+  }
+
   #receive(request: IncomingMessage, response: ServerResponse): void {
     const { socket } = request;
-    const client = must(this.#clients.get(socket), 'the connection was not accepted by this listener');
+    const client = this.#clientOf(socket);
     const account = accountOf(socket);
     if (++client.requests > MAX_PIPELINED) {
       account.close();
@@ -146,13 +142,13 @@ export class HttpListener {
     response.on('error', () => {});
     try {
       const result = await this.#route(request);
-      if ('events' in result) this.#stream(result, response);
-      else send(request, response, result);
+      if ('events' in result) this.#streams.serve(result, response);
+      else sendResponse(response, result);
     } catch (thrown) {
       const result = failureResponse(thrown);
       if (result === null) logFault(this.#options.log, request.url, thrown);
       const unknown = refusal('UNKNOWN_SERVER_ERROR', 'this is a bug in the controller; see its log', 500);
-      if (!response.headersSent) send(request, response, result ?? unknown);
+      if (!response.headersSent) sendResponse(response, result ?? unknown);
       else response.destroy();
     }
   }
@@ -166,20 +162,35 @@ export class HttpListener {
       if (parameters === null || (route.path === REST && isKnownPath)) continue;
       isKnownPath = true;
       if (route.method !== method) continue;
-      return this.#serve(route, request, { parameters, query: new URLSearchParams(search) });
+      return this.#serveInTurn(route, request, { parameters, query: new URLSearchParams(search) });
     }
     if (isKnownPath) return refusal('INVALID_ARGUMENT', `the method ${request.method} is not allowed here`, 405);
     return nothingAt(path);
   }
 
+  async #serveInTurn(route: Route, request: IncomingMessage, target: Target): Promise<HttpResponse | CheckedEvents> {
+    const { socket } = request;
+    const { senders } = this.#clientOf(socket);
+    if (route.role === null) return this.#serve(route, request, target, senders.connected);
+    const sender = await senders.senderOf(request.headers.authorization);
+    const turns = isOfApi(route) ? this.#apiRequests : this.#scrapes;
+    const endTurn = await turns.take({ owner: sender.owner, socket }); // invariant 6
+    try {
+      // The password may have changed during the wait.
+      return await this.#serve(route, request, target, await sender.renew());
+    } finally {
+      endTurn();
+    }
+  }
+
   async #serve(
     route: Route,
     request: IncomingMessage,
-    target: Pick<HttpRequest, 'parameters' | 'query'>,
+    target: Target,
+    sender: Sender,
   ): Promise<HttpResponse | CheckedEvents> {
     const { node } = this.#options;
-    const { senders } = must(this.#clients.get(request.socket), 'the connection was not accepted by this listener');
-    let sender = route.role === null ? senders.connected : await senders.senderOf(request.headers.authorization);
+    const { senders } = this.#clientOf(request.socket);
     const { caller, refused } = await admit(sender.caller, route, node);
     if (refused?.status === 401 && senders.takesPasswords) return { ...refused, headers: ASK_FOR_PASSWORD };
     if (refused !== null) return refused;
@@ -191,11 +202,12 @@ export class HttpListener {
     const origin = { principal: caller?.name ?? null, login, address: clientOf(request.socket) };
     const result = await runRoute(route, { ...target, body: body.json, ...origin }, caller, node);
     if (!('events' in result)) return foreign === null ? result : json({ message: foreign }, result.status);
+    let reader = sender;
     const isAllowed = async (): Promise<boolean> => {
-      sender = await sender.renew();
-      return (await admit(sender.caller, route, node)).refused === null;
+      reader = await reader.renew();
+      return (await admit(reader.caller, route, node)).refused === null;
     };
-    return { ...result, isAllowed };
+    return { ...result, owner: sender.owner, isAllowed };
   }
 
   async #readChange(request: IncomingMessage): Promise<{ readonly json: unknown } | HttpResponse> {
@@ -215,70 +227,19 @@ export class HttpListener {
       return refusal('INVALID_ARGUMENT', 'the request body is not valid JSON', 400);
     }
   }
-
-  #stream({ events, isAllowed }: CheckedEvents, response: ServerResponse): void {
-    if (!this.#maxStreams.tryAdmit(this.#streams)) {
-      send(
-        null,
-        response,
-        refusal('OVERLOADED', `the limit of ${MAX_EVENT_STREAMS} open console pages is reached`, 503),
-      );
-      return;
-    }
-    this.#streams++;
-    const type = { 'Content-Type': 'text/event-stream', 'Cache-Control': 'no-store' };
-    response.writeHead(200, { ...SAFE_HEADERS, ...type });
-    response.flushHeaders();
-    const write = (text: string): void => {
-      if (response.writableEnded) return;
-      if (response.writableLength > MAX_UNREAD_BYTES) response.destroy();
-      else response.write(text);
-      accountOf(response.req.socket).noteWrite();
-    };
-    const keepAlive = setInterval(() => write(':\n\n'), KEEP_ALIVE_MS);
-    const stop = events((event, data) => write(`event: ${event}\ndata: ${JSON.stringify(data)}\n\n`));
-    response.once('close', () => {
-      this.#streams--;
-      clearInterval(keepAlive);
-      stop();
-    });
-    void this.#endWithRight(response, isAllowed);
-  }
-
-  /** Invariant 6. The page connects again, and then gets the reason. */
-  async #endWithRight(response: ServerResponse, isAllowed: () => Promise<boolean>): Promise<void> {
-    try {
-      do await after(STREAM_CHECK_MS, undefined, { ref: false });
-      while (!response.destroyed && (await isAllowed()));
-    } catch (thrown) {
-      if (!(thrown instanceof QuorateError)) logFault(this.#options.log, response.req.url, thrown);
-    }
-    response.end();
-  }
 }
 
 /** A browser sends a password only to the host for which it was typed. Probes and Prometheus use any name. */
-function needsOwnHost({ method, path }: Route, { login }: Sender): boolean {
+function needsOwnHost(route: Route, { login }: Sender): boolean {
   const hasPassword = login !== null && 'password' in login;
-  return method === 'POST' || (path.startsWith('/api/') && !hasPassword);
+  return route.method === 'POST' || (isOfApi(route) && !hasPassword);
+}
+
+function isOfApi({ path }: Route): boolean {
+  return path.startsWith('/api/');
 }
 
 function splitOnce(text: string, at: string): readonly string[] {
   const index = text.indexOf(at);
   return index < 0 ? [text] : [text.slice(0, index), text.slice(index + 1)];
-}
-
-function send(request: IncomingMessage | null, response: ServerResponse, result: HttpResponse): void {
-  const { status = 200, type, body, headers } = result;
-  const bytes = typeof body === 'string' ? Buffer.from(body) : body;
-  const about = { 'Content-Type': type, 'Content-Length': bytes.length, 'Cache-Control': 'no-store' };
-  // The rest of a refused request is not read.
-  if (request !== null && !request.complete) response.shouldKeepAlive = false;
-  response.writeHead(status, { ...SAFE_HEADERS, ...about, ...headers });
-  response.end(request?.method === 'HEAD' ? undefined : bytes);
-  const account = accountOf(response.req.socket);
-  // Until the responses before it are sent, a response waits outside of the socket.
-  const waitingBytes = response.socket === null ? bytes.length : 0;
-  response.once('close', () => account.hold(-waitingBytes));
-  account.hold(waitingBytes);
 }

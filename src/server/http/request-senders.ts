@@ -10,6 +10,7 @@
  *    has proved before is checked again in a turn of its principal.
  */
 import type { Socket } from 'node:net';
+import { accountOf } from '../../net/budget/connection-budget.ts';
 import type { Caller } from '../access/caller.ts';
 import type { FairTurns, TurnLimits } from './fair-turns.ts';
 import type { HttpRequest } from './http-route.ts';
@@ -62,7 +63,7 @@ export class RequestSenders {
     this.connected = Object.freeze({
       caller,
       login: hasCertificate ? { certificateOf: caller } : null,
-      owner: (hasCertificate ? caller.name : null) ?? this.#address,
+      owner: accountOf(socket).owner,
       renew: async () => this.connected,
     });
   }
@@ -92,7 +93,9 @@ export class RequestSenders {
     const password = rest.join(':');
     const user = await this.#inTurn(owner, () => login(name, password));
     const untilMs = performance.now() + PASSWORD_MEMORY_MS;
-    const principal = user?.caller.name ?? this.#address;
+    // With a Java principal builder, the caller has no name before its first request.
+    const principal = user === null ? this.#address : (user.caller.name ?? `User:${name}`);
+    if (user !== null) accountOf(this.#socket).notePrincipal(principal);
     const isValid = (): boolean => performance.now() < untilMs && (user?.isCurrent() ?? true); // invariant 2
     const sender: Sender = Object.freeze({
       ...(user === null ? this.connected : { caller: user.caller, login: { name, password }, owner: principal }),

@@ -18,7 +18,7 @@ export const LIMIT_DESCRIPTIONS = {
   connection_bytes: 'Bytes of unfinished requests and unread responses. The connections that hold the most are closed.',
   kafka_connections: "Connections by Kafka's protocol. At the limit, each new one closes an idle one.",
   http_connections: 'Connections of browsers, Prometheus and probes. At the limit, each new one closes an idle one.',
-  event_streams: 'Open pages of the console.',
+  event_streams: 'Open pages of the console. At the limit, the user or address that has the most loses one.',
   http_logins: 'Logins over HTTP whose passwords are being checked, at most four for each address. Further ones wait.',
   raft_streams: 'Streams from other controllers.',
   raft_requests_per_stream:
