@@ -4,7 +4,8 @@
  * and a test rejects one that is listed but never logged.
  */
 export const LOG_EVENTS = {
-  'access-denied': 'The authorizer has denied an operation on a resource. Logged each time, at the level debug.',
+  'access-denied':
+    'The authorizer has denied an operation on a resource. Logged each time, at the level debug, for up to 1,000 resources of a request.',
   'access-refused':
     'A client was rejected: it has no valid certificate, or not the role that it needs. Logged once for each client and reason.',
   'acls-created': 'ACLs were added.',

@@ -165,3 +165,12 @@ test("keeps only the beginning of the name of a client's software", () => {
   const kept = `${'x'.repeat(100)}…`;
   expect(connection.context.client.software).toEqual({ name: kept, version: kept });
 });
+
+test('checks the permission for loggers once, however often a request names them', async () => {
+  const resources = listOf(50, () => ({ resourceType: 8, resourceName: '1', configurationKeys: null, configs: [] }));
+  const described = await ask('bob', 'DescribeConfigs', 4, { resources });
+  const altered = await ask('bob', 'IncrementalAlterConfigs', 1, { resources, validateOnly: false });
+  expect(described?.results).toMatchObject(listOf(50, () => ({ errorCode: REFUSED })));
+  expect(altered?.responses).toMatchObject(listOf(50, () => ({ errorCode: REFUSED })));
+  expect(lines.filter((event) => event === 'access-denied')).toHaveLength(2);
+});

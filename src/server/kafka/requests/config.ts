@@ -15,7 +15,7 @@ import type {
 import { CONFIG_SOURCES, CONFIG_TYPES } from '../../../schema/commands/configs.ts';
 import { problemOf } from '../errors.ts';
 import { askForList, type Handler, run } from '../serving.ts';
-import { alterLoggers, BROKER_LOGGER, describeLoggers, withOwnConfigs } from './own-node.ts';
+import { alterLoggers, BROKER_LOGGER, describeLoggers, loggerRefusal, withOwnConfigs } from './own-node.ts';
 
 const OPERATIONS: readonly ConfigOperation[] = ['SET', 'DELETE', 'APPEND', 'SUBTRACT'];
 
@@ -34,8 +34,9 @@ export const alterConfigs: Handler<'AlterConfigs'> = ({ body }, context, respond
 
 export const incrementalAlterConfigs: Handler<'IncrementalAlterConfigs'> = ({ body }, context, respond) => {
   const { known, unknown, loggers } = sorted(body.resources);
+  const refusal = loggers.length === 0 ? null : loggerRefusal(context.caller, 'IncrementalAlterConfigs');
   const ofLoggers = loggers.map((logger) =>
-    resultOf(logger, alterLoggers(context, logger.resourceName, logger.configs, body.validateOnly)),
+    resultOf(logger, refusal ?? alterLoggers(context, logger.resourceName, logger.configs, body.validateOnly)),
   );
   const invalid: ConfigResource[] = [];
   const resources = known.flatMap(({ resourceType, resourceName, configs }) => {
@@ -67,8 +68,9 @@ function changesOf(configs: readonly Change[]): readonly ConfigChange[] | null {
 export const describeConfigs: Handler<'DescribeConfigs'> = (request, context, respond) => {
   const { body } = request;
   const { known, unknown, loggers } = sorted(body.resources);
+  const refusal = loggers.length === 0 ? null : loggerRefusal(context.caller, 'DescribeConfigs');
   const ofLoggers = loggers.map((logger) => {
-    const result = describeLoggers(context, logger.resourceName);
+    const result = refusal ?? describeLoggers(context, logger.resourceName);
     return isFailure(result)
       ? { ...resultOf(logger, result), configs: [] }
       : { ...resultOf(logger, null), configs: result };

@@ -66,8 +66,9 @@ export function loggerRefusal(
     : caller.authorizeRequest(api, 'admin', onCluster('CLUSTER_ACTION'));
 }
 
+/** For a client that {@link loggerRefusal} has passed, like the next. */
 export function describeLoggers(context: Context, nodeId: string): Described | Failure {
-  const problem = loggerRefusal(context.caller, 'DescribeConfigs') ?? nodeProblem(context, nodeId);
+  const problem = nodeProblem(context, nodeId);
   if (problem !== null) return problem;
   const value = context.node.logLevel()?.toUpperCase() ?? null;
   if (value === null) return [];
@@ -82,7 +83,7 @@ export function alterLoggers(
   changes: Changes,
   validateOnly: boolean,
 ): Failure | null {
-  const problem = loggerRefusal(context.caller, 'IncrementalAlterConfigs') ?? nodeProblem(context, nodeId);
+  const problem = nodeProblem(context, nodeId);
   if (problem !== null) return problem;
   const { node } = context;
   let level = node.logLevel();
