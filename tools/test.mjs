@@ -88,6 +88,10 @@ await runTask('npm test', {
     help: "generated TLS set-ups on Kafka's classes and on Quorate; --help lists the options (needs Java and Maven)",
     steps: (args) => [BUILD_FOR_TESTS, ['TLS set-ups', `${program('kafka/tls-setups/main')} ${args}`]],
   },
+  ports: {
+    help: "nearly valid input at a node's ports, and in the responses to its clients; --help lists the options",
+    steps: (args) => [BUILD_FOR_TESTS, ['ports', `${program('ports/main')} ${args}`]],
+  },
   containers: {
     help: 'builds the images and the archive, and runs them; --help lists the options (needs root and podman)',
     steps: (args) => [BUILD_FOR_TESTS, ['containers', `${program('containers/main')} ${args}`]],

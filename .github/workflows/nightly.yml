@@ -43,6 +43,8 @@ jobs:
             command: npm test -- histories --seeds "$(seq -s, 2 2 40)"
           - name: TLS set-ups
             command: npm test -- tls
+          - name: Ports
+            command: npm test -- ports --minutes 20 --seed "$GITHUB_RUN_NUMBER"
           - name: Faults
             command: npm test -- faults brokers --seed "$GITHUB_RUN_NUMBER"
           - name: Faults on the Python store
