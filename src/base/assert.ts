@@ -1,9 +1,10 @@
 /**
  * Assertions: for bugs in this program, never for bad input. A failed assertion stops the node,
- * because going on with broken state could lose committed data.
+ * because going on with broken state could lose committed data. Code that only serves a client changes no such state,
+ * so there it ends that client's connection (`net/budget/containment.ts`).
  */
 
-/** A broken invariant of this program. Catch it only to report it and stop, never to continue. */
+/** A broken invariant of this program. Catch it only to report it and stop that work, never to continue. */
 export class InvariantError extends Error {
   override readonly name = 'InvariantError';
 }

@@ -60,6 +60,8 @@ export const LOG_EVENTS = {
   'configs-altered': 'Settings were changed. The values are not logged, because they may be secret.',
   'controller-log-shrank':
     'A controller has restarted without records that it had flushed. It copies them again from this leader.',
+  'connection-failed':
+    "An exception while serving a client has ended that client's connection. This is a bug, so please report it. Logged once for each place in the code.",
   'controller-started': 'The controller has started: cluster, directory, address.',
   'cut-records-not-saved': 'The disk had no space for a copy of the records that were cut off the log.',
   diagnostics: 'The state of the controller and figures of its process, on request (SIGQUIT or SIGUSR2).',

@@ -186,7 +186,7 @@ export class Driver implements ControllerService {
   // --- the service ---------------------------------------------------------------------------------------------------
 
   submit(command: Command, done: Done, sender?: Sender, parts: ReplyParts | null = null): void {
-    this.#router.submit({ command, client: sender?.client ?? null, done, parts });
+    this.#turns.enter(() => this.#router.submit({ command, client: sender?.client ?? null, done, parts }));
   }
 
   describeQuorum(...args: Parameters<ControllerService['describeQuorum']>): void {
@@ -251,11 +251,11 @@ export class Driver implements ControllerService {
   }
 
   noteLoginOutage(): void {
-    this.#machine.controller.noteLoginOutage(this.#context.clock.monotonicMs());
+    this.#turns.guard(() => this.#machine.controller.noteLoginOutage(this.#context.clock.monotonicMs()));
   }
 
   noteFailedLogin(host: string): void {
-    this.#machine.controller.noteFailedLogin(host, this.#context.clock.monotonicMs());
+    this.#turns.guard(() => this.#machine.controller.noteFailedLogin(host, this.#context.clock.monotonicMs()));
   }
 
   /** Notes which topics get the most messages on this node, the busiest first. */

@@ -6,6 +6,7 @@
  * 2. A callback never runs within the call that adds it.
  * 3. After `stop`, no turn and no guarded work runs.
  */
+import { InvariantError } from '../../base/assert.ts';
 import type { Scheduler } from './ports.ts';
 
 export class Turns {
@@ -70,6 +71,19 @@ export class Turns {
       work();
     } catch (error) {
       this.#onError(error instanceof Error ? error : new Error(String(error)));
+    }
+  }
+
+  /**
+   * Runs a call from outside, also after the turns have stopped. A broken invariant goes to `onError`. It must not
+   * reach only the caller, which would end a client's connection and go on.
+   */
+  enter<T>(call: () => T): T {
+    try {
+      return call();
+    } catch (error) {
+      if (error instanceof InvariantError) this.#onError(error);
+      throw error;
     }
   }
 

@@ -8,6 +8,8 @@ import type { Log } from '../../base/log.ts';
 import { addressText } from '../../config/address.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
+import { accountOf } from '../../net/budget/connection-budget.ts';
+import type { Containment } from '../../net/budget/containment.ts';
 import type { ChannelTls } from '../../net/channel/channel-tls.ts';
 import { OutgoingConnection } from '../../net/kafka/outgoing-connection.ts';
 import { EXTENSIONS, fieldsOf } from '../../net/tls/certificate-fields.ts';
@@ -16,7 +18,7 @@ import { Principals } from '../../server/access/principals.ts';
 import { type Entry, KafkaListener } from '../../server/kafka/listener.ts';
 import type { OwnNode } from '../../server/kafka/own-node.ts';
 import { type Context, endpointOf } from '../../server/kafka/serving.ts';
-import { PROCESS_TURNS } from '../../server/kafka/turns.ts';
+import { containedTurns, PROCESS_TURNS } from '../../server/kafka/turns.ts';
 import { ownConfigs } from '../../server/runtime/own-node.ts';
 import { failureOf } from '../kafka-link.ts';
 import type { OpenLine, RelayLine } from './relay.ts';
@@ -64,7 +66,12 @@ export class StandInListener extends KafkaListener {
       listenerName,
       maxRequestBytes: config.limits.maxRequestBytes,
       log,
-      intercept: (socket, entry) => requests.interceptor((client) => isOwn(client, socket, entry)),
+      intercept: (socket, entry) => {
+        const { containment } = accountOf(socket);
+        const means =
+          relay === null ? undefined : { open: linesOver(relay, containment), turns: containedTurns(containment) };
+        return requests.interceptor((client) => isOwn(client, socket, entry), means);
+      },
     });
   }
 }
@@ -97,13 +104,16 @@ function namesIn(certificate: Buffer): readonly string[] {
   return [subject, issuer, extensions.get(EXTENSIONS.altNames)].map(hex);
 }
 
-function linesOver(tls: ChannelTls): OpenLine {
+/** `containment`: of the connection whose requests are relayed. */
+function linesOver(tls: ChannelTls, containment?: Containment): OpenLine {
   return (to, done) => {
     const address = addressText(to);
     const abort = new AbortController();
     // What a callback throws must not become the rejection of a promise.
     const settle = <T>(result: Promise<T>, callback: (result: T | ReturnType<typeof failureOf>) => void): void =>
-      void result.catch((thrown) => failureOf(address, thrown)).then((value) => queueMicrotask(() => callback(value)));
+      void result
+        .catch((thrown) => failureOf(address, thrown))
+        .then((value) => queueMicrotask(() => (containment?.around(callback) ?? callback)(value)));
     const lineOf = (connection: OutgoingConnection): RelayLine => ({
       program: connection.program,
       apiKeys: connection.versions.apiKeys,

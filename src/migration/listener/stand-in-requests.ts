@@ -21,7 +21,7 @@ import type { Turns } from '../../server/kafka/turns.ts';
 import type { FollowedQuorum } from '../follower/ports.ts';
 import { standInObstacles } from '../verdict.ts';
 import { epochWithoutLeader, fetch, fetcherOf, fetchSnapshot, isOfAnotherCluster } from './find-leader.ts';
-import { type ApiRanges, type OpenLine, Relay } from './relay.ts';
+import { type ApiRanges, type OpenLine, Relay, type RelayOptions } from './relay.ts';
 import { type StandInIdentity, standInService } from './stand-in-service.ts';
 
 /** The follower that votes in place of Kafka's controller. */
@@ -30,6 +30,8 @@ export interface StandInVoter extends FollowedQuorum {
   beginEpoch(body: RequestBody<'BeginQuorumEpoch'>, done: Respond<'BeginQuorumEpoch'>): void;
   endEpoch(body: RequestBody<'EndQuorumEpoch'>, done: Respond<'EndQuorumEpoch'>): void;
 }
+
+type RelayMeans = Pick<RelayOptions, 'open' | 'turns'>;
 
 export interface StandInRequestsOptions extends StandInIdentity {
   readonly follower: StandInVoter;
@@ -80,9 +82,12 @@ export class StandInRequests {
     };
   }
 
-  /** For one connection. `isOwn`: whether Kafka's leader would take its client for the same principal as this node. */
-  interceptor(isOwn: (client: Context) => boolean): Interceptor {
-    const relay = this.#newRelay();
+  /**
+   * For one connection. `isOwn`: whether Kafka's leader would take its client for the same principal as this node.
+   * `means` replace those of the options for the relay of this connection.
+   */
+  interceptor(isOwn: (client: Context) => boolean, means?: RelayMeans): Interceptor {
+    const relay = this.#newRelay(means);
     return {
       handlers: this.#handlers,
       check: (request, context, caller) => {
@@ -102,12 +107,12 @@ export class StandInRequests {
     };
   }
 
-  #newRelay(): Relay | null {
+  #newRelay(means: RelayMeans | undefined): Relay | null {
     const { relay, nodeId, turns, follower } = this.#options;
     const reached = (apiKeys: ApiRanges): void => {
       this.#leaderApis = apiKeys;
     };
-    return relay && new Relay({ ...relay, nodeId, turns, leader: () => follower.status().leader, reached });
+    return relay && new Relay({ ...relay, nodeId, turns, ...means, leader: () => follower.status().leader, reached });
   }
 
   /** Invariant 3. null: the request is not a Fetch of this node's broker in an epoch of Quorate. */

@@ -9,6 +9,7 @@
  */
 import type { Socket } from 'node:net';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
+import { Containment } from './containment.ts';
 import { destroySocket } from './destroy-socket.ts';
 import { givingWay, type Holder, largestShare, type Rank } from './fair-share.ts';
 import type { BudgetLimits } from './process-limits.ts';
@@ -19,14 +20,23 @@ export const CHUNK_OVERHEAD_BYTES = 512;
 
 const ACCOUNTS = new WeakMap<Socket, Account>();
 
-/** The account of a connection. A socket that no port has accepted has no limits. */
+export const UNLIMITED: BudgetLimits = { maxConnections: Number.POSITIVE_INFINITY, maxBytes: Number.POSITIVE_INFINITY };
+
+/** Gets an exception that has ended a connection. */
+type OnFailure = (thrown: unknown) => void;
+
+/** The account of a connection. A socket that no port has accepted has no limits, and its exceptions go on. */
 export function accountOf(socket: Socket): Account {
-  const unlimited = { maxConnections: Number.POSITIVE_INFINITY, maxBytes: Number.POSITIVE_INFINITY };
-  return ACCOUNTS.get(socket) ?? new ConnectionBudget(unlimited).open(socket);
+  return ACCOUNTS.get(socket) ?? new ConnectionBudget(UNLIMITED).open(socket);
+}
+
+function rethrow(thrown: unknown): never {
+  throw thrown;
 }
 
 /** What one connection uses. */
 export class Account implements Holder {
+  readonly containment: Containment;
   readonly #budget: ConnectionBudget;
   #socket: Socket;
   #heldBytes = 0;
@@ -39,11 +49,15 @@ export class Account implements Holder {
   activeMs: number = performance.now();
   dueMs = 0;
 
-  constructor(budget: ConnectionBudget, socket: Socket) {
+  constructor(budget: ConnectionBudget, socket: Socket, onFailure: OnFailure) {
+    this.containment = new Containment((thrown) => {
+      this.close();
+      onFailure(thrown);
+    });
     this.#budget = budget;
     this.#socket = socket;
     this.owner = socket.remoteAddress ?? 'unknown';
-    ACCOUNTS.set(socket, this);
+    this.attach(socket);
   }
 
   get isOpen(): boolean {
@@ -54,6 +68,7 @@ export class Account implements Holder {
   attach(socket: Socket): void {
     this.#socket = socket;
     ACCOUNTS.set(socket, this);
+    this.containment.watch(socket);
   }
 
   /** The client has authenticated. From now on, the connection counts for this name instead of its address. */
@@ -112,11 +127,11 @@ export class ConnectionBudget {
   }
 
   /** Counts a new connection until it closes. At the limit, an idle one makes way for it. */
-  open(socket: Socket): Account {
+  open(socket: Socket, onFailure: OnFailure = rethrow): Account {
     if (!this.#connections.tryAdmit(this.#accounts.size)) givingWay([...this.#accounts])?.close();
     // Node accepts one connection in each turn of the event loop, and more may be waiting.
     this.clientWork.postpone();
-    const account = new Account(this, socket);
+    const account = new Account(this, socket, onFailure);
     this.#accounts.add(account);
     socket.once('close', () => this.remove(account));
     return account;

@@ -2,6 +2,7 @@
  * Shares the event loop among connections. Work runs at once until a slice of time is used up. The rest continues in
  * later turns, first for the connections that have used the least time.
  */
+import type { Containment } from './containment.ts';
 
 const SLICE_MS = 5;
 /** How long one connection runs while others wait. */
@@ -13,6 +14,7 @@ export type Step = () => boolean;
 /** The owner of work. It is not served again before others that wait with an earlier `dueMs`. */
 export interface Worker {
   dueMs: number;
+  readonly containment: Containment;
 }
 
 export class WorkQueue {
@@ -35,13 +37,13 @@ export class WorkQueue {
     if (this.#waiting.has(step)) return;
     if (this.#yieldAtMs !== null) {
       // Work within work is timed as a part of it.
-      if (this.#repeat(step, this.#yieldAtMs)) this.#enqueue(worker, step);
+      if (this.#repeat(worker, step, this.#yieldAtMs)) this.#enqueue(worker, step);
     } else if (this.#isScheduled || this.#spentMs >= SLICE_MS || this.#runQuantum(worker, step))
       this.#enqueue(worker, step);
   }
 
-  #repeat(step: Step, untilMs: number): boolean {
-    while (step()) if (performance.now() >= untilMs) return true;
+  #repeat({ containment }: Worker, step: Step, untilMs: number): boolean {
+    while (containment.run(step) === true) if (performance.now() >= untilMs) return true;
     return false;
   }
 
@@ -49,7 +51,7 @@ export class WorkQueue {
     const startMs = performance.now();
     this.#yieldAtMs = startMs + QUANTUM_MS;
     try {
-      return this.#repeat(step, this.#yieldAtMs);
+      return this.#repeat(worker, step, this.#yieldAtMs);
     } finally {
       this.#yieldAtMs = null;
       const ms = performance.now() - startMs;

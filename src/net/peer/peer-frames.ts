@@ -95,9 +95,10 @@ export class PeerFrames {
   }
 
   /** Like {@link send}, for one message in pieces. */
-  sendPieces(kind: FrameKind, pieces: readonly Uint8Array[], written?: () => void): void {
+  sendPieces(kind: FrameKind, pieces: readonly Uint8Array[], onWritten?: () => void): void {
     // Each write would create an error, until the owner learns of the end in a later turn.
     if (this.#socket.destroyed) return;
+    const written = onWritten && (this.#account?.containment.around(onWritten) ?? onWritten);
     const size = totalLength(pieces);
     const isCopied = size <= COPIED_BYTES;
     const bytes = Buffer.allocUnsafe(HEADER_BYTES + (isCopied ? size : 0));

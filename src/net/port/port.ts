@@ -8,6 +8,7 @@
  *    authorities that are trusted at that time.
  * 4. The connection of a refused client ends after a timeout. A Kafka broker would otherwise repeat its requests on it
  *    for ever, and never present a certificate that it has loaded since.
+ * 5. An exception while a connection is served ends only that connection (`containment.ts`).
  */
 
 import { lookup } from 'node:dns/promises';
@@ -17,13 +18,14 @@ import type { TLSSocket } from 'node:tls';
 import { must } from '../../base/assert.ts';
 import { messageOf, QuorateError, systemCodeOf } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
-import { accountOf, type ConnectionBudget } from '../budget/connection-budget.ts';
+import { accountOf, ConnectionBudget, UNLIMITED } from '../budget/connection-budget.ts';
 import { NO_CERTIFICATE } from '../tls/peer-verdict.ts';
 import { subjectOf } from '../tls/subject.ts';
 import { createTlsServer } from '../tls/tls-server.ts';
 import type { TlsSource } from '../tls/tls-source.ts';
-import { type ClientIdentity, verifyCertificate, withoutCertificate } from './client-identity.ts';
+import { type ClientIdentity, clientOf, verifyCertificate, withoutCertificate } from './client-identity.ts';
 import { detectProtocol } from './detect-protocol.ts';
+import { FailedConnections } from './failed-connections.ts';
 import { FailedHandshakes } from './failed-handshakes.ts';
 
 /** A new connection. All bytes that the client has sent are still to be read. */
@@ -70,6 +72,8 @@ export class Port {
   readonly #options: PortOptions;
   readonly #timeoutMs: number;
   readonly #failures: FailedHandshakes;
+  readonly #exceptions: FailedConnections;
+  readonly #budget: ConnectionBudget;
   readonly #servers: Server[] = [];
   /** Accepted connections without a handler yet. */
   readonly #waiting = new Set<Socket>();
@@ -79,6 +83,8 @@ export class Port {
     this.#options = options;
     this.#timeoutMs = options.timeoutMs ?? TIMEOUT_MS;
     this.#failures = new FailedHandshakes(options.log);
+    this.#exceptions = new FailedConnections(options.log);
+    this.#budget = options.budget ?? new ConnectionBudget(UNLIMITED);
   }
 
   /** Binds the port. If that fails, rejects with a QuorateError (INVALID_ARGUMENT) that names the address. */
@@ -148,9 +154,12 @@ export class Port {
     server.on('tlsClientError', (error, socket) => this.#failures.note(error, socket));
     server.on('secureConnection', (socket) => {
       const accepted = acceptedSocketOf(socket);
-      accountOf(accepted).attach(socket);
-      const identity = this.#identify(socket, tls);
-      if (identity !== null) this.#begin(accepted, { socket, identity });
+      const account = accountOf(accepted);
+      account.attach(socket);
+      account.containment.run(() => {
+        const identity = this.#identify(socket, tls);
+        if (identity !== null) this.#begin(accepted, { socket, identity });
+      });
     });
     return server;
   }
@@ -166,7 +175,8 @@ export class Port {
   }
 
   #wait(accepted: Socket): void {
-    this.#options.budget?.open(accepted);
+    const peer = clientOf(accepted);
+    this.#budget.open(accepted, (thrown) => this.#exceptions.note(peer, thrown));
     this.#waiting.add(accepted);
     accepted.once('close', () => this.#waiting.delete(accepted));
   }

@@ -9,6 +9,7 @@ import type { ReplyParts, Sender, ServiceForClients } from '../../engine/driver/
 import type { Command } from '../../schema/commands/commands.ts';
 import type { CommandResult, Origin } from '../../schema/descriptions.ts';
 import { type Caller, consulted, type RequestHead } from './caller.ts';
+import type { ContainedService } from './contained-service.ts';
 import { submitAskingAgain } from './plugins/ask-again.ts';
 import { memberOfCommand } from './plugins/members.ts';
 
@@ -27,9 +28,11 @@ export interface ClientCommand {
 /** `caller` null: everybody may do everything. With Java plug-ins, it must come from {@link consultedOn}. */
 export function submitFor(
   caller: Caller | null,
-  service: Pick<ServiceForClients, 'submit'>,
-  { command, origin, done, parts, orRole, forwarder }: ClientCommand,
+  service: Pick<ServiceForClients, 'submit'> & Partial<Pick<ContainedService, 'containment'>>,
+  { command, origin, done: respond, parts, orRole, forwarder }: ClientCommand,
 ): void {
+  // With plug-ins, a result can come from Java instead of the service.
+  const done = caller?.consult === undefined ? respond : (service.containment?.around(respond) ?? respond);
   const usual = clientOf(caller, forwarder);
   if (usual !== null && isFailure(usual)) {
     done({ kind: 'failed', failure: usual, leader: null });

@@ -215,7 +215,7 @@ export class CommandStream {
     const refusal = this.#tooMany();
     if (refusal !== null) this.#respond(number, { kind: 'failed', failure: refusal, leader: null });
     else if (caller !== null && (caller.consult !== undefined || this.#consoleUser !== null))
-      void this.#submitAfterVerdict(number, command, caller);
+      this.#submitAfterVerdict(number, command, caller).catch(this.#account.containment.fail);
     else this.#submit(number, command, caller);
   }
 
@@ -301,7 +301,7 @@ export class CommandStream {
     this.#flushScheduled = true;
     queueMicrotask(() => {
       this.#flushScheduled = false;
-      this.#flush();
+      this.#account.containment.run(() => this.#flush());
     });
   }
 

@@ -9,6 +9,7 @@ import type { GrpcLimits } from '../../net/channel/options.ts';
 import { failedCall } from '../../net/channel/status.ts';
 import type { CommandStreamName } from '../../schema/command-frames.ts';
 import type { Caller } from '../access/caller.ts';
+import { containedService } from '../access/contained-service.ts';
 import { type CommandCall, CommandStream } from './command-stream.ts';
 
 export class CommandStreams {
@@ -33,7 +34,8 @@ export class CommandStreams {
       this.#refuse(call);
       return;
     }
-    const stream = new CommandStream(name, call, this.#service, this.#limits, caller, account, {
+    const service = containedService(this.#service, account.containment);
+    const stream = new CommandStream(name, call, service, this.#limits, caller, account, {
       commands: this.#commands,
       responseBytes: this.#responseBytes,
       closed: () => {

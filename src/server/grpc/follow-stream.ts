@@ -32,6 +32,7 @@ import {
 import { failureOf, refuse } from '../../schema/refuse.ts';
 import type { Caller } from '../access/caller.ts';
 import { watchVerdict } from '../access/plugins/watch-verdict.ts';
+import { connectionOf } from './http2-connections.ts';
 
 /** The approximate maximum size of a frame with several stored batches. A larger batch gets its own frame. */
 const FRAME_BYTES = 1024 * 1024;
@@ -53,7 +54,7 @@ export function serveFollow(
   const check = (consulted: Caller): Failure | null => consulted.authorizeRequest(FOLLOW.name, FOLLOW.role);
   call.once(
     'close',
-    watchVerdict(caller, FOLLOW.name, check, (why) => stream.end(why)),
+    watchVerdict(caller, FOLLOW.name, check, (why) => stream.end(why), connectionOf(call).account.containment),
   );
 }
 
@@ -155,9 +156,13 @@ class FollowStream implements FollowSink {
       if (first.done === true) return true;
       this.#frames = frames;
       this.#heldUp = true;
-      if (this.#writer.write(first.value)) setImmediate(() => this.#goOn());
+      if (this.#writer.write(first.value)) this.#goOnSoon();
       return false;
     });
+  }
+
+  #goOnSoon(): void {
+    setImmediate(connectionOf(this.#call).account.containment.around(() => this.#goOn()));
   }
 
   /** Continues, because the client has read most of the waiting bytes. */
@@ -168,7 +173,7 @@ class FollowStream implements FollowSink {
       this.#attempt(() => {
         const next = frames.next();
         if (next.done === true) this.#frames = null;
-        else if (this.#writer.write(next.value)) setImmediate(() => this.#goOn());
+        else if (this.#writer.write(next.value)) this.#goOnSoon();
         return false;
       });
       if (this.#frames !== null) return;

@@ -1,6 +1,7 @@
 /** Serves connections with frames instead of HTTP/2: of other controllers, and of clients that send commands. */
 
 import type { Socket } from 'node:net';
+import { accountOf } from '../../net/budget/connection-budget.ts';
 import type { GrpcLimits } from '../../net/channel/options.ts';
 import { ADMIN_SERVICE, type BytesMethod, RAFT_SERVICE } from '../../net/channel/service-definitions.ts';
 import type { FramedStreams } from '../../net/peer/framed-streams.ts';
@@ -32,9 +33,11 @@ export function takeFramed(socket: Socket, caller: Caller | null, services: Fram
   if (greeting === null) return false;
   if (caller?.consult === undefined) serve(socket, greeting, caller, services);
   else
-    void consultOnMethod(caller, methodOf(greeting)).then((client) => {
-      if (!socket.destroyed) serve(socket, greeting, client, services);
-    });
+    consultOnMethod(caller, methodOf(greeting))
+      .then((client) => {
+        if (!socket.destroyed) serve(socket, greeting, client, services);
+      })
+      .catch(accountOf(socket).containment.fail);
   return true;
 }
 
@@ -49,9 +52,9 @@ function serve(socket: Socket, greeting: Greeting, caller: Caller | null, servic
     streams.take(socket, {
       greeting,
       refusal,
-      serve: (name, call) => {
+      serve: (name, call, { containment }) => {
         if (name !== 'fetch' && name !== 'epoch') return false;
-        raft.serve(name, call, raftLimiters, peerGuard(name, call, caller, identifyPeer));
+        raft.serve(name, call, raftLimiters, peerGuard(name, call, caller, identifyPeer, containment));
         return true;
       },
       maxBytes: MAX_RAFT_REQUEST_BYTES,

@@ -10,6 +10,7 @@ import {
   type ServerInterceptingCallInterface,
 } from '@grpc/grpc-js';
 import { must } from '../../base/assert.ts';
+import type { ServiceForClients } from '../../engine/driver/ports.ts';
 import type { Account } from '../../net/budget/connection-budget.ts';
 import type { Caller } from '../access/caller.ts';
 import { MessageMeter, meterStream } from './metered-streams.ts';
@@ -20,6 +21,7 @@ export interface GrpcConnection {
   readonly account: Account;
   /** null: everybody may do everything. */
   readonly caller: Caller | null;
+  readonly service: ServiceForClients;
   readonly unary: UnaryConnection;
 }
 
@@ -61,6 +63,7 @@ export class Http2Connections {
 
   take(socket: Socket, connection: GrpcConnection): void {
     const serve = (session: Http2Session): void => {
+      connection.account.containment.watch(session);
       session.on('stream', (stream: ServerHttp2Stream, headers) => this.#takeStream(stream, headers, connection));
     };
     this.#http2.once('session', serve);
@@ -73,6 +76,7 @@ export class Http2Connections {
   }
 
   #takeStream(stream: ServerHttp2Stream, headers: IncomingHttpHeaders, connection: GrpcConnection): void {
+    connection.account.containment.watch(stream);
     // grpc-js throws if it responds to a call that the client has cancelled already.
     if (stream.closed || stream.destroyed) {
       stream.on('error', () => {}).destroy();
@@ -90,14 +94,19 @@ export class Http2Connections {
 
   #intercept(call: ServerInterceptingCallInterface): ServerInterceptingCall {
     const connection = must(this.#calling, 'grpc-js must create a call as soon as it gets the stream');
+    // grpc-js calls these from its own timers and promises.
+    const { containment } = connection.account;
     const start = call.start.bind(call);
+    call.sendStatus = containment.around(call.sendStatus.bind(call));
     call.start = (listener) =>
       start({
-        ...listener,
         onReceiveMetadata: (metadata) => {
           BY_METADATA.set(metadata, connection);
           listener.onReceiveMetadata(metadata);
         },
+        onReceiveMessage: (message) => containment.run(() => listener.onReceiveMessage(message)),
+        onReceiveHalfClose: () => containment.run(() => listener.onReceiveHalfClose()),
+        onCancel: () => containment.run(() => listener.onCancel()),
       });
     // A wrapper would add a layer to each message.
     return call as ServerInterceptingCall;

@@ -94,7 +94,7 @@ export function meterCall(call: Readable & Pick<Writable, 'write'>, account: Acc
     return write(message, (error) => {
       hold(-message.length - CHUNK_OVERHEAD_BYTES);
       if (error == null) account.noteRequest('client');
-      if (typeof written === 'function') written(error);
+      if (typeof written === 'function') account.containment.run(() => written(error));
     });
   };
   if (!isDuplex) return;

@@ -2,6 +2,7 @@
 import type { Failure } from '../../base/error.ts';
 import type { NodeId } from '../../base/ids.ts';
 import type { PeerRequest } from '../../controller/access/authorize-peer.ts';
+import type { Containment } from '../../net/budget/containment.ts';
 import type { RaftStreamName } from '../../net/peer/raft-messages.ts';
 import type { PeerGuard, RaftCall } from '../../net/peer/raft-streams.ts';
 import type { Caller } from '../access/caller.ts';
@@ -18,6 +19,7 @@ export function peerGuard(
   call: Pick<RaftCall, 'getPeer'>,
   caller: Caller | null,
   identify: IdentifyPeer,
+  containment: Containment,
 ): PeerGuard | null {
   if (caller === null) return null;
   const name = METHODS[stream];
@@ -37,6 +39,6 @@ export function peerGuard(
       lastId = id;
       return check(caller);
     },
-    watch: (ended) => watchVerdict(caller, name, check, ended),
+    watch: (ended) => watchVerdict(caller, name, check, ended, containment),
   };
 }

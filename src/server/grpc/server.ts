@@ -45,6 +45,7 @@ import type { LimitUse } from '../../schema/machine-limits.ts';
 import type { DescribeNode } from '../../schema/node-description.ts';
 import { failureOf } from '../../schema/refuse.ts';
 import type { Authorizer } from '../access/authorizer.ts';
+import { containedService } from '../access/contained-service.ts';
 import { callerOf, consultOnCall, methodRefusal } from './access-control.ts';
 import { CommandStreams } from './command-streams.ts';
 import { serveFollow } from './follow-stream.ts';
@@ -135,7 +136,7 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
     ...unary.bounds(),
     health.limitUse(),
   ];
-  const unary: UnaryMethods = new UnaryMethods(service, limits);
+  const unary: UnaryMethods = new UnaryMethods(limits);
   const describe = (): ControllerDescription => ({
     ...service.status(),
     bounds: bounds(),
@@ -160,7 +161,9 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
     }
   };
   const ofController = (name: 'fetch' | 'epoch'): Handler =>
-    ofMember((call) => raft.serve(name, call, raftLimiters, peerGuard(name, call, callerOf(call), identifyPeer)));
+    ofMember((call, { containment }) =>
+      raft.serve(name, call, raftLimiters, peerGuard(name, call, callerOf(call), identifyPeer, containment)),
+    );
   add(RAFT_SERVICE, {
     Fetch: ofController('fetch'),
     Epoch: ofController('epoch'),
@@ -168,7 +171,8 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
   add(BROKER_SERVICE, {
     ...calls,
     Session: ofMember((call, account) => commands.serve('session', call, callerOf(call), account)),
-    Follow: (call) => serveFollow(call, service, limits, callerOf(call), options.hasBrokerWithoutLevels),
+    Follow: (call) =>
+      serveFollow(call, connectionOf(call).service, limits, callerOf(call), options.hasBrokerWithoutLevels),
   });
   add(ADMIN_SERVICE, {
     ...calls,
@@ -193,7 +197,9 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
         unauthenticated.add(socket.once('close', () => unauthenticated.delete(socket)));
         return;
       }
-      const connection = { account: accountOf(socket), caller, unary: new UnaryConnection(service) };
+      const account = accountOf(socket);
+      const contained = containedService(service, account.containment);
+      const connection = { account, caller, service: contained, unary: new UnaryConnection(service) };
       socket.once('close', () => connection.unary.close());
       http2.take(socket, connection);
     },
@@ -248,9 +254,10 @@ function ofMember(handler: Handler): Handler {
 function register(server: Server, method: BytesMethod, handler: Handler): void {
   const serve = (call: Call): void => {
     const { account } = connectionOf(call);
+    account.containment.watch(call);
     meterCall(call, account, method.requestStream);
     // A stream needs its listeners at once, and does its work in steps itself.
-    if (method.responseStream) handle(call, account);
+    if (method.responseStream) account.containment.run(() => handle(call, account));
     else
       account.run(() => {
         if (!call.destroyed) handle(call, account);
@@ -270,14 +277,16 @@ function register(server: Server, method: BytesMethod, handler: Handler): void {
     }
     // Requests that arrive before the handler listens would be lost.
     if (method.requestStream) call.pause();
-    verdict.then(
-      () => {
-        if (call.destroyed || call.cancelled) return;
-        if (method.requestStream) call.resume();
-        handleNow(call, account);
-      },
-      (error: unknown) => call.emit('error', failedCall(failureOf(error))),
-    );
+    verdict
+      .then(
+        () => {
+          if (call.destroyed || call.cancelled) return;
+          if (method.requestStream) call.resume();
+          handleNow(call, account);
+        },
+        (error: unknown) => call.emit('error', failedCall(failureOf(error))),
+      )
+      .catch(account.containment.fail);
   };
   const handleNow: Handler = (call, account) => {
     try {

@@ -5,7 +5,7 @@ import { assert, must } from '../../base/assert.ts';
 import { FairLimiter } from '../../base/collections/fair-limiter.ts';
 import { type Failure, failure, isFailure, QuorateError, succeeded } from '../../base/error.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
-import type { LeadershipTransferDone, QuorumChangeDone, Sender, ServiceForClients } from '../../engine/driver/ports.ts';
+import type { LeadershipTransferDone, QuorumChangeDone, Sender } from '../../engine/driver/ports.ts';
 import type { GrpcLimits } from '../../net/channel/options.ts';
 import type { ADMIN_SERVICE, BROKER_SERVICE } from '../../net/channel/service-definitions.ts';
 import { failedCall } from '../../net/channel/status.ts';
@@ -50,7 +50,6 @@ type UnaryName = Exclude<keyof typeof BROKER_SERVICE | keyof typeof ADMIN_SERVIC
 
 /** The unary methods of BrokerService and AdminService, with a common limit. */
 export class UnaryMethods {
-  readonly #service: ServiceForClients;
   readonly #limits: GrpcLimits;
   readonly #inFlight: FairLimiter<UnaryCall>;
   readonly #responseBytes: Limiter;
@@ -59,8 +58,7 @@ export class UnaryMethods {
   /** The same for each principal or address that has any. */
   readonly #unreadOf = new Map<string, number>();
 
-  constructor(service: ServiceForClients, limits: GrpcLimits) {
-    this.#service = service;
+  constructor(limits: GrpcLimits) {
     this.#limits = limits;
     // A command cannot be taken back. So a call that gives way still gets its response, and only stops counting.
     this.#inFlight = new FairLimiter('unary_calls', limits.maxUnaryCalls, () => {});
@@ -88,25 +86,21 @@ export class UnaryMethods {
       DescribeAuditLog: this.#bounded((call) => {
         auditLogFor(callerOf(call), audit, auditFilter.decode(call.request))
           .then((log) => auditLogDescription.encode(log))
-          .then(
-            (bytes) => this.#reply(call, bytes),
-            (thrown: unknown) => this.#fail(call, failureOf(thrown)),
-          );
+          .then((bytes) => this.#reply(call, bytes))
+          .catch((thrown: unknown) => this.#failWith(call, thrown));
       }),
       DescribeNode: this.#bounded((call) => {
         describeNode(nodeQuery.decode(call.request))
           .then((node) => nodeDescription.encode(node))
-          .then(
-            (bytes) => this.#reply(call, bytes),
-            (thrown: unknown) => this.#fail(call, failureOf(thrown)),
-          );
+          .then((bytes) => this.#reply(call, bytes))
+          .catch((thrown: unknown) => this.#failWith(call, thrown));
       }),
       PrepareHandBack: this.#bounded((call) =>
         this.#reply(call, handBackProgress.encode(prepareHandBack(handBackRequest.decode(call.request)))),
       ),
       DescribeQuorum: this.#bounded((call) => {
         const { consistency } = describeQuorum.decode(call.request);
-        this.#service.describeQuorum(
+        connectionOf(call).service.describeQuorum(
           (result) => this.#end(call, result, quorumDescription),
           consistency,
           this.#senderOf(call),
@@ -115,12 +109,12 @@ export class UnaryMethods {
       ChangeVoters: this.#bounded((call) => {
         const { change, dryRun } = changeVoters.decode(call.request);
         const done: QuorumChangeDone = (problem) => this.#end(call, problem ?? {}, EMPTY);
-        this.#service.changeVoters(change, dryRun, done, this.#senderOf(call));
+        connectionOf(call).service.changeVoters(change, dryRun, done, this.#senderOf(call));
       }),
       TransferLeadership: this.#bounded((call) => {
         const { to, dryRun } = transferLeadership.decode(call.request);
         const done: LeadershipTransferDone = (result) => this.#end(call, result, leadershipTransfer);
-        this.#service.transferLeadership(to, dryRun, done, this.#senderOf(call));
+        connectionOf(call).service.transferLeadership(to, dryRun, done, this.#senderOf(call));
       }),
     };
   }
@@ -138,7 +132,12 @@ export class UnaryMethods {
       };
       const origin = this.#originOf(call);
       if (isPermittedHeartbeat(caller, command)) connectionOf(call).unary.noteHeartbeat(command.brokerId);
-      submitFor(caller, this.#service, { command: givenBy(command, origin.principal), origin, done, parts });
+      submitFor(caller, connectionOf(call).service, {
+        command: givenBy(command, origin.principal),
+        origin,
+        done,
+        parts,
+      });
     };
     const consultAndSubmit = (call: UnaryCall, caller: Caller | null, sent: Command): void => {
       const command = withRequester(caller, sent);
@@ -149,7 +148,7 @@ export class UnaryMethods {
             if (call.cancelled) this.#fail(call, failure('UNREACHABLE', 'the call was cancelled'));
             else submit(call, client, command);
           })
-          .catch((thrown: unknown) => this.#fail(call, failureOf(thrown)));
+          .catch((thrown: unknown) => this.#failWith(call, thrown));
     };
     const submitLarge = async (call: UnaryCall, caller: Caller): Promise<void> => {
       const allowance = await allowanceFor(caller, kind);
@@ -158,7 +157,7 @@ export class UnaryMethods {
         try {
           consultAndSubmit(call, caller, decodeWithin(allowance, request, call.request));
         } catch (thrown) {
-          this.#fail(call, failureOf(thrown));
+          this.#failWith(call, thrown);
         }
         return false;
       });
@@ -170,7 +169,7 @@ export class UnaryMethods {
       if (sent !== null) consultAndSubmit(call, caller, sent);
       else
         submitLarge(call, must(caller, 'only a client with a caller has a limit')).catch((thrown: unknown) =>
-          this.#fail(call, failureOf(thrown)),
+          this.#failWith(call, thrown),
         );
     });
   }
@@ -205,7 +204,7 @@ export class UnaryMethods {
       try {
         run(call);
       } catch (error) {
-        this.#fail(call, failureOf(error));
+        this.#failWith(call, error);
       }
     };
   }
@@ -249,6 +248,12 @@ export class UnaryMethods {
     call.on('close', taken);
     call.write(asBuffer(bytes), taken);
     call.end();
+  }
+
+  /** What is not a typed error is a bug, and ends the connection. */
+  #failWith(call: UnaryCall, thrown: unknown): void {
+    this.#inFlight.delete(call);
+    connectionOf(call).account.containment.run(() => this.#fail(call, failureOf(thrown)));
   }
 
   #fail(call: UnaryCall, problem: Failure, leader: LeaderAddress | null = null): void {

@@ -16,7 +16,7 @@ import type { Client } from '../../controller/access/client.ts';
 import type { FollowHandle, FollowSink, ServiceForClients } from '../../engine/driver/ports.ts';
 import type { KafkaBatch } from '../../net/kafka/log/stored-batch.ts';
 import { type ReleasedBatch, TransactionHold } from '../../net/kafka/log/transactions.ts';
-import type { EncodedBatches } from './encoded-batches.ts';
+import type { BatchSource } from './encoded-batches.ts';
 import { SnapshotFeed, type SnapshotPiece } from './snapshot-feed.ts';
 
 export type Followed =
@@ -33,7 +33,7 @@ interface PendingFetch {
 
 export class BrokerFollower {
   readonly #service: Follows;
-  readonly #encoded: EncodedBatches;
+  readonly #encoded: BatchSource;
   readonly name: string;
   #stream: FollowedStream | null = null;
   /** The id of the broker, from its last request. */
@@ -41,7 +41,7 @@ export class BrokerFollower {
   /** The client of its last request. A stream ends with the right of the client that began it. */
   client: Client | null = null;
 
-  constructor(service: Follows, encoded: EncodedBatches, name: string) {
+  constructor(service: Follows, encoded: BatchSource, name: string) {
     this.#service = service;
     this.#encoded = encoded;
     this.name = name;
@@ -132,7 +132,7 @@ export class BrokerFollower {
 
 /** One `follow` stream, from its first to its last message. */
 class FollowedStream implements FollowSink {
-  readonly #encoded: EncodedBatches;
+  readonly #encoded: BatchSource;
   readonly #handle: FollowHandle;
   readonly #hold = new TransactionHold();
   /** Stored batches that may be sent. */
@@ -160,7 +160,7 @@ class FollowedStream implements FollowSink {
   /** `beyond`: only a snapshot that ends after this offset is accepted; null: anything is. */
   constructor(
     service: Follows,
-    encoded: EncodedBatches,
+    encoded: BatchSource,
     { name, brokerId, client }: Pick<BrokerFollower, 'name' | 'brokerId' | 'client'>,
     position: OffsetAndEpoch | null,
     beyond: Offset | null,

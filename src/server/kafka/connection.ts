@@ -187,7 +187,7 @@ export class KafkaConnection {
   #goOn(): void {
     setImmediate(() => {
       this.#busy = false;
-      this.#read();
+      this.account.containment.run(this.#read);
     });
   }
 }

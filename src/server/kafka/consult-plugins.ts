@@ -1,5 +1,5 @@
 /** Gets the verdicts of Java plug-ins for a request in Kafka's protocol. */
-import { messageOf } from '../../base/error.ts';
+import { messageOf, QuorateError } from '../../base/error.ts';
 import type { Request } from '../../net/kafka/wire/frames.ts';
 import { type Caller, consulted, type RequestHead } from '../access/caller.ts';
 import { memberOfRequest } from '../access/plugins/members.ts';
@@ -44,7 +44,8 @@ export function pluginsFor(request: Request, context: Context, disconnect: () =>
     result
       .then((value) => (isDropped() ? undefined : next(value)))
       .catch((thrown: unknown) => {
-        context.refused(messageOf(thrown));
+        if (thrown instanceof QuorateError || context.failed === undefined) context.refused(messageOf(thrown));
+        else context.failed(thrown);
         disconnect();
       });
   };

@@ -2,15 +2,18 @@
  * Converts stored batches to Kafka's format, once for all brokers and in small steps, and caches them. Brokers at the
  * end of the log all need the same one.
  */
+import type { Containment } from '../../net/budget/containment.ts';
 import { convertBatch, type KafkaBatch } from '../../net/kafka/log/stored-batch.ts';
 import type { ReleasedBatch } from '../../net/kafka/log/transactions.ts';
 import { readBatchHeader } from '../../schema/bytes/batch.ts';
-import type { Turns } from './turns.ts';
+import { containedTurns, type Turns } from './turns.ts';
 
 /** The objects around a small batch take several times its bytes, and an idle cluster writes no others. */
 const MAX_BATCHES = 2_048;
 
 type Done = (batch: KafkaBatch | Error) => void;
+
+export type BatchSource = Pick<EncodedBatches, 'get' | 'report' | 'turns'>;
 
 export class EncodedBatches {
   readonly #maxBytes: number;
@@ -27,6 +30,15 @@ export class EncodedBatches {
     this.turns = turns;
     this.#maxBytes = maxBytes;
     this.report = report;
+  }
+
+  /** The cache for one connection. An exception in one of its callbacks ends only that connection. */
+  containedBy(containment: Containment): BatchSource {
+    return {
+      get: (batch, brokerId, done) => this.get(batch, brokerId, containment.around(done)),
+      report: this.report,
+      turns: containedTurns(containment),
+    };
   }
 
   /** Calls back once, never from within the call. `brokerId`: who reads it. */

@@ -1,5 +1,5 @@
 /** Handles the frames of one connection: checks their size, and passes each to the login or to its request handler. */
-import { messageOf, QuorateError } from '../../base/error.ts';
+import { QuorateError } from '../../base/error.ts';
 import type { Account } from '../../net/budget/connection-budget.ts';
 import { APIS } from '../../net/kafka/wire/apis.ts';
 import { apiKeyOf } from '../../net/kafka/wire/frames.ts';
@@ -63,7 +63,8 @@ export class FrameHandler {
       if (sasl?.takesBareMessages === true) sasl.takeBare(frame, done);
       else serveFrame(frame, context, done);
     } catch (thrown) {
-      this.#log.refuse(thrown instanceof QuorateError ? thrown.code : 'other', messageOf(thrown));
+      if (!(thrown instanceof QuorateError)) throw thrown;
+      this.#log.refuse(thrown.code, thrown.message);
       done(null);
     }
   }

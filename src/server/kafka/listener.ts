@@ -10,10 +10,12 @@ import { ConnectedBroker } from '../../engine/driver/connected-broker.ts';
 import { followedWithoutSecrets } from '../../engine/driver/follow-without-secrets.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
 import { accountOf } from '../../net/budget/connection-budget.ts';
+import type { Containment } from '../../net/budget/containment.ts';
 import { givingWay } from '../../net/budget/fair-share.ts';
 import { type ClientIdentity, type VerifiedLogin, withoutCertificate } from '../../net/port/client-identity.ts';
 import { GREETINGS, greetingOf } from '../../net/port/detect-protocol.ts';
 import type { Caller } from '../access/caller.ts';
+import { containedService } from '../access/contained-service.ts';
 import { BrokerFollower } from './broker-follower.ts';
 import { BrokerPositions } from './broker-positions.ts';
 import { KafkaConnection } from './connection.ts';
@@ -24,7 +26,7 @@ import { RefusalLog } from './refusal-log.ts';
 import { type LoginOptions, SaslSession } from './sasl-session.ts';
 import type { Context, Interceptor } from './serving.ts';
 import { SessionWatch } from './session-watch.ts';
-import { PROCESS_TURNS } from './turns.ts';
+import { containedTurns, PROCESS_TURNS } from './turns.ts';
 
 export interface KafkaListenerOptions {
   readonly service: ControllerService;
@@ -63,7 +65,7 @@ export interface SaslArrival {
 
 type OfConnection = Pick<
   Context,
-  'sasl' | 'listenerName' | 'refused' | 'isSecure' | 'interceptor' | 'noteKafkaController'
+  'turns' | 'sasl' | 'listenerName' | 'refused' | 'isSecure' | 'interceptor' | 'noteKafkaController'
 >;
 
 const MAX_CONNECTIONS = 10_000;
@@ -112,10 +114,17 @@ export class KafkaListener {
     const log = this.#clientLog(socket);
     this.#enforceConnectionLimit(log);
     const account = accountOf(socket);
-    const events = { failed: log.loginFailed, loggedIn: (principal: string) => account.notePrincipal(principal) };
-    const session = sasl && caller ? new SaslSession(sasl.login, caller, PROCESS_TURNS, events) : null;
-    if (session !== null) this.#sessions.add(socket, () => session.checkLogin());
-    const context = this.#contextOf(log.peer, caller, {
+    const { containment } = account;
+    const turns = containedTurns(containment);
+    const events = {
+      refused: log.loginFailed,
+      failed: containment.fail,
+      loggedIn: (principal: string) => account.notePrincipal(principal),
+    };
+    const session = sasl && caller ? new SaslSession(sasl.login, caller, turns, events) : null;
+    if (session !== null) this.#sessions.add(socket, () => containment.run(() => session.checkLogin()) ?? false);
+    const context = this.#contextOf(log.peer, caller, containment, {
+      turns,
       sasl: session,
       listenerName: entry.via,
       interceptor: this.#options.intercept?.(socket, entry),
@@ -126,7 +135,7 @@ export class KafkaListener {
     const maxRequestBytes = Math.min(MAX_REQUEST_BYTES, this.#options.maxRequestBytes);
     const handler = new FrameHandler(context, account, maxRequestBytes, log);
     const timeoutMs = this.#options.timeoutMs ?? TIMEOUT_MS;
-    const cancelLoginTimeout = PROCESS_TURNS.after(timeoutMs, () => {
+    const cancelLoginTimeout = turns.after(timeoutMs, () => {
       if (session === null || session.caller.isKnown) return;
       log.loginFailed('a client took too long to log in');
       connection.close();
@@ -176,8 +185,13 @@ export class KafkaListener {
   }
 
   /** The context for all requests of a connection. `caller`: the client's rights before it logs in. */
-  #contextOf(peer: string, caller: Caller | null, own: OfConnection): Context & { close(): void } {
-    const { service, node } = this.#options;
+  #contextOf(
+    peer: string,
+    caller: Caller | null,
+    containment: Containment,
+    own: OfConnection,
+  ): Context & { close(): void } {
+    const service = containedService(this.#options.service, containment);
     const callerNow = (): Caller | null => own.sasl?.caller ?? caller;
     const broker = new ConnectedBroker(service);
     let isOver = false;
@@ -186,16 +200,20 @@ export class KafkaListener {
     let follower: BrokerFollower | null = null;
     const newFollower = (): BrokerFollower =>
       callerNow()?.canReadSecrets === false
-        ? new BrokerFollower(followedWithoutSecrets(service), this.#encodedForReaders, `kafka ${peer}`)
-        : new BrokerFollower(service, this.#encoded, `kafka ${peer}`);
+        ? new BrokerFollower(
+            followedWithoutSecrets(service),
+            this.#encodedForReaders.containedBy(containment),
+            `kafka ${peer}`,
+          )
+        : new BrokerFollower(service, this.#encoded.containedBy(containment), `kafka ${peer}`);
     return {
       ...own,
       service,
-      node,
+      node: this.#options.node,
+      failed: containment.fail,
       admitFetch: this.#options.admitFetch,
       checkPosition: this.#options.checkPosition,
       noteEpoch: this.#options.noteEpoch,
-      turns: PROCESS_TURNS,
       positions: this.#positions,
       broker,
       client: { software: { name: '', version: '' } },

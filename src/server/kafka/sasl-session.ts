@@ -42,7 +42,9 @@ export interface LoginOptions {
 
 export interface LoginEvents {
   /** Reports a refused client with its name and the reason, for the log. */
-  readonly failed: (message: string) => void;
+  readonly refused: (message: string) => void;
+  /** Ends the connection for a bug. */
+  readonly failed: (thrown: unknown) => void;
   readonly loggedIn: (principal: string) => void;
 }
 
@@ -207,7 +209,8 @@ export class SaslSession {
     const { mechanism, of } = this.#exchange;
     const { obstacle } = this.#login;
     const step = obstacle === undefined ? of.next(message) : ({ kind: 'refused', user: null, why: obstacle } as const);
-    if (step instanceof Promise) void step.then((outcome) => this.#finishStep(mechanism, outcome, respond));
+    if (step instanceof Promise)
+      step.then((outcome) => this.#finishStep(mechanism, outcome, respond)).catch(this.#events.failed);
     else this.#finishStep(mechanism, step, respond);
   }
 
@@ -251,7 +254,7 @@ export class SaslSession {
   }
 
   #refuse(message: string, respond: () => void): void {
-    this.#events.failed(message);
+    this.#events.refused(message);
     this.#stopWaiting = this.#turns.after(this.#login.failureDelayMs, () => {
       this.#isOver = true;
       respond();

@@ -75,6 +75,8 @@ export interface Context {
   readonly interceptor?: Interceptor | undefined;
   /** Logs why a request is not served. */
   readonly refused: (message: string) => void;
+  /** Ends the connection for an exception that is a bug. If left out, it counts as a refusal. */
+  readonly failed?: (thrown: unknown) => void;
   /** Called if only the leader can answer, and this controller does not lead. */
   readonly notLeading?: () => void;
   /** The connection has ended, and no response is needed any more. */

@@ -1,4 +1,5 @@
 /** Time and scheduling of this process, or of the simulator. */
+import type { Containment } from '../../net/budget/containment.ts';
 
 export interface Turns {
   /** Monotonic. */
@@ -17,3 +18,12 @@ export const PROCESS_TURNS: Turns = {
     return () => clearTimeout(timer);
   },
 };
+
+/** The turns of one connection. An exception in a callback ends only that connection. */
+export function containedTurns(containment: Containment): Turns {
+  return {
+    nowMs: () => PROCESS_TURNS.nowMs(),
+    defer: (callback) => PROCESS_TURNS.defer(containment.around(callback)),
+    after: (ms, callback) => PROCESS_TURNS.after(ms, containment.around(callback)),
+  };
+}

@@ -1,6 +1,7 @@
 /** The metrics that the operating system and Node report about this process. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { sharedJvm } from '../../jvm/plugin-jvm.ts';
+import { failedConnectionCount } from '../../net/port/failed-connections.ts';
 import { counter, gauge } from './scrape.ts';
 
 const STARTED_MS = Date.now() - performance.now();
@@ -20,6 +21,10 @@ export const PROCESS_METRICS = {
   quorate_failing_plugins: gauge<unknown>(
     'Java plug-ins that do not run, or whose last call has failed.',
     () => sharedJvm().problems().length,
+  ),
+  quorate_connection_failures_total: counter<unknown>(
+    "Exceptions that have ended a client's connection. The log event connection-failed has their causes.",
+    failedConnectionCount,
   ),
   quorate_heap_used_bytes: gauge<unknown>('Memory of JavaScript objects.', () => process.memoryUsage().heapUsed),
 };

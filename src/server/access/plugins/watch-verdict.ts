@@ -1,6 +1,7 @@
 /** A Java authorizer can change its mind without any record in the log. So it is asked again about open streams. */
 import type { Failure } from '../../../base/error.ts';
 import { UNDECIDED } from '../../../controller/access/plugin-rights.ts';
+import type { Containment } from '../../../net/budget/containment.ts';
 import { failureOf } from '../../../schema/refuse.ts';
 import { type Caller, decide } from '../caller.ts';
 
@@ -13,6 +14,7 @@ export function watchVerdict(
   api: string,
   check: (caller: Caller) => Failure | null,
   ended: (why: Failure) => void,
+  { fail }: Containment,
 ): () => void {
   if (caller?.consult === undefined) return () => {};
   let isStopped = false;
@@ -22,7 +24,7 @@ export function watchVerdict(
     if (refusal === null || refusal === UNDECIDED) timer.refresh();
     else ended(refusal);
   };
-  const timer = setTimeout(() => void ask(), VERDICT_INTERVAL_MS).unref();
+  const timer = setTimeout(() => ask().catch(fail), VERDICT_INTERVAL_MS).unref();
   return () => {
     isStopped = true;
     clearTimeout(timer);
