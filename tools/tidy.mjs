@@ -6,6 +6,7 @@ import { stalePages } from './docs.mjs';
 import { missingReturnTypes, moduleMocks, strayGrpcClients, unfinishedWork } from './tidy/code-rules.mjs';
 import { commandLineInSimulator, workInCommandLine } from './tidy/command-line.mjs';
 import { deadLinks } from './tidy/dead-links.mjs';
+import { strayIdentities } from './tidy/identity-rules.mjs';
 import { importCircles } from './tidy/import-circles.mjs';
 import { forbiddenImports } from './tidy/layers.mjs';
 import { impureCode, nodeDependencies } from './tidy/portability.mjs';
@@ -27,6 +28,7 @@ const SOURCE_RULES = [
   nodeDependencies,
   missingReturnTypes,
   strayGrpcClients,
+  strayIdentities,
   moduleMocks,
   unfinishedWork,
   longFile,

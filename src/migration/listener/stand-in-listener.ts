@@ -1,6 +1,6 @@
 /** The Kafka listener of a stand-in: the logins, guards and limits of a controller, in front of other handlers. */
 import type { Socket } from 'node:net';
-import { type PeerCertificate, TLSSocket } from 'node:tls';
+import { TLSSocket } from 'node:tls';
 import { isDeepStrictEqual } from 'node:util';
 import { must } from '../../base/assert.ts';
 import { QuorateError } from '../../base/error.ts';
@@ -90,8 +90,8 @@ function ownPrincipalCheck(
     const isAnonymous = caller?.isAnonymous ?? true;
     if (relay.user !== null) return sasl?.isLoggedInAs(relay.user) ?? false;
     if (port.security.protocol !== 'mtls') return isAnonymous;
-    const own = socket instanceof TLSSocket ? (socket.getCertificate() as PeerCertificate | null) : null;
-    if (own === null || identity.certificate === null) return false;
+    const own = socket instanceof TLSSocket ? socket.getX509Certificate() : undefined;
+    if (own === undefined || identity.certificate === null) return false;
     if (hasBuilder) return !isAnonymous && isDeepStrictEqual(namesIn(own.raw), namesIn(identity.certificate.raw));
     const { name } = principals.of(own);
     return name !== null && caller?.name === name;
