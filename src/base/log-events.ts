@@ -149,6 +149,8 @@ export const LOG_EVENTS = {
   'leaders-moved': 'Partitions have new leaders, or none.',
   'leadership-transferred': 'Leadership was transferred on request.',
   'listener-memory-failed': 'This node cannot read or write the file that says which listeners have worked.',
+  'node-fault-reachable':
+    'This version of Node has a known fault by which a client can end the controller. Logged at each start.',
   'listener-open': 'A listener has no access control: every client may do everything. Logged at each start.',
   'log-ends-unavailable':
     'A broker cannot be asked where its logs end, because the controller has no login for it, or the login lacks a right.',

@@ -31,6 +31,7 @@ import type { KafkaListener } from '../kafka/listener.ts';
 import { RefusalLog } from '../kafka/refusal-log.ts';
 import { JavaLogins } from './java-logins.ts';
 import { Logins, loginOptionsOf } from './logins.ts';
+import { reachableNodeFault } from './node-faults.ts';
 import { tryRenewal } from './try-certificates.ts';
 
 /** A port of the configuration, and how it is protected. */
@@ -161,6 +162,8 @@ export class ControllerPorts {
       else this.#log('info', 'kafka-listening', where);
       addresses.push(addressText(where));
     }
+    const fault = reachableNodeFault(this.#config, process.versions.node);
+    if (fault !== null) this.#log('warn', 'node-fault-reachable', { message: fault });
     const { http: address } = this.#config;
     if (address !== null) {
       const port = await this.#bind(address, this.first, { http: this.#httpHandler(metadata) });
