@@ -94,6 +94,17 @@ class Harness {
 }
 
 describe('AdminCore', () => {
+  test.each([
+    { request: LIST, response: DELETED, code: 'MALFORMED_MESSAGE' },
+    { request: DELETE, response: LISTED, code: 'OUTCOME_UNKNOWN' },
+  ])('fails $request.kind with $code if its reply is that of another command', ({ request, response, code }) => {
+    const h = new Harness();
+    h.submit(1, request);
+    h.open();
+    h.respond(1, response);
+    expect(h.settled.get(1)).toBe(code);
+  });
+
   test('pipelines reads once a follower has answered one, but still sends a write alone', () => {
     const h = new Harness();
     const readFrom = { nodeId: 2, endOffset: 7, msSinceLeader: 3 };

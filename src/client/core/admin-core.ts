@@ -20,7 +20,7 @@ import type { LeaderAddress } from '../../schema/descriptions.ts';
 import type { AdminEffect, AdminEvent, AdminReply, AdminRequest, AdminResult } from './admin-events.ts';
 import { type AdminCoreOptions, type ResolvedAdminCoreOptions, resolveAdminCoreOptions } from './admin-options.ts';
 import { ControllerLink, type LinkNumber } from './controller-link.ts';
-import { hasEffects, isIdempotent, isQuery, unknownOutcome } from './request-effects.ts';
+import { hasEffects, isIdempotent, isQuery, misfitReply, unknownOutcome } from './request-effects.ts';
 
 interface Outstanding {
   readonly number: number;
@@ -215,6 +215,11 @@ export class AdminCore {
     const command = this.#outstanding.get(number);
     if (command === undefined || !command.sent) return;
     if (result.kind === 'reply') {
+      const misfit = misfitReply(command.request, result.reply);
+      if (misfit !== null) {
+        this.#settle(command, misfit, out);
+        return;
+      }
       if ('readFrom' in result.reply) this.#servesQueries = true;
       else this.#link.confirm(link);
       this.#settle(command, result.reply, out);

@@ -1,7 +1,7 @@
 /** Whether a request changes the cluster, and whether it may be repeated. */
 import { type Failure, failure } from '../../base/error.ts';
 import { COMMANDS } from '../../schema/commands/commands.ts';
-import type { AdminRequest } from './admin-events.ts';
+import type { AdminReply, AdminRequest } from './admin-events.ts';
 
 /** Whether the request is only checked, and changes nothing. */
 function isTrial(request: AdminRequest): boolean {
@@ -31,4 +31,12 @@ export function unknownOutcome(request: AdminRequest, why: string): Failure {
     'OUTCOME_UNKNOWN',
     `${request.kind} may or may not have been applied (${why}); check before you repeat it`,
   );
+}
+
+/** The failure for a reply that belongs to another kind of command, which no caller could read; null: it fits. */
+export function misfitReply(request: AdminRequest, reply: AdminReply): Failure | null {
+  // Replies about the quorum come from calls of their own, and do not repeat the kind of the request.
+  if (!('kind' in reply) || reply.kind === 'done' || reply.kind === request.kind) return null;
+  const why = `got a ${reply.kind} response to a ${request.kind} request`;
+  return hasEffects(request) ? unknownOutcome(request, why) : failure('MALFORMED_MESSAGE', why);
 }
