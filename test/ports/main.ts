@@ -21,6 +21,8 @@ ${Object.entries(SETUPS)
   .map(([name, { help }]) => `  ${name.padEnd(17)}${help}`)
   .join('\n')}`;
 
+const ABORTS = ['SIGINT', 'SIGTERM', 'uncaughtException'] as const;
+
 const { values } = parseArgs({
   options: {
     seed: { type: 'string', default: '1' },
@@ -48,10 +50,14 @@ async function main(): Promise<void> {
     console.log(`${name}, seed ${seed}: ${setup.help}`);
     for (const protocol of isReplay ? [] : setup.protocols) report.expect(name, protocol);
     const run = new SetupRun({ name, setup, seed, checkout, report, isVerbose: isReplay });
-    const interrupt = (): void => void run.stop().finally(() => process.exit(130));
-    process.on('SIGINT', interrupt).on('SIGTERM', interrupt);
+    // The node must not outlive the run, whether a signal ends that or a bug of the suite.
+    const abort = (cause: unknown): void => {
+      console.error(cause);
+      void run.stop().finally(() => process.exit(1));
+    };
+    for (const event of ABORTS) process.on(event, abort);
     await run.run(rangeOf(setup.share ?? 1), performance.now() + (minutes * 60_000) / chosen.length);
-    process.off('SIGINT', interrupt).off('SIGTERM', interrupt);
+    for (const event of ABORTS) process.off(event, abort);
   }
   if (!report.conclude(isReplay)) process.exitCode = 1;
 }

@@ -104,7 +104,7 @@ export class SetupRun {
     const outcomes = await Promise.all(draws.map((draw) => subject.run(draw)));
     const problems = await subject.check();
     const lastLines = subject.lastLines();
-    if (problems.length > 0) await this.stop();
+    if (problems.length > 0 || subject.isSpent) await this.stop();
     return { outcomes, problems, lastLines };
   }
 

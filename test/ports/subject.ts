@@ -28,6 +28,8 @@ export interface Subject {
   run(draw: Draw): Promise<Outcome>;
   /** The problems that have shown in the program since the last check. After one, it is stopped. */
   check(): Promise<readonly Problem[]>;
+  /** It has given up in a way that is no finding, and must be started again for further cases. */
+  readonly isSpent?: boolean;
   lastLines(): string;
   stop(): Promise<void>;
 }

@@ -71,14 +71,14 @@ export class Wire {
 }
 
 /**
- * A stream over a socket, for Node's TLS and HTTP/2. They would otherwise take the socket's handle, and the case could
- * no longer reset it. `change` may replace what is written.
+ * A stream over a socket, for Node's TLS. That would otherwise take the socket's handle, and the case could
+ * no longer reset it.
  */
-export function detached(socket: Duplex, change: (bytes: Buffer) => Buffer = (bytes) => bytes): Duplex {
+export function detached(socket: Duplex): Duplex {
   const stream = new Duplex({
     read: () => undefined,
     write(bytes: Buffer, _, done): void {
-      if (socket.writable) socket.write(change(bytes));
+      if (socket.writable) socket.write(bytes);
       done();
     },
   });

@@ -60,6 +60,16 @@ export function saslLines(mechanisms: readonly string[]): readonly string[] {
   ];
 }
 
+/** The file of a Kafka client that logs in as the user without permissions. */
+export function scramClientLines(): readonly string[] {
+  const module = 'org.apache.kafka.common.security.scram.ScramLoginModule';
+  return [
+    'security.protocol=SASL_PLAINTEXT',
+    'sasl.mechanism=SCRAM-SHA-256',
+    `sasl.jaas.config=${module} required username="${USER.name}" password="${USER.password}";`,
+  ];
+}
+
 /**
  * Writes the files of Kafka's voter 1 with two topics, adopts it, and returns the arguments that start it. As the only
  * voter it becomes a controller, and otherwise a stand-in.

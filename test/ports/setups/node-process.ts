@@ -12,6 +12,8 @@ const BUG_EVENTS = ['connection-failed', 'http-failed'];
  * once for each kind of client, and after that hardly anything.
  */
 const MAX_LINES = { atOnce: 200, perSecond: 1 };
+/** What a plug-in prints is its own choice. The principal builder of the tests greets every client. */
+const PLUGIN_OUTPUT = 'plugin-output';
 const LAST_LINES = { log: 6, errors: 24 };
 
 export function launch({ checkout, dir }: Place, args: readonly string[]): Program {
@@ -21,6 +23,14 @@ export function launch({ checkout, dir }: Place, args: readonly string[]): Progr
 export async function runToSuccess(place: Place, args: readonly string[]): Promise<void> {
   const program = launch(place, args);
   if ((await program.ended).code !== 0) throw new Error(`quorate ${args.join(' ')} has failed:\n${program.stderr}`);
+}
+
+/** Whether the condition comes true in time. */
+export function holdsWithin(condition: () => boolean | Promise<boolean>, timeoutMs: number): Promise<boolean> {
+  return until(condition, 'a process', timeoutMs).then(
+    () => true,
+    () => false,
+  );
 }
 
 /** A text without what differs between two occurrences of one fault. */
@@ -71,12 +81,21 @@ export class NodeProcess {
     };
   }
 
+  /** Whether it has ended in order, with an error that has a code. That needs the flag `--debug`. */
+  async hasEndedWithTypedError(): Promise<boolean> {
+    const { signal } = await this.program.ended;
+    const { stdout, stderr } = this.program;
+    return (
+      signal === null && stderr.includes('QuorateError') && !/\b(Type|Range|Invariant)Error\b/.test(stdout + stderr)
+    );
+  }
+
   /** Exceptions in Quorate's own code, and events that are logged too often. */
   logProblems(): readonly Problem[] {
     const problems: Problem[] = [];
     for (const line of this.#newLines()) {
       const event = String(line.event);
-      this.#counts.set(event, (this.#counts.get(event) ?? 0) + 1);
+      if (event !== PLUGIN_OUTPUT) this.#counts.set(event, (this.#counts.get(event) ?? 0) + 1);
       const stack = String(line.stack ?? '');
       if (BUG_EVENTS.includes(event) && !isThrownInLibrary(stack))
         problems.push({ title: `${event}: ${generalized(String(line.reason))}`, detail: stack });

@@ -100,7 +100,9 @@ export function oddChain(draw: Draw, side: 'client' | 'server'): Chain {
   const owner = holder('owner', 'owner', type);
   const mayBeValid = draw.chance(0.6);
   const members = [...(mayBeValid ? userChain(draw, owner, false) : forgedChain(draw, owner, side))];
-  for (const further of draw.some(0, 2, () => draw.pick(Object.values(AUTHORITIES))))
+  // Many chains end with their root, although the other side has its own copy.
+  if (draw.chance(0.7)) members.push(draw.pick([AUTHORITIES.root, AUTHORITIES.falseRoot]));
+  for (const further of draw.some(0, Number(draw.chance(0.6)), () => draw.pick(Object.values(AUTHORITIES))))
     members.splice(1 + draw.below(members.length), 0, further);
   if (members.length > 1 && draw.chance(0.1)) members.splice(1, 1);
   const places = new Set(draw.some(mayBeValid ? 1 : 0, mayBeValid ? 2 : 1, () => draw.below(members.length)));

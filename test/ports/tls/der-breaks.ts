@@ -49,6 +49,10 @@ function childrenOf({ tag, content }: Element): readonly Element[] {
 
 function changed(draw: Draw, element: Element, path: string): Described {
   const children = childrenOf(element);
+  if (element.tag === TAGS.oid && draw.chance(0.6)) {
+    const other = Buffer.concat([element.content.subarray(0, -1), uint(1, draw.below(128))]);
+    return { text: `${path} is the id ${other.toString('hex')}`, bytes: encode(TAGS.oid, other) };
+  }
   if (children.length === 0 || draw.chance(0.15)) {
     const [words, change] = draw.entry(CHANGES);
     return { text: `${path} ${words}`, bytes: Buffer.concat(change(draw, element)) };
