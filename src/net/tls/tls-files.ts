@@ -72,7 +72,7 @@ export function readTlsFiles(files: TlsFiles, nowMs: number): TlsMaterial {
     about(java?.keys.caFile, () => checkUsable(trust, `the authorities in ${nameOf(files.caFile)}`));
     return { context: trust, certificate: null };
   }
-  const javaTrust = trust.javaTrust === undefined ? null : javaTrustIn(trust.javaTrust);
+  const javaTrust = java === undefined ? null : javaTrustIn(trust.javaTrust ?? '');
   const choose: KeyChoice | undefined = javaTrust === null ? undefined : (keys) => javaChoice(keys, javaTrust);
   return about(java?.keys.certificateFile, () => {
     const held = readHeld(certificateFile, keyPassword, 'certificate', choose);
@@ -104,7 +104,8 @@ export function readTlsFiles(files: TlsFiles, nowMs: number): TlsMaterial {
 
 function readTrust({ caFile, java }: TlsFiles): TlsContext {
   const file = caFile ?? java?.defaultTrustStore ?? null;
-  if (file === null) return java === undefined ? TRUST : { ...TRUST, javaTrust: '' };
+  // Node does not list the authorities that its options add, so only OpenSSL can verify a chain against them.
+  if (file === null) return TRUST;
   const { trusted } = readHeld(file, null, 'authorities');
   certificatesIn(trusted, file);
   if (java === undefined) return { ...TRUST, ca: trusted };

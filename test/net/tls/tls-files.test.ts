@@ -4,6 +4,7 @@ import type { Authority, CertificateAndKey } from '../../../src/net/tls/authorit
 import { readTlsFiles } from '../../../src/net/tls/tls-files.ts';
 import {
   issued,
+  JAVA_DEFAULTS,
   KEYS_TIMEOUT_MS,
   madeElsewhere,
   namelessCertificate,
@@ -30,6 +31,12 @@ test('reads and summarizes the certificate, key and authorities', async () => {
 
 test("uses Node's default authorities and no certificate if no files are given", () => {
   expect(readTlsFiles(NONE, Date.now())).toMatchObject({ context: { minVersion: 'TLSv1.2' }, certificate: null });
+});
+
+test("leaves the verdict to Node's authorities if a Kafka file has no trust store and the machine has no Java", () => {
+  const { context } = readTlsFiles({ ...NONE, java: JAVA_DEFAULTS }, Date.now());
+  expect(context.ca).toBeUndefined();
+  expect(context.javaTrust).toBeUndefined();
 });
 
 test('reads an encrypted key, rejects a wrong password, and never prints the password', async () => {
