@@ -185,6 +185,15 @@ export interface PrincipalRule {
   readonly name: string;
   /** Converts the letters of the name. */
   readonly letterCase?: (typeof LETTER_CASES)[number] | undefined;
+  /** Only for `ssl.principal.mapping.rules`: `subject` and `name` then mean what they mean in Kafka. */
+  readonly kafka?: KafkaRuleState | undefined;
+}
+
+export interface KafkaRuleState {
+  /** Why this rule, or another one of the same key, cannot be used. */
+  readonly problem?: string | undefined;
+  /** The key is empty. Earlier releases used this rule in its place, but Kafka does not. */
+  readonly isGuess?: boolean | undefined;
 }
 
 export const LETTER_CASES = ['lower', 'upper'] as const;

@@ -14,6 +14,7 @@ import type { JavaTls } from '../base/tls/java-tls.ts';
 import { ADDRESS_ALLOWED, parseAddress } from './address.ts';
 import {
   AUTHORIZERS,
+  type KafkaRuleState,
   LETTER_CASES,
   LISTENER_PROTOCOLS,
   METRICS_COMPAT,
@@ -188,6 +189,14 @@ const principalRule = section({
   letterCase: oneOf(LETTER_CASES).optional(),
 });
 
+/** Only the reader of a Kafka file makes such a rule, and it has checked it. */
+const kafkaRule = section({
+  subject: z.string(),
+  name: z.string(),
+  letterCase: oneOf(LETTER_CASES).optional(),
+  kafka: z.custom<KafkaRuleState>(isMap),
+});
+
 const PATTERN_ALLOWED = 'a regular expression for names of topics, such as [a-z]+(-[a-z0-9]+)*';
 const TOPICS_ALLOWED = 'a list of topic names, each of which may end with *';
 const SETTING_NAMES_ALLOWED = 'a list of names of settings, such as min.insync.replicas';
@@ -261,7 +270,12 @@ function clusterFile(kind: FileKind) {
         admin: principalsWith('admin'),
         readOnly: principalsWith('readOnly'),
       }),
-      principalRules: z.array(principalRule, 'a list of rules, each with subject and name').default([]),
+      principalRules: z
+        .array(
+          kind === 'yaml' ? principalRule : kafkaRule.or(principalRule),
+          'a list of rules, each with subject and name',
+        )
+        .default([]),
       anonymousPrincipal: principal.default('User:ANONYMOUS'),
       superUsers: z.array(principal, 'a list of principals').default([]),
       authorizer: oneOf(AUTHORIZERS).default('roles'),

@@ -3,7 +3,7 @@
  * Names and rules are Kafka's.
  */
 
-import { asksForCertificate, type ListenerSecurity, type PrincipalRule, QUORATE, type SaslConfig } from '../config.ts';
+import { asksForCertificate, type ListenerSecurity, QUORATE, type SaslConfig } from '../config.ts';
 import { shown } from '../config-problem.ts';
 import { listItems } from '../plain-data.ts';
 import { readAccessPlugins } from './access-plugins.ts';
@@ -12,6 +12,7 @@ import { refuseGuards } from './kafka-guards.ts';
 import { AUTHORIZER_KEY, PROTOCOLS, type SslKey } from './kafka-keys.ts';
 import { readSasl } from './kafka-sasl.ts';
 import { readHostCheck, readStores } from './kafka-stores.ts';
+import { readVoterRules, rulesKeyOf } from './mapping-rules/read-rules.ts';
 
 const OPEN: ListenerSecurity = {
   protocol: 'plaintext',
@@ -51,11 +52,9 @@ export function readKafkaSecurity(file: KafkaFile, listenerNames: readonly strin
   const isMutual = all.some(({ protocol }) => protocol === 'mtls');
   const hasSasl = all.some(({ sasl }) => sasl !== null);
   for (const path of ['security.roles.controller', 'security.superUsers']) file.setBy(path, 'super.users');
-  const rulesKey = written(file, main ?? QUORATE, 'ssl.principal.mapping.rules');
-  const rules = isMutual
-    ? mappingRules(file.value(rulesKey) ?? 'DEFAULT', (message) => file.refuse(rulesKey, message))
-    : [];
-  for (const index of rules.keys()) file.setBy(`security.principalRules[${index}].subject`, rulesKey);
+  const rules = isMutual ? readVoterRules(file, main ?? QUORATE) : [];
+  for (const index of rules.keys())
+    file.setBy(`security.principalRules[${index}].subject`, rulesKeyOf(file, main ?? QUORATE));
   file.setBy('security.authorizer', AUTHORIZER_KEY);
   file.setBy('security.allowEveryoneIfNoAclFound', 'allow.everyone.if.no.acl.found');
   // Separated by semicolons, because subjects have commas.
@@ -166,25 +165,4 @@ function readProtocol(file: KafkaFile, key: string, hasSasl: boolean): 'tls' | '
   if (clientAuth !== 'requested' || (file.isSet(AUTHORIZER_KEY) && !hasSasl)) return null;
   file.warn(key, 'is requested, so clients need no certificate; to admit only clients with one, use required');
   return 'tls';
-}
-
-const RULE = /^\s*(?:DEFAULT|RULE:((?:\\.|[^\\/])*)\/((?:\\.|[^\\/])*)\/([LU]?))\s*(?:,|$)/;
-
-/** Parses `RULE:pattern/replacement/` and DEFAULT (the whole subject), separated by commas. */
-function mappingRules(text: string, refuse: (message: string) => void): PrincipalRule[] {
-  const rules: PrincipalRule[] = [];
-  for (let rest = text; rest !== ''; ) {
-    const match = RULE.exec(rest);
-    const [whole = '', pattern, name = '', letters] = match ?? [];
-    if (match === null) {
-      refuse(
-        `${shown(rest)} cannot be used; allowed: RULE:pattern/replacement/ with an optional L or U at the end, or DEFAULT`,
-      );
-      return [];
-    }
-    const rule = pattern === undefined ? { subject: '(.*)', name: '$1' } : { subject: pattern, name };
-    rules.push(letters ? { ...rule, letterCase: letters === 'L' ? 'lower' : 'upper' } : rule);
-    rest = rest.slice(whole.length);
-  }
-  return rules;
 }

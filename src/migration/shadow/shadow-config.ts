@@ -1,7 +1,9 @@
 /** The configuration of a shadow. Its addresses come from the command line, never from the file of another node. */
 
+import { QuorateError } from '../../base/error.ts';
 import { type Address, isWildcardHost } from '../../config/address.ts';
 import { type NodeConfig, QUORATE } from '../../config/config.ts';
+import { mappingProblems } from '../../config/kafka/mapping-rules/read-rules.ts';
 import { parseConfig } from '../../config/load-config.ts';
 import { nodeConfig } from '../../config/node-config.ts';
 
@@ -19,8 +21,10 @@ export function defaultNode(): NodeConfig {
   return nodeConfig(parseConfig('shadow.yaml', NO_SETTINGS, { hostname: 'localhost', environment: {} }).config, null);
 }
 
-/** The shadow has the settings of `node`, and above all its protection. */
+/** The shadow has the settings of `node`, and above all its protection. Throws INVALID_ARGUMENT for a mapping rule. */
 export function shadowConfig(node: NodeConfig, { listen, http, clusterId }: ShadowAddresses): NodeConfig {
+  const problems = mappingProblems(node.security);
+  if (problems.length > 0) throw new QuorateError('INVALID_ARGUMENT', problems.join('\n'));
   return {
     ...node,
     nodeId: -1,

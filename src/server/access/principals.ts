@@ -2,6 +2,7 @@
 
 import { ROLES, type Role } from '../../base/roles.ts';
 import type { PrincipalRule } from '../../config/config.ts';
+import { kafkaMapper, type Mapped } from '../../config/kafka/mapping-rules/kafka-rule.ts';
 import type { Principal } from '../../controller/access/client.ts';
 import { certificateFromDer } from '../../net/tls/read-certificates.ts';
 import { commonNamesIn, nameLine, subjectOf } from '../../net/tls/subject.ts';
@@ -27,13 +28,18 @@ export interface AccessRules {
 
 /** Compiled rules. */
 export class Principals {
+  /** null: the rules are not those of `ssl.principal.mapping.rules`. */
+  readonly #mapAsKafka: ((subject: string) => Mapped) | null;
+  /** The rules, with the meaning that they have in a cluster.yaml. */
   readonly #rules: readonly ((subject: string) => string | null)[];
   readonly #patterns: readonly { readonly role: Role; readonly pattern: RegExp }[];
   readonly #superUsers: ReadonlySet<string>;
   readonly #isKafkaFile: boolean;
 
   constructor({ roles, principalRules, superUsers, isKafkaFile = false }: AccessRules) {
-    this.#rules = principalRules.map(compileRule);
+    const [{ kafka } = {}] = principalRules;
+    this.#mapAsKafka = kafka === undefined ? null : kafkaMapper(principalRules);
+    this.#rules = kafka === undefined || kafka.problem !== undefined ? principalRules.map(compileRule) : [];
     this.#patterns = ROLES.flatMap((role) => roles[role].map((text) => ({ role, pattern: patternOf(text) })));
     this.#superUsers = new Set(superUsers);
     this.#isKafkaFile = isKafkaFile;
@@ -42,7 +48,14 @@ export class Principals {
   /** The principal of a certificate, which must have been verified. `raw`: the certificate in DER. */
   of({ raw }: { readonly raw: Uint8Array }): Principal {
     const subject = subjectOf(raw);
-    return this.#principal(this.#namesOf(raw, subject), visible(subject));
+    const withNames = (names: readonly string[]): Principal => this.#principal(names, visible(subject));
+    const mapped = this.#mapAsKafka?.(subject);
+    if (mapped === undefined) return withNames(this.#namesOf(raw, subject));
+    if (mapped.kind === 'named') return withNames([`User:${mapped.name}`]);
+    if (mapped.kind !== 'unusable' || this.#rules.length === 0) return withNames([]);
+    // Earlier releases read such a rule as in a cluster.yaml. Voters keep that name, for the quorum's sake.
+    const earlier = withNames(this.#namesOf(raw, subject));
+    return earlier.roles.has('controller') ? earlier : withNames([]);
   }
 
   /** The principal of a name, such as `User:alice`. */

@@ -1,5 +1,5 @@
 /**
- * Regular expressions for the subjects of certificates. A comma separates two attributes there, and a comma within a
+ * Regular expressions for subjects in a cluster.yaml. A comma separates two attributes there, and a comma within a
  * value is escaped by a backslash. A rule such as `CN=([^,]*),OU=ops`, whose author did not think of that, must not
  * confuse the two: otherwise a user could choose the name `x,OU=ops`. So an escaped character counts as a special
  * character of its own, which only `\\,` in the rule, `.` and `[^,]` match.

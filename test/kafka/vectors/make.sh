@@ -1,7 +1,9 @@
 #!/usr/bin/env bash
-# Regenerates vectors.txt, levels.txt and decisions.txt with Kafka's own classes, which Maven fetches. Needs Java 17 and Maven; no test needs either.
+# Regenerates vectors.txt, levels.txt, decisions.txt and names.txt with Kafka's own classes, which Maven fetches. Needs Java 17, Maven and Node 24; no test needs them.
 #
 #   test/kafka/vectors/make.sh [VERSION]
+#
+# NAMES_SEED and NAMES_COUNT draw other mapping rules, or more of them.
 set -euo pipefail
 
 version=${1:-4.4.0}
@@ -20,6 +22,7 @@ fetch "$jars" "$version"
 java -cp "$jars/*" "$here/MakeVectors.java" > "$jars/new.txt"
 java -cp "$jars/*" "$here/MakeLevels.java" > "$jars/levels.txt"
 java -cp "$jars/*" "$here/MakeDecisions.java" > "$jars/decisions.txt"
+node "$here/draw-mapping-rules.ts" "${NAMES_SEED:-1}" "${NAMES_COUNT:-1500}" | java -cp "$jars/*" "$here/MakeNames.java" > "$jars/names.txt"
 
 # Brokers of 3.9 pass on requests in versions that 4.0 dropped. Some of its classes and methods have other names. It stops at the first
 # message that is in no version dropped since.
@@ -37,5 +40,5 @@ cat "$jars/old.txt" "$jars/new.txt" | awk '
   bytes == before[key] { last[at[key]] = $3; next }
   { before[key] = bytes; at[key] = ++count; kind[count] = $1 " " $2; first[count] = last[count] = $3; rest[count] = $4 " " $5 }
   END { for (i = 1; i <= count; i++) print kind[i], first[i] (first[i] == last[i] ? "" : "-" last[i]), rest[i] }' > "$jars/vectors.txt"
-mv "$jars/vectors.txt" "$jars/levels.txt" "$jars/decisions.txt" "$here"
+mv "$jars/vectors.txt" "$jars/levels.txt" "$jars/decisions.txt" "$jars/names.txt" "$here"
 wc -l "$here"/*.txt >&2

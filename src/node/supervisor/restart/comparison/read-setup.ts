@@ -27,6 +27,7 @@ import {
   readLogins,
   serverSections,
 } from '../../../../config/kafka/kafka-logins.ts';
+import { WHOLE_SUBJECT } from '../../../../config/kafka/mapping-rules/split-rules.ts';
 import { quorateAddresses } from '../../../../config/listeners.ts';
 import { readConfigFile } from '../../../../config/load-config.ts';
 import { listItems } from '../../../../config/plain-data.ts';
@@ -42,7 +43,6 @@ import type { ListenerSetup, NodeSetup, Stores, Values } from './node-setup.ts';
 
 const CONTROLLER_MECHANISM_KEY = 'sasl.mechanism.controller.protocol';
 const DEFAULT_MECHANISM = 'GSSAPI';
-const WHOLE_SUBJECT = { subject: '(.*)', name: '$1' };
 const NO_ROLES: AccessRules['roles'] = { controller: [], broker: [], admin: [], readOnly: [] };
 
 type Unnamed = Omit<ListenerSetup, 'principal'>;
