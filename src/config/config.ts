@@ -192,7 +192,9 @@ export interface PrincipalRule {
 export interface KafkaRuleState {
   /** Why this rule, or another one of the same key, cannot be used. */
   readonly problem?: string | undefined;
-  /** The key is empty. Earlier releases used this rule in its place, but Kafka does not. */
+  /** In spite of the problem, voters keep the names that earlier releases gave them. */
+  readonly keepsVoters?: boolean | undefined;
+  /** The key has no rules that Kafka could use, and this one stands in their place. */
   readonly isGuess?: boolean | undefined;
 }
 
@@ -214,6 +216,8 @@ export interface SecurityConfig {
   readonly roles: Readonly<Record<Role, readonly string[]>>;
   /** The first matching rule gives the name. Without any rules, the common name is used. */
   readonly principalRules: readonly PrincipalRule[];
+  /** Only for a Kafka file: what replaces `principalRules` on the listeners whose rules come from another key. */
+  readonly rulesByListener?: Readonly<Record<string, readonly PrincipalRule[]>> | undefined;
   /** Rules then see a subject only as Java writes it. */
   readonly isKafkaFile?: boolean;
   /** The principal of clients that a listener does not authenticate: `Type:name`. */

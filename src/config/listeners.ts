@@ -57,6 +57,11 @@ export function kafkaListenerName(endpoints: readonly Endpoint[]): string {
   return endpoints.find(({ name }) => name !== QUORATE)?.name ?? QUORATE;
 }
 
+/** The section `security` with the mapping rules of a port. Of the names of its listeners, the first counts. */
+export function securityAt(security: SecurityConfig, [name = QUORATE]: readonly string[]): SecurityConfig {
+  return { ...security, principalRules: security.rulesByListener?.[name] ?? security.principalRules };
+}
+
 /** Changes the protection of each listener. */
 export function mapListeners(
   security: SecurityConfig,

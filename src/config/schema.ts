@@ -217,7 +217,8 @@ function controllerEntry(kind: FileKind) {
 }
 
 /** Derived from the keys of a Kafka file. cluster.yaml has no such setting. */
-const ACCESS_PLUGINS = {
+const KAFKA_ACCESS = {
+  rulesByListener: z.record(z.string(), z.array(kafkaRule)).optional(),
   plugins: z
     .object({
       authorizer: z.string().nullable().default(null),
@@ -281,7 +282,7 @@ function clusterFile(kind: FileKind) {
       authorizer: oneOf(AUTHORIZERS).default('roles'),
       tokenSecretKey: text('a string, or nothing').nullable().default(null),
       allowEveryoneIfNoAclFound: trueOrFalse(false),
-      ...((kind === 'properties' ? ACCESS_PLUGINS : {}) as typeof ACCESS_PLUGINS),
+      ...((kind === 'properties' ? KAFKA_ACCESS : {}) as typeof KAFKA_ACCESS),
     }),
   });
 }

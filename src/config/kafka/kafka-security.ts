@@ -3,7 +3,7 @@
  * Names and rules are Kafka's.
  */
 
-import { asksForCertificate, type ListenerSecurity, QUORATE, type SaslConfig } from '../config.ts';
+import { asksForCertificate, type ListenerSecurity, QUORATE, type SaslConfig, type SecurityConfig } from '../config.ts';
 import { shown } from '../config-problem.ts';
 import { listItems } from '../plain-data.ts';
 import { readAccessPlugins } from './access-plugins.ts';
@@ -12,7 +12,7 @@ import { refuseGuards } from './kafka-guards.ts';
 import { AUTHORIZER_KEY, PROTOCOLS, type SslKey } from './kafka-keys.ts';
 import { readSasl } from './kafka-sasl.ts';
 import { readHostCheck, readStores } from './kafka-stores.ts';
-import { readVoterRules, rulesKeyOf } from './mapping-rules/read-rules.ts';
+import { readOtherRules, readVoterRules, rulesKeyOf } from './mapping-rules/read-rules.ts';
 
 const OPEN: ListenerSecurity = {
   protocol: 'plaintext',
@@ -52,9 +52,7 @@ export function readKafkaSecurity(file: KafkaFile, listenerNames: readonly strin
   const isMutual = all.some(({ protocol }) => protocol === 'mtls');
   const hasSasl = all.some(({ sasl }) => sasl !== null);
   for (const path of ['security.roles.controller', 'security.superUsers']) file.setBy(path, 'super.users');
-  const rules = isMutual ? readVoterRules(file, main ?? QUORATE) : [];
-  for (const index of rules.keys())
-    file.setBy(`security.principalRules[${index}].subject`, rulesKeyOf(file, main ?? QUORATE));
+  const rules = isMutual ? readMappingRules(file, main ?? QUORATE, listeners) : { principalRules: [] };
   file.setBy('security.authorizer', AUTHORIZER_KEY);
   file.setBy('security.allowEveryoneIfNoAclFound', 'allow.everyone.if.no.acl.found');
   // Separated by semicolons, because subjects have commas.
@@ -73,7 +71,7 @@ export function readKafkaSecurity(file: KafkaFile, listenerNames: readonly strin
     listeners,
     client: shownByTools(listeners[QUORATE]),
     superUsers: isMutual || byAcls ? supers : [],
-    principalRules: rules,
+    ...rules,
     authorizer: byAcls ? 'acls' : 'roles',
     allowEveryoneIfNoAclFound: allowsIfNoAcl,
     ...(plugins && { plugins }),
@@ -81,6 +79,26 @@ export function readKafkaSecurity(file: KafkaFile, listenerNames: readonly strin
     ...(!byAcls && (hasSasl || (isMutual && supers.length === 0))
       ? { roles: { controller: ALL_USERS, broker: ALL_USERS, admin: ALL_USERS } }
       : {}),
+  };
+}
+
+/** `main`: the file's name for the listener that `listeners` has as QUORATE. */
+function readMappingRules(
+  file: KafkaFile,
+  main: string,
+  listeners: Readonly<Record<string, ListenerSecurity>>,
+): Pick<SecurityConfig, 'principalRules' | 'rulesByListener'> {
+  const mainKey = rulesKeyOf(file, main);
+  const principalRules = readVoterRules(file, main);
+  for (const index of principalRules.keys()) file.setBy(`security.principalRules[${index}].subject`, mainKey);
+  const others = Object.keys(listeners).filter(
+    (name) => name !== QUORATE && listeners[name]?.protocol === 'mtls' && rulesKeyOf(file, name) !== mainKey,
+  );
+  if (others.length === 0) return { principalRules };
+  for (const name of others) file.setBy(`security.rulesByListener.${name}`, rulesKeyOf(file, name));
+  return {
+    principalRules,
+    rulesByListener: Object.fromEntries(others.map((name) => [name, readOtherRules(file, name)])),
   };
 }
 

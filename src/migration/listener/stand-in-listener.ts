@@ -7,6 +7,7 @@ import { QuorateError } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
 import { addressText } from '../../config/address.ts';
 import type { NodeConfig } from '../../config/config.ts';
+import { securityAt } from '../../config/listeners.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
 import { accountOf } from '../../net/budget/connection-budget.ts';
 import type { Containment } from '../../net/budget/containment.ts';
@@ -83,7 +84,7 @@ function ownPrincipalCheck(
 ): (client: Context, socket: Socket, entry: Entry) => boolean {
   const port = ports.find(({ names }) => names.includes(kafkaListenerName));
   const hasBuilder = security.plugins?.listeners.some(({ principalBuilder }) => principalBuilder !== null) ?? false;
-  const principals = new Principals(security);
+  const principals = new Principals(securityAt(security, port?.names ?? []));
   return ({ caller, sasl }, socket, { via, identity }) => {
     // Another listener may be open to clients that cannot use the one between the controllers.
     if (relay === null || port === undefined || !port.names.includes(via)) return false;

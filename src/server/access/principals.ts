@@ -39,7 +39,7 @@ export class Principals {
   constructor({ roles, principalRules, superUsers, isKafkaFile = false }: AccessRules) {
     const [{ kafka } = {}] = principalRules;
     this.#mapAsKafka = kafka === undefined ? null : kafkaMapper(principalRules);
-    this.#rules = kafka === undefined || kafka.problem !== undefined ? principalRules.map(compileRule) : [];
+    this.#rules = kafka === undefined || kafka.keepsVoters === true ? principalRules.map(compileRule) : [];
     this.#patterns = ROLES.flatMap((role) => roles[role].map((text) => ({ role, pattern: patternOf(text) })));
     this.#superUsers = new Set(superUsers);
     this.#isKafkaFile = isKafkaFile;

@@ -9,6 +9,7 @@ import { must } from '../../base/assert.ts';
 import type { Log } from '../../base/log.ts';
 import { type Address, addressText, isWildcardHost } from '../../config/address.ts';
 import { asksForCertificate, type NodeConfig, type PortConfig, QUORATE } from '../../config/config.ts';
+import { securityAt } from '../../config/listeners.ts';
 import { certificatePurposes } from '../../config/node-config.ts';
 import type { Lag } from '../../controller/access/client.ts';
 import { sharedJvm } from '../../jvm/plugin-jvm.ts';
@@ -179,7 +180,7 @@ export class ControllerPorts {
     const plugins = this.#plugins?.at(port, () => this.#current.servers.onLoginOutage?.()) ?? null;
     if (!isGuarded && plugins === null) return null;
     const { security } = this.#config;
-    return new Authorizer(security, this.#log, {
+    return new Authorizer(securityAt(security, port.names), this.#log, {
       plugins,
       acls: security.authorizer === 'acls' ? { allowsIfNoAcl: security.allowEveryoneIfNoAclFound } : null,
       state: () => accessState(metadata),

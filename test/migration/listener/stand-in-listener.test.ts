@@ -219,6 +219,27 @@ test("relays only for the node's own certificate", { timeout: KEYS_TIMEOUT_MS },
   expect(atLeader).toMatchObject([{ principal: 'User:CN=node' }]);
 });
 
+test('names a client by the mapping rules of the listener that it uses', { timeout: KEYS_TIMEOUT_MS }, async () => {
+  const certificates = await TestCertificates.create();
+  cleanUps.push(() => certificates.remove());
+  const own = await certificates.issue('node');
+  const { port, otherPort } = await start([
+    'listener.security.protocol.map=CONTROLLER:SSL,OTHER:SSL',
+    'ssl.client.auth=required',
+    `ssl.keystore.location=${certificates.write('node.pem', own.key + own.certificate)}`,
+    `ssl.truststore.location=${certificates.path('ca.crt')}`,
+    'listener.name.other.ssl.principal.mapping.rules=RULE:^CN=(.*)$/partner-$1/',
+    'super.users=User:CN=node',
+    ACLS,
+  ]);
+  const source = new TlsSource(await certificates.files('node'), { reloaded: () => {}, refused: () => {} });
+  cleanUps.push(() => source.close());
+  const voteAt = async (at: number): Promise<number> =>
+    (await (await client(at, new ChannelTls(source))).request('Vote', voteOf({ id: 3, epoch: EPOCH }))).errorCode;
+  expect(await voteAt(port)).toBe(0);
+  expect(await voteAt(otherPort)).toBe(CLUSTER_AUTHORIZATION_FAILED);
+});
+
 test('disconnects a client that announces an oversized request, and goes on serving', async () => {
   const { port, messages } = await start(OPEN);
   const socket: Socket = connect(port, '127.0.0.1', () => socket.write(Uint8Array.of(1, 0, 0, 0)));

@@ -1,6 +1,7 @@
 /** The names that `ssl.principal.mapping.rules` gives, from the file to the principal. */
 import { describe, expect, test } from 'vitest';
 import type { NodeConfig } from '../../../src/config/config.ts';
+import { securityAt } from '../../../src/config/listeners.ts';
 import { type LoadedConfig, parseConfig } from '../../../src/config/load-config.ts';
 import { nodeConfig } from '../../../src/config/node-config.ts';
 import { shadowConfig } from '../../../src/migration/shadow/shadow-config.ts';
@@ -102,4 +103,40 @@ describe.each([
     const address = { host: 'localhost', port: 1 };
     expect(() => shadowConfig(nodeWith(values), { listen: address, http: address, clusterId: null })).toThrow(why);
   });
+});
+
+describe('with a second listener', () => {
+  const TWO = {
+    'controller.listener.names': 'CONTROLLER,PARTNER',
+    listeners: 'CONTROLLER://:9093,PARTNER://host:9094',
+    'listener.security.protocol.map': 'CONTROLLER:SSL,PARTNER:SSL',
+  };
+  const FIRST = `listener.name.controller.${KEY}`;
+  const SECOND = `listener.name.partner.${KEY}`;
+  const named = (name: string): string => `RULE:^.*$/${name}/`;
+
+  function namesAtPorts(values: Values): readonly (string | null)[] {
+    const { ports, security } = nodeWith({ ...TWO, ...values });
+    return ports.map(({ names }) => nameOf(securityAt(security, names), 'voter'));
+  }
+
+  test.each([
+    [{ [KEY]: named('all') }, ['User:all', 'User:all']],
+    [{ [KEY]: named('all'), [SECOND]: named('second') }, ['User:all', 'User:second']],
+    [{ [KEY]: named('all'), [FIRST]: named('first') }, ['User:first', 'User:all']],
+    [{ [FIRST]: named('first') }, ['User:first', 'User:CN=voter,OU=ops']],
+  ])('each listener takes its own key before the common one: %j', (values, names) => {
+    expect(namesAtPorts(values)).toEqual(names);
+  });
+
+  test.each(['', 'no rule', 'RULE:(?x)a/a/,DEFAULT', 'RULE:CN=(?<a>voter).*/$<a>/'])(
+    'a controller starts with the rules %j there, but they give no name, and the checks refuse them',
+    (rules) => {
+      expect(namesAtPorts({ [SECOND]: rules })).toEqual(['User:CN=voter,OU=ops', null]);
+      expect(load({ ...TWO, [SECOND]: rules }).warnings).toEqual([expect.stringContaining(SECOND)]);
+      expect(checkMappingRules(nodeWith({ ...TWO, [SECOND]: rules }), PURPOSES.adopt)).toMatchObject([
+        { status: 'problem', message: expect.stringContaining(SECOND) },
+      ]);
+    },
+  );
 });

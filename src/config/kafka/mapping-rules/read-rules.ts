@@ -1,4 +1,4 @@
-/** Reads the mapping rules of a controller's listeners from a Kafka file. */
+/** Reads the mapping rules of a node's listeners from a Kafka file. */
 import { namePatternOf } from '../../../base/settings/name-pattern.ts';
 import type { PrincipalRule, SecurityConfig } from '../../config.ts';
 import { shown } from '../../config-problem.ts';
@@ -24,11 +24,30 @@ export function readVoterRules(file: KafkaFile, listener: string): readonly Prin
   const { rules, problem, isMalformed } = parseRules(file, key);
   if (problem === null) return rules;
   // Earlier releases took an empty key for a missing one.
-  const guessed = file.value(key) !== null ? rules : splitRules(file.value(KEY) ?? 'DEFAULT').rules.map(asGuess);
-  if (!isMalformed && guessed.length > 0 && guessed.every(isValidInYaml))
-    return withProblem(file, key, guessed, problem);
-  file.refuse(key, problem);
-  return [];
+  const isGuess = file.value(key) === null;
+  const earlier = isGuess ? splitRules(file.value(KEY) ?? 'DEFAULT').rules : rules;
+  if (isMalformed || earlier.length === 0 || !earlier.every(isValidInYaml)) {
+    file.refuse(key, problem);
+    return [];
+  }
+  file.warn(key, `${problem}. Until then, a client that reaches it gets no name, unless it may act as a controller`);
+  return earlier.map((rule) => ({ ...rule, kafka: { problem: `${key}: ${problem}`, isGuess, keepsVoters: true } }));
+}
+
+/** The rules of another listener. Earlier releases did not read them, so no value keeps a controller from starting. */
+export function readOtherRules(file: KafkaFile, listener: string): readonly PrincipalRule[] {
+  const key = rulesKeyOf(file, listener);
+  const { rules, problem } = parseRules(file, key);
+  if (problem === null) return rules;
+  file.warn(key, `${problem}. Until then, a client of ${listener} that reaches it gets no name`);
+  const kafka = { problem: `${key}: ${problem}`, isGuess: rules.length === 0 };
+  return (kafka.isGuess ? [WHOLE_SUBJECT] : rules).map((rule) => ({ ...rule, kafka }));
+}
+
+/** The rules of a broker's listener; null: Quorate cannot say which names they give. */
+export function readBrokerRules(file: KafkaFile, listener: string): readonly PrincipalRule[] | null {
+  const { rules, problem } = parseRules(file, rulesKeyOf(file, listener));
+  return problem === null ? rules : null;
 }
 
 /** Whether a cluster.yaml could have this rule. Earlier releases read the rules of a Kafka file in that way. */
@@ -37,8 +56,9 @@ function isValidInYaml({ subject, name }: PrincipalRule): boolean {
 }
 
 /** One line for each key with a rule that cannot be used, although the file has been accepted. */
-export function mappingProblems({ principalRules }: SecurityConfig): readonly string[] {
-  return [...new Set(principalRules.flatMap(({ kafka }) => kafka?.problem ?? []))];
+export function mappingProblems({ principalRules, rulesByListener = {} }: SecurityConfig): readonly string[] {
+  const rules = [principalRules, ...Object.values(rulesByListener)].flat();
+  return [...new Set(rules.flatMap(({ kafka }) => kafka?.problem ?? []))];
 }
 
 interface ParsedRules {
@@ -61,18 +81,4 @@ function parseRules(file: KafkaFile, key: string): ParsedRules {
     return `rule ${index + 1}, ${written}, cannot be used: ${why}; write it without that, in Java's syntax`;
   });
   return { rules, problem: problems[0] ?? null, isMalformed: false };
-}
-
-function asGuess(rule: PrincipalRule): PrincipalRule {
-  return { ...rule, kafka: { isGuess: true } };
-}
-
-function withProblem(
-  file: KafkaFile,
-  key: string,
-  rules: readonly PrincipalRule[],
-  problem: string,
-): readonly PrincipalRule[] {
-  file.warn(key, `${problem}. Until then, a client that reaches it gets no name, unless it may act as a controller`);
-  return rules.map((rule) => ({ ...rule, kafka: { ...rule.kafka, problem: `${key}: ${problem}` } }));
 }

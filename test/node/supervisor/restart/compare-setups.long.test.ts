@@ -276,3 +276,14 @@ test('refuses the files of a new authority under the old paths, unless the node 
   holdFiles();
   expect(await refusals()).toBe('');
 });
+
+test('names the node by the mapping rules of each listener', () => {
+  const { listeners } = setupOf([
+    'listener.name.controller.ssl.principal.mapping.rules=RULE:^CN=(.*)$/voter-$1/',
+    'listener.name.replicas.ssl.principal.mapping.rules=RULE:^CN=(.*)$/replica-$1/',
+  ]);
+  const nameFor = (peers: string): string | undefined =>
+    listeners.find(({ serves }) => serves === peers)?.principal?.name;
+  expect(nameFor('controllers')).toBe('User:voter-controller-1');
+  expect(nameFor('brokers')).toBe('User:replica-controller-1');
+});

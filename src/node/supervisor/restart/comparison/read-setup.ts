@@ -27,8 +27,8 @@ import {
   readLogins,
   serverSections,
 } from '../../../../config/kafka/kafka-logins.ts';
-import { WHOLE_SUBJECT } from '../../../../config/kafka/mapping-rules/split-rules.ts';
-import { quorateAddresses } from '../../../../config/listeners.ts';
+import { readBrokerRules } from '../../../../config/kafka/mapping-rules/read-rules.ts';
+import { quorateAddresses, securityAt } from '../../../../config/listeners.ts';
 import { readConfigFile } from '../../../../config/load-config.ts';
 import { listItems } from '../../../../config/plain-data.ts';
 import { certificatesOf, PEM_CERTIFICATE } from '../../../../net/tls/read-certificates.ts';
@@ -114,7 +114,7 @@ function controllerListeners(config: NodeConfig, wallMs: number): readonly Liste
       users: sasl?.users ?? [],
       login: mechanism === null ? null : { mechanism, user },
     };
-    return { ...listener, principal: principalAt(listener, config.security) };
+    return { ...listener, principal: principalAt(listener, securityAt(config.security, names)) };
   });
 }
 
@@ -136,16 +136,12 @@ function brokerListeners(node: ConfiguredNode, file: KafkaFile, wallMs: number):
       ],
       ...(protocol.startsWith('SASL') ? readSasl(file, name, serves) : { mechanisms: [], users: [], login: null }),
     };
-    // Java knows more rules and builders than Quorate. And only the controllers know whom they ask for a certificate.
-    const isKnown =
-      valueOfKey('ssl.principal.mapping.rules') === null && valueOfKey('principal.builder.class') === null;
-    const rules = {
-      roles: NO_ROLES,
-      principalRules: [WHOLE_SUBJECT],
-      superUsers: superUsersIn(file),
-      isKafkaFile: true,
-    };
-    return { ...listener, principal: isKnown && bound !== null ? principalAt(listener, rules) : null };
+    // Only Java knows what a builder does. And only the controllers know whom they ask for a certificate.
+    const principalRules = readBrokerRules(file, name);
+    if (principalRules === null || valueOfKey('principal.builder.class') !== null || bound === null)
+      return { ...listener, principal: null };
+    const rules = { roles: NO_ROLES, principalRules, superUsers: superUsersIn(file), isKafkaFile: true };
+    return { ...listener, principal: principalAt(listener, rules) };
   };
   const own = (node.broker?.listeners ?? []).map(({ name, ...bound }) =>
     read(name, bound, name === interBrokerListener(file) ? 'brokers' : 'clients'),
