@@ -51,7 +51,7 @@ export function readBrokerRules(file: KafkaFile, listener: string): readonly Pri
 }
 
 /** Whether a cluster.yaml could have this rule. Earlier releases read the rules of a Kafka file in that way. */
-function isValidInYaml({ subject, name }: PrincipalRule): boolean {
+export function isValidInYaml({ subject, name }: PrincipalRule): boolean {
   return subject !== '' && name !== '' && namePatternOf(subject) !== null;
 }
 
