@@ -83,7 +83,7 @@ export const LOG_EVENTS = {
     "The controller has stopped for a rolling hand-back, and its log is converted: what Kafka's format could not hold.",
   'healing-waits':
     'Healing has found missing replicas or a new broker, and does not act yet, or lacks disk space. Logged once each time the reason changes.',
-  'http-failed': 'A request to the HTTP listener failed because of a bug: path and stack.',
+  'http-failed': 'A request to the HTTP listener failed because of a bug: path and stack. At most three a minute.',
   'http-listening': 'The console, metrics and probes are served at this address.',
   'kafka-broker-addition-missing':
     "The Kafka broker of this node runs without the TLS plug-in or an agent of Quorate's, usually because of its start script. The line says what to change.",

@@ -12,10 +12,8 @@ import { setTimeout as after } from 'node:timers/promises';
 import { FairLimiter } from '../../base/collections/fair-limiter.ts';
 import { QuorateError } from '../../base/error.ts';
 import type { BoundUse } from '../../base/limiter.ts';
-import type { Log } from '../../base/log.ts';
 import { accountOf } from '../../net/budget/connection-budget.ts';
 import type { HttpEvents } from './http-route.ts';
-import { logFault } from './json-response.ts';
 import { SAFE_HEADERS } from './send-response.ts';
 
 /** An event stream for one client. */
@@ -40,12 +38,7 @@ const KEEP_ALIVE_MS = 15_000;
 const CHECK_MS = 1_000;
 
 export class EventStreams {
-  readonly #log: Log;
   readonly #open = new FairLimiter<OpenStream>('event_streams', MAX_STREAMS, (stream) => stream.end());
-
-  constructor(log: Log) {
-    this.#log = log;
-  }
 
   use(): BoundUse {
     return this.#open.use();
@@ -60,12 +53,13 @@ export class EventStreams {
   serve({ events, owner, isAllowed }: CheckedEvents, response: ServerResponse): void {
     const { socket } = response.req;
     if (socket.destroyed) return;
-    const write = (text: string): void => {
+    const { containment } = accountOf(socket);
+    const write = containment.around((text: string): void => {
       if (response.writableEnded) return;
       if (response.writableLength > MAX_UNREAD_BYTES) socket.destroy();
       else response.write(text);
       accountOf(socket).noteWrite();
-    };
+    });
     let stop: (() => void) | null = null;
     const stream: OpenStream = {
       socket,
@@ -83,16 +77,16 @@ export class EventStreams {
     response.writeHead(200, { ...SAFE_HEADERS, 'Content-Type': 'text/event-stream', 'Cache-Control': 'no-store' });
     response.flushHeaders();
     stop = events((event, data) => write(`event: ${event}\ndata: ${JSON.stringify(data)}\n\n`));
-    void this.#whileAllowed(stream, isAllowed, response.req.url).finally(stream.end);
+    this.#whileAllowed(stream, isAllowed).finally(stream.end).catch(containment.fail);
   }
 
   /** Invariant 2. The page connects again, and then gets the reason. */
-  async #whileAllowed(stream: OpenStream, isAllowed: () => Promise<boolean>, path: string | undefined): Promise<void> {
+  async #whileAllowed(stream: OpenStream, isAllowed: () => Promise<boolean>): Promise<void> {
     try {
       do await after(CHECK_MS, undefined, { ref: false });
       while (this.#open.has(stream) && (await isAllowed()));
     } catch (thrown) {
-      if (!(thrown instanceof QuorateError)) logFault(this.#log, path, thrown);
+      if (!(thrown instanceof QuorateError)) throw thrown;
     }
   }
 }

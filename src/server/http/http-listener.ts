@@ -5,7 +5,7 @@
  * 1. Headers, bodies, connections, event streams and the time for each are limited, so that no client can cause much
  *    load.
  * 2. Pages of other sites cannot change anything (same-site.ts), nor read the API (own-host.ts).
- * 3. Errors of a route are answered; those that are not typed failures are also logged.
+ * 3. Errors of a route are answered. One that is not a typed failure is a bug, and then ends its connection.
  * 4. If there are passwords, each request is authorized by the one that it contains (request-senders.ts). A route for
  *    everybody checks none.
  * 5. No handler runs without the rights that its route declares (http-access.ts).
@@ -17,6 +17,7 @@ import type { Socket } from 'node:net';
 import { must } from '../../base/assert.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import type { Log } from '../../base/log.ts';
+import { LogRate } from '../../base/log-rate.ts';
 import { accountOf } from '../../net/budget/connection-budget.ts';
 import { givingWay } from '../../net/budget/fair-share.ts';
 import { clientOf } from '../../net/port/client-identity.ts';
@@ -43,6 +44,11 @@ export interface HttpListenerOptions {
 
 /** Tells clients that they can send a password; browsers then ask for one. */
 const ASK_FOR_PASSWORD = { 'WWW-Authenticate': 'Basic realm="Quorate", charset="UTF-8"' };
+
+const BUG: HttpResponse = {
+  ...refusal('UNKNOWN_SERVER_ERROR', 'this is a bug in the controller; see its log', 500),
+  headers: { Connection: 'close' },
+};
 
 /** A connection and its client. */
 interface Client {
@@ -72,11 +78,11 @@ export class HttpListener {
   readonly #logins = new FairTurns(LOGIN_LIMITS);
   readonly #apiRequests = new FairTurns(REQUEST_LIMITS);
   readonly #scrapes = new FairTurns(REQUEST_LIMITS);
-  readonly #streams: EventStreams;
+  readonly #faultLines = new LogRate(3, 60_000);
+  readonly #streams = new EventStreams();
 
   constructor(options: HttpListenerOptions) {
     this.#options = options;
-    this.#streams = new EventStreams(options.log);
     this.#server = createServer({
       headersTimeout: REQUEST_TIMEOUT_MS,
       requestTimeout: REQUEST_TIMEOUT_MS,
@@ -129,10 +135,12 @@ export class HttpListener {
       account.close();
       return;
     }
+    account.containment.watch(request);
+    account.containment.watch(response);
     response.once('close', () => client.requests--);
     account.noteRequest('client');
     account.run(() => {
-      if (account.isOpen) void this.#respond(request, response);
+      if (account.isOpen) this.#respond(request, response).catch(account.containment.fail);
       return false;
     });
   }
@@ -146,11 +154,18 @@ export class HttpListener {
       else sendResponse(response, result);
     } catch (thrown) {
       const result = failureResponse(thrown);
-      if (result === null) logFault(this.#options.log, request.url, thrown);
-      const unknown = refusal('UNKNOWN_SERVER_ERROR', 'this is a bug in the controller; see its log', 500);
-      if (!response.headersSent) sendResponse(response, result ?? unknown);
-      else response.destroy();
+      if (response.headersSent || thrown === request.errored) response.destroy();
+      else sendResponse(response, result ?? BUG);
+      // If the client has left in the middle of its request, that is no bug.
+      if (result === null && thrown !== request.errored) await this.#endForBug(request, response, thrown);
     }
+  }
+
+  /** Throws when the client has its response, so that the containment ends the connection. */
+  async #endForBug(request: IncomingMessage, response: ServerResponse, thrown: unknown): Promise<never> {
+    if (this.#faultLines.admit(performance.now()) !== null) logFault(this.#options.log, request.url, thrown);
+    if (!response.closed) await new Promise((resolve) => response.once('close', resolve));
+    throw thrown;
   }
 
   async #route(request: IncomingMessage): Promise<HttpResponse | CheckedEvents> {

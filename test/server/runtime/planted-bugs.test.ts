@@ -20,6 +20,7 @@ import { EncodedParts } from '../../../src/server/grpc/reply-parts.ts';
 import { HttpListener } from '../../../src/server/http/http-listener.ts';
 import { BrokerFollower } from '../../../src/server/kafka/broker-follower.ts';
 import { FrameHandler } from '../../../src/server/kafka/frame-handler.ts';
+import { NodeMetrics } from '../../../src/server/runtime/node-metrics.ts';
 import { type RunningController, startController } from '../../../src/server/runtime/start-controller.ts';
 import { freePorts } from '../../e2e/cluster.ts';
 import { until } from '../../e2e/until.ts';
@@ -119,6 +120,7 @@ test.each([
   ['the handler of frames with commands', 'commands', plant(CommandStreams.prototype, 'serve')],
   ["a frame's response, within the driver's turn", 'commands', plant(EncodedParts.prototype, 'end')],
   ['the handler of frames of controllers', 'raft', plant(RaftStreams.prototype, 'serve')],
+  ['a route of HTTP', 'http', plant(NodeMetrics.prototype, 'text')],
   ['the listener of HTTP', 'http', plant(HttpListener.prototype, 'take')],
 ] as const)('a bug in %s ends only its connections, and is logged once', async (_where, what, plantBug) => {
   const other = send('commands');
