@@ -6,6 +6,7 @@ export const INVARIANTS = {
   'client histories': 'the responses to clients are linearizable for each topic, broker and partition',
   'observer streams': 'what an observer was sent has no gap, and is in the log at the end',
   'equal metadata': 'in the end all controllers have one log, byte for byte',
+  'others are served': 'hostile clients cost no leader, no broker, no command and no scrape, and few log lines',
   'rest after a pause': 'a process that was paused neither spins nor grows afterwards',
 } as const;
 

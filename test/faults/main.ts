@@ -7,6 +7,7 @@ import { parseArgs } from 'node:util';
 import { formatVerdict } from '../../src/checker/history/invariants.ts';
 import { seconds } from '../../src/checker/run.ts';
 import { BROKERS, STORE } from './brokers.ts';
+import { HOSTILE } from './hostile/hostile.ts';
 import { DATA_INVARIANTS, INVARIANTS } from './invariants.ts';
 import { OVERLOAD } from './overload.ts';
 import { PAUSES } from './pauses.ts';
@@ -19,10 +20,11 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
   quorum: QUORUM,
   pauses: PAUSES,
   overload: OVERLOAD,
+  hostile: HOSTILE,
 };
 const USAGE = `usage: npm test -- faults ${Object.keys(SCENARIOS).join('|')} [options]
-  --runs N         how many runs (default: brokers and store 1, quorum 6, overload 2, pauses 5 side by side)
-  --minutes M      how long faults go on in each run (default: brokers and store 5, pauses 2, overload 0.5; quorum: always three windows)
+  --runs N         how many runs (default: brokers, store and hostile 1, quorum 6, overload 2, pauses 5 side by side)
+  --minutes M      how long faults go on in each run (default: brokers and store 5, pauses 2, overload 0.5, hostile 10; quorum: always three windows)
   --seed N         the first seed; each run has the next one (default: 1)
   --build DIR      run the programs of this build (default: this checkout)
   --keep           leave data and logs, whatever the verdict

@@ -42,6 +42,8 @@ export interface ClusterOptions {
   readonly clusterId?: string;
   /** The file with which Kafka's tools can connect to the controllers. */
   readonly commandConfig?: string;
+  /** The command through which each of Quorate's controllers is started. */
+  readonly wrapperOf?: (id: number) => readonly string[];
 }
 
 /** Lines of each controller's file. */
@@ -85,6 +87,7 @@ export class KafkaProcesses {
     const classPath = await kafkaClassPath(KAFKA_VERSION);
     const cluster = new KafkaProcesses(clusterId, await freePorts(count), classPath, controllers);
     cluster.#commandConfig = options.commandConfig ?? null;
+    cluster.#wrapperOf = options.wrapperOf;
     for (const id of cluster.controllerIds) {
       const file = cluster.#file(`controller-${id}.properties`);
       const port = cluster.#controllerPorts[id - 1] ?? 0;
@@ -108,6 +111,7 @@ export class KafkaProcesses {
   /** Options that name the controllers' configuration; null: each controller has its own file. */
   #configuration: readonly string[] | null = null;
   #commandConfig: string | null = null;
+  #wrapperOf: ClusterOptions['wrapperOf'];
 
   private constructor(
     clusterId: string,
@@ -294,7 +298,8 @@ export class KafkaProcesses {
   startController(id: number): void {
     const configuration = this.#configuration ?? ['-c', this.#file(`controller-${id}.properties`)];
     const name = `controller-${id}`;
-    if (this.#controllers === 'quorate') this.#spawn(name, QUORATE, ['controller', ...configuration]);
+    const [program = QUORATE, ...args] = [...(this.#wrapperOf?.(id) ?? []), QUORATE, 'controller', ...configuration];
+    if (this.#controllers === 'quorate') this.#spawn(name, program, args);
     else
       this.#spawn(name, 'java', [...JVM, '-Xmx256m', '-cp', this.#classPath, 'kafka.Kafka', ...configuration.slice(1)]);
   }

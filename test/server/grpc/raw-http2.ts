@@ -18,10 +18,15 @@ export function http2Frame(type: keyof typeof TYPES, streamId: number, body: Uin
 export const OPENING: Buffer = Buffer.concat([PREFACE, http2Frame('SETTINGS', 0, Buffer.alloc(0))]);
 
 /** Opens a stream. Names and values must be shorter than 127 bytes. */
-export function request(streamId: number, path: string, contentType = 'application/grpc'): Buffer {
+export function request(
+  streamId: number,
+  path: string,
+  contentType = 'application/grpc',
+  more: Record<string, string> = {},
+): Buffer {
   const headers = { ':method': 'POST', ':scheme': 'http', ':path': path, ':authority': 'controller' };
   const text = (value: string): Buffer => Buffer.concat([Buffer.of(value.length), Buffer.from(value)]);
-  const fields = Object.entries({ ...headers, 'content-type': contentType }).map(([name, value]) =>
+  const fields = Object.entries({ ...headers, 'content-type': contentType, ...more }).map(([name, value]) =>
     Buffer.concat([Buffer.of(0), text(name), text(value)]),
   );
   return http2Frame('HEADERS', streamId, Buffer.concat(fields), END_HEADERS);
