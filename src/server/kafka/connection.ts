@@ -25,8 +25,8 @@ export interface ConnectionOptions {
   readonly serve: (frame: Uint8Array, respond: SendResponse) => void;
   /** Timeout for receiving a whole frame, and for the client to read a response. */
   readonly timeoutMs: number;
-  /** Whether a frame of this size is allowed; if not, the connection ends. */
-  readonly tryAdmit: (bytes: number) => boolean;
+  /** How many bytes of a frame of this size are kept and served; the rest is dropped. 0: the connection ends. */
+  readonly admit: (bytes: number) => number;
   /** The client has timed out; `what` it has not done. */
   readonly tooSlow: (what: string) => void;
   /** The client uses gRPC from here on; false: that is not possible. Called after `closed`. */
@@ -40,6 +40,7 @@ export class KafkaConnection {
   /** The part of the frame that has arrived. */
   #chunks: Buffer[] = [];
   #receivedBytes = 0;
+  #keptBytes = 0;
   /** The memory for the request, which counts against the budget until it is answered. */
   #heldBytes = 0;
   readonly #options: ConnectionOptions;
@@ -125,7 +126,8 @@ export class KafkaConnection {
         return null;
       }
       this.#size = size.readInt32BE();
-      if (!this.#options.tryAdmit(this.#size)) {
+      this.#keptBytes = this.#options.admit(this.#size);
+      if (this.#keptBytes === 0) {
         this.close();
         return null;
       }
@@ -134,9 +136,10 @@ export class KafkaConnection {
     const chunk: Buffer | null = this.#socket.read(
       Math.min(this.#size - this.#receivedBytes, this.#socket.readableLength),
     );
-    if (chunk !== null) {
+    const isKept = this.#receivedBytes < this.#keptBytes;
+    this.#receivedBytes += chunk?.length ?? 0;
+    if (chunk !== null && isKept) {
       this.#chunks.push(chunk);
-      this.#receivedBytes += chunk.length;
       this.#heldBytes += chunk.length + CHUNK_OVERHEAD_BYTES;
       this.account.hold(chunk.length + CHUNK_OVERHEAD_BYTES);
     }
@@ -145,7 +148,7 @@ export class KafkaConnection {
       return null;
     }
     this.#stopWaiting();
-    const frame = this.#chunks.length === 1 ? chunk : Buffer.concat(this.#chunks);
+    const frame = this.#chunks.length === 1 && isKept ? chunk : Buffer.concat(this.#chunks);
     this.#size = null;
     this.#chunks = [];
     this.#receivedBytes = 0;

@@ -1,8 +1,8 @@
 /** Handles the frames of one connection: checks their size, and passes each to the login or to its request handler. */
-import { QuorateError } from '../../base/error.ts';
+import { ERROR_NUMBERS, QuorateError } from '../../base/error.ts';
 import type { Account } from '../../net/budget/connection-budget.ts';
 import { APIS } from '../../net/kafka/wire/apis.ts';
-import { apiKeyOf } from '../../net/kafka/wire/frames.ts';
+import { apiKeyOf, encodeResponse, headerOf } from '../../net/kafka/wire/frames.ts';
 import type { VerifiedLogin } from '../../net/port/client-identity.ts';
 import { onCluster } from '../../schema/commands/needs.ts';
 import type { Caller } from '../access/caller.ts';
@@ -23,6 +23,10 @@ export interface ClientLog {
 
 /** The largest request before and during a login: enough to log in, and to get an error message. */
 const UNAUTHENTICATED_REQUEST_BYTES = 4096;
+/** A broker accepts requests of 100 MiB by default, and forwards them. */
+const MAX_DROPPED_BYTES = 128 * 1024 * 1024;
+/** The key, the version and the correlation id. */
+const HEADER_BYTES = 8;
 const CLUSTER_ACTION = onCluster('CLUSTER_ACTION');
 
 export class FrameHandler {
@@ -31,6 +35,8 @@ export class FrameHandler {
   readonly #maxRequestBytes: number;
   readonly #log: ClientLog;
   #isMember = false;
+  /** Of the frame that is read or served now, only the beginning is kept. */
+  #isTooLarge = false;
 
   constructor(context: Context, account: Account, maxRequestBytes: number, log: ClientLog) {
     this.#context = context;
@@ -39,16 +45,17 @@ export class FrameHandler {
     this.#log = log;
   }
 
-  /** Returns whether the client may send a frame of this size, and logs it if not. */
-  checkSize(bytes: number): boolean {
+  /** Returns how many bytes of a frame of this size are needed, and logs it if it is too large. 0: none. */
+  admit(bytes: number): number {
     const { caller, sasl } = this.#context;
-    const limit =
-      caller?.isKnown === false || sasl?.isLoggingIn === true
-        ? Math.max(UNAUTHENTICATED_REQUEST_BYTES, sasl?.maxMessageBytes ?? 0)
-        : this.#maxRequestBytes;
-    if (bytes > 0 && bytes <= limit) return true;
+    const isInLogin = caller?.isKnown === false || sasl?.isLoggingIn === true;
+    const limit = isInLogin
+      ? Math.max(UNAUTHENTICATED_REQUEST_BYTES, sasl?.maxMessageBytes ?? 0)
+      : this.#maxRequestBytes;
+    this.#isTooLarge = bytes > limit;
+    if (bytes > 0 && bytes <= limit) return bytes;
     this.#log.refuse('size', `a request has ${bytes} bytes, but only 1 to ${limit} are allowed`);
-    return false;
+    return isInLogin || bytes <= 0 || bytes > MAX_DROPPED_BYTES ? 0 : HEADER_BYTES;
   }
 
   /** Calls `respond` once. A frame that cannot be served gets null, which ends the connection. */
@@ -60,7 +67,8 @@ export class FrameHandler {
       respond(bytes, sasl?.isOver === true);
     };
     try {
-      if (sasl?.takesBareMessages === true) sasl.takeBare(frame, done);
+      if (this.#isTooLarge) done(responseToTooLarge(frame));
+      else if (sasl?.takesBareMessages === true) sasl.takeBare(frame, done);
       else serveFrame(frame, context, done);
     } catch (thrown) {
       if (!(thrown instanceof QuorateError)) throw thrown;
@@ -82,6 +90,16 @@ export class FrameHandler {
     else this.#log.refused('a gRPC client must log in with a password; delegation tokens are not accepted');
     return user !== null;
   }
+}
+
+/**
+ * An Envelope gets an error, because its broker's connection carries the requests of other clients too. null: it is
+ * another request.
+ */
+function responseToTooLarge(beginning: Uint8Array): Uint8Array | null {
+  const { apiKey, apiVersion, correlationId } = headerOf(beginning);
+  if (apiKey !== APIS.Envelope.key) return null;
+  return encodeResponse('Envelope', apiVersion, correlationId, { errorCode: ERROR_NUMBERS.INVALID_REQUEST });
 }
 
 /** Whether the request is a heartbeat or a fetch of the metadata. */

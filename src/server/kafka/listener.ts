@@ -143,7 +143,7 @@ export class KafkaListener {
     const connection = new KafkaConnection(socket, {
       timeoutMs,
       serve: (frame, respond) => handler.serve(frame, respond),
-      tryAdmit: (bytes) => handler.checkSize(bytes),
+      admit: (bytes) => handler.admit(bytes),
       tooSlow: (what) => log.refuse(what, `a client has not ${what} in time`),
       leave: (left) => handler.switchToGrpc(greetingOf(left) === GREETINGS.peer, (user) => sasl?.inGrpc(left, user)),
       closed: () => {

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { encodeRequest } from '../../../src/net/kafka/wire/frames.ts';
+import { decodeResponse, encodeRequest } from '../../../src/net/kafka/wire/frames.ts';
 import { KafkaListener } from '../../../src/server/kafka/listener.ts';
 import { SmallCluster } from '../../engine/driver/small-cluster.ts';
 import { ownNode } from './own-node.ts';
@@ -101,6 +101,22 @@ test.each([
   for (let i = 0; i < 5; i++) await closed(await client(bytes));
   expect(lines).toEqual([expect.stringContaining(why)]);
   await isServed(healthy);
+});
+
+test("refuses an Envelope that is too large, and keeps its broker's connection", async () => {
+  const fields = {
+    requestData: new Uint8Array(9_000_000),
+    requestPrincipal: null,
+    clientHostAddress: new Uint8Array(4),
+  };
+  const broker = await client(framed(encodeRequest('Envelope', 0, 5, null, fields)));
+  const [response] = (await once(broker, 'data')) as [Buffer];
+  expect(decodeResponse('Envelope', 0, response.subarray(4))).toMatchObject({
+    correlationId: 5,
+    body: { errorCode: 42 },
+  });
+  await isServed(broker);
+  await closed(await client(framed(encodeRequest('SaslAuthenticate', 2, 5, null, { authBytes: fields.requestData }))));
 });
 
 test('logs each controller of Kafka that is left over once, with what to do', async () => {

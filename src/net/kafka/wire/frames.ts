@@ -93,6 +93,11 @@ function decode(bytes: Uint8Array, limit: RequestSize, atLimit: (reached: LimitR
   });
 }
 
+/** Reads only the start of a request. Throws {@link WireError}. */
+export function headerOf(frame: Uint8Array): RequestHeader {
+  return naming('a request', null, () => readHeader(new WireReader(frame)));
+}
+
 /** A request begins with its API key. */
 export function apiKeyOf(frame: Uint8Array): number {
   return ((frame[0] ?? 0) << 8) | (frame[1] ?? 0);
