@@ -4,7 +4,7 @@ import type { Readable, Writable } from 'node:stream';
 import { type Account, CHUNK_OVERHEAD_BYTES } from '../../net/budget/connection-budget.ts';
 
 /** The objects of an open call. */
-const CALL_BYTES = 8 * 1024;
+const CALL_BYTES = 16 * 1024;
 const PREFIX_BYTES = 5;
 /** Deflate expands its input at most this many times. */
 const MAX_INFLATION = 1032;

@@ -124,6 +124,7 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
   const http2 = new Http2Connections({
     channel: channelOptions(limits),
     maxMessageBytes: limits.maxRequestBytes,
+    maxCalls: limits.maxCallsPerConnection,
     isDuplex: (path) => duplexPaths.has(path),
   });
   const { service, raft, identifyPeer = () => 'no voter' } = options;
@@ -199,7 +200,13 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
       }
       const account = accountOf(socket);
       const contained = containedService(service, account.containment);
-      const connection = { account, caller, service: contained, unary: new UnaryConnection(service) };
+      const connection = {
+        account,
+        peer: identity.peer,
+        caller,
+        service: contained,
+        unary: new UnaryConnection(service),
+      };
       socket.once('close', () => connection.unary.close());
       http2.take(socket, connection);
     },
@@ -231,7 +238,8 @@ function channelOptions(limits: GrpcLimits): ChannelOptions {
   return {
     'grpc.max_receive_message_length': limits.maxRequestBytes,
     'grpc.max_send_message_length': MAX_PEER_MESSAGE_BYTES,
-    'grpc.max_concurrent_streams': limits.maxCallsPerConnection,
+    // Nothing reads these statistics, and they cost time and memory for each call.
+    'grpc.enable_channelz': 0,
     // Otherwise dead clients would keep streams forever.
     'grpc.keepalive_time_ms': 10_000,
     'grpc.keepalive_timeout_ms': 10_000,
