@@ -12,6 +12,7 @@ import { REJECTED_CLIENT } from '../../base/common-errors.ts';
 import { type Failure, failure } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
 import { ROLES } from '../../base/roles.ts';
+import { excerptOf } from '../../base/text/excerpt.ts';
 import type { AccessState, Client, Principal, Rules } from '../../controller/access/client.ts';
 import { MetadataState } from '../../metadata/metadata-state.ts';
 import type { ClientIdentity } from '../../net/port/client-identity.ts';
@@ -28,6 +29,8 @@ type Connection = Required<Pick<ClientIdentity, 'peer' | 'isCurrent'>> & Pick<Cl
 
 /** Number of refusals that are remembered as logged. */
 const MAX_LOGGED = 1000;
+/** A broker forwards whatever name its client has. */
+const MAX_KEY_LETTERS = 500;
 /** The reason has the names in a client's certificate, which the client can choose. */
 const MAX_REASONS_OF_HOST = 10;
 
@@ -165,7 +168,7 @@ export class Authorizer {
   /** Logs a refusal, once for each client and `what`, and returns it. */
   #refuse(peer: string, principal: Pick<Principal, 'name' | 'subject'> | null, what: string, message: string): Failure {
     const who = principal === null ? hostOf(peer) : `${principal.subject} ${principal.name}`;
-    const key = `${who} ${what}`;
+    const key = `${excerptOf(who, MAX_KEY_LETTERS)} ${excerptOf(what, MAX_KEY_LETTERS)}`;
     const reasons = principal === null ? (this.#reasonsOfHosts.get(who) ?? 0) : 0;
     if (!this.#isInTrial && !this.#logged.has(key) && reasons < MAX_REASONS_OF_HOST) {
       if (principal === null) this.#reasonsOfHosts.set(who, reasons + 1);
