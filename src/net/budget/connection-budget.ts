@@ -126,9 +126,10 @@ export class ConnectionBudget {
     this.#memory = new Limiter('connection_bytes', maxBytes);
   }
 
-  /** Counts a new connection until it closes. At the limit, an idle one makes way for it. */
+  /** Counts a new connection until it closes. At the limit, idle ones make way. */
   open(socket: Socket, onFailure: OnFailure = rethrow): Account {
-    if (!this.#connections.tryAdmit(this.#accounts.size)) givingWay([...this.#accounts])?.close();
+    if (!this.#connections.tryAdmit(this.#accounts.size))
+      for (const idle of givingWay([...this.#accounts])) idle.close();
     // Node accepts one connection in each turn of the event loop, and more may be waiting.
     this.clientWork.postpone();
     const account = new Account(this, socket, onFailure);

@@ -40,13 +40,17 @@ export function largestShare<T extends Holder>(holders: readonly T[], amountOf: 
   return group.filter(({ owner }) => amounts.get(owner) === max);
 }
 
-/** The connection that makes way for a new one: of the largest share, the longest idle one of the lowest rank. */
-export function givingWay<T extends Holder>(holders: readonly T[]): T | undefined {
+/**
+ * The connections that make way for new ones: of the largest share, the longest idle ones of the lowest rank. Finding
+ * them takes longer than accepting a connection, so they are a small part of all, and not only one.
+ */
+export function givingWay<T extends Holder>(holders: readonly T[]): readonly T[] {
   const share = largestShare(holders, () => 1);
   for (const rank of RANKS) {
     const ofRank = share.filter((holder) => holder.rank === rank);
     // Each rank keeps a part, so that clients behind one address can still connect.
-    if (ofRank.length > share.length / 8) return ofRank.reduce((a, b) => (b.activeMs < a.activeMs ? b : a));
+    if (ofRank.length > share.length / 8)
+      return ofRank.sort((a, b) => a.activeMs - b.activeMs).slice(0, Math.ceil(share.length / 64));
   }
-  return undefined;
+  return [];
 }

@@ -99,7 +99,7 @@ export class HttpListener {
    */
   take(socket: Socket, caller: Caller | null, login: Login | null = null): void {
     if (!this.#maxConnections.tryAdmit(this.#connections.size))
-      givingWay([...this.#connections].map(accountOf).filter(({ isOpen }) => isOpen))?.close();
+      for (const idle of givingWay([...this.#connections].map(accountOf).filter(({ isOpen }) => isOpen))) idle.close();
     this.#connections.add(socket);
     socket.once('close', () => {
       this.#connections.delete(socket);

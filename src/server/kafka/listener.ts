@@ -181,7 +181,8 @@ export class KafkaListener {
   #enforceConnectionLimit(log: ClientLog): void {
     if (this.#limiter.tryAdmit(this.#connections.size)) return;
     log.refuse('connections', `the limit of ${this.#limiter.limit} connections is reached`);
-    givingWay([...this.#connections].map(({ account }) => account).filter(({ isOpen }) => isOpen))?.close();
+    const open = [...this.#connections].map(({ account }) => account).filter(({ isOpen }) => isOpen);
+    for (const idle of givingWay(open)) idle.close();
   }
 
   /** The context for all requests of a connection. `caller`: the client's rights before it logs in. */

@@ -37,7 +37,7 @@ test.each([
     'User:broker',
   ],
 ])('closes a connection of %s', (_who, groups, owner) => {
-  expect(givingWay(groups.flat())?.owner).toBe(owner);
+  expect(givingWay(groups.flat())[0]?.owner).toBe(owner);
 });
 
 test('frees the memory of the user who has the most, although another one has the largest connection', () => {
