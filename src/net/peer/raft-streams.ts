@@ -11,6 +11,7 @@
 import { Metadata } from '@grpc/grpc-js';
 import { assert } from '../../base/assert.ts';
 import { BoundedMap } from '../../base/collections/bounded-map.ts';
+import { FairLimiter } from '../../base/collections/fair-limiter.ts';
 import { type Failure, failure } from '../../base/error.ts';
 import type { NodeId } from '../../base/ids.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
@@ -33,13 +34,14 @@ import {
 
 /** The limits of a listener. */
 export interface RaftStreamLimiters {
-  readonly streams: Limiter;
+  /** Its items are the functions that end the streams. */
+  readonly streams: FairLimiter<() => void>;
   readonly requests: Limiter;
 }
 
 export function raftStreamLimiters({ maxRaftStreams, maxRaftRequestsPerStream }: GrpcLimits): RaftStreamLimiters {
   return {
-    streams: new Limiter('raft_streams', maxRaftStreams),
+    streams: new FairLimiter('raft_streams', maxRaftStreams, (end) => end()),
     requests: new Limiter('raft_requests_per_stream', maxRaftRequestsPerStream),
   };
 }
@@ -70,6 +72,8 @@ interface Stream {
   /** null: everybody may do everything. */
   readonly guard: PeerGuard | null;
   stopWatching: () => void;
+  /** Frees its place among the streams. */
+  readonly release: () => void;
   readonly name: RaftStreamName;
   readonly call: RaftCall;
   readonly inbox: RaftInbox;
@@ -119,21 +123,26 @@ export class RaftStreams {
     if (inbox === null)
       refuse(failure('SHUTTING_DOWN', 'this controller is not taking part in the quorum at the moment'));
     else if (this.#isCutOff) refuse(CUT_OFF);
-    else if (!limiters.streams.tryAdmit(this.#open.size))
-      refuse(failure('OVERLOADED', `the limit of ${limiters.streams.limit} streams from controllers is reached`));
-    else
-      this.#accept({
+    else {
+      const full = failure('OVERLOADED', `the limit of ${limiters.streams.limit} streams from controllers is reached`);
+      const giveWay = (): void => this.#end(stream, full);
+      const stream: Stream = {
         name,
         call,
         guard,
         stopWatching: () => {},
+        release: () => limiters.streams.delete(giveWay),
         inbox,
         limiter: limiters.requests,
         inFlight: new Set(),
         unsent: 0,
         lastRequest: null,
         isClosed: false,
-      });
+      };
+      // Controllers may share a principal, and without logins they have none.
+      if (limiters.streams.tryAdd(hostOf(call), giveWay)) this.#accept(stream);
+      else refuse(full);
+    }
   }
 
   /** Ends all streams and refuses new ones, or accepts them again. */
@@ -143,7 +152,7 @@ export class RaftStreams {
   }
 
   use({ streams, requests }: RaftStreamLimiters): readonly BoundUse[] {
-    return [streams.use(this.#open.size), requests.use(Math.max(0, ...[...this.#open].map(requestsOf)))];
+    return [streams.use(), requests.use(Math.max(0, ...[...this.#open].map(requestsOf)))];
   }
 
   /** Sends a response; it is dropped if its stream has ended. */
@@ -215,7 +224,7 @@ export class RaftStreams {
   #refuse(stream: Stream, problem: Failure): void {
     const { code, message } = problem;
     const peer = stream.call.getPeer();
-    const key = `${peer.replace(/:\d+$/, '')} ${code}`;
+    const key = `${hostOf(stream.call)} ${code}`;
     if (!this.#logged.has(key) && this.#logRate.admit(performance.now()) !== null) {
       this.#logged.set(key, true);
       this.#log('warn', 'raft-stream-refused', { peer, stream: stream.name, code, message });
@@ -237,6 +246,7 @@ export class RaftStreams {
     if (stream.isClosed) return;
     stream.isClosed = true;
     stream.stopWatching();
+    stream.release();
     this.#open.delete(stream);
     for (const replyTo of stream.inFlight) {
       this.#waiting.delete(replyTo);
@@ -256,4 +266,8 @@ function write(stream: Stream, frame: Uint8Array): void {
   stream.call.write(asBuffer(frame), () => {
     stream.unsent--;
   });
+}
+
+function hostOf(call: RaftCall): string {
+  return call.getPeer().replace(/:\d+$/, '');
 }

@@ -28,12 +28,7 @@ export async function servedShadow(kafka: FakeKafka, yaml = '', host = '127.0.0.
     // That warning is about the Node that runs the tests.
     if (level === 'warn' && event !== 'node-fault-reachable') warnings.push(detail);
   };
-  const served = await serveShadow(
-    kafka,
-    kafka,
-    { ...config, nodeId: -1 },
-    { ...SILENT, log },
-  );
+  const served = await serveShadow(kafka, kafka, { ...config, nodeId: -1 }, { ...SILENT, log });
   onTestFinished(() => served.close());
   return { ...addresses, warnings };
 }

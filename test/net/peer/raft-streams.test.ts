@@ -37,3 +37,16 @@ test('logs a refused stream once for each host and kind of error', () => {
   ]);
   expect(JSON.stringify(lines)).not.toContain('message message');
 });
+
+test('admits a controller although another host has taken all streams', () => {
+  const streams = new RaftStreams(() => {});
+  streams.attach(new FakeInbox());
+  const bounds = raftStreamLimiters(resolveGrpcLimits({ maxRaftStreams: 3 }));
+  const ended: string[] = [];
+  for (const peer of ['a:1', 'a:2', 'a:3', 'a:4', 'b:1']) {
+    const methods = { sendMetadata: () => {}, write: () => {}, end: () => {}, getPeer: () => peer };
+    const call = Object.assign(new EventEmitter(), methods).on('error', () => ended.push(peer));
+    streams.serve('fetch', call, bounds);
+  }
+  expect(ended).toEqual(['a:4', 'a:1']);
+});
