@@ -25,7 +25,7 @@ await runTask('npm test', {
     steps: (args) => [BUILD, ['releases of Node', `node tools/test-releases.mjs ${args}`]],
   },
   faults: {
-    help: 'faults on real processes; the first argument is brokers, store (needs Python), quorum or pauses',
+    help: 'faults on real processes; the first argument is brokers, store (needs Python), quorum, pauses or hostile',
     steps: (args) => [
       BUILD_FOR_TESTS,
       ...(/\bstore\b/.test(args) ? [PYTHON_STORE] : []),
