@@ -74,7 +74,7 @@ function prefixed(draw: Draw, { text, bytes }: Described, isBroken: boolean): De
 
 function call(draw: Draw, method: protobuf.Method, stream: number, port: number, breaks: number): readonly Step[] {
   const flaws = Array.from({ length: breaks }, () =>
-    draw.pick(['header', 'message', 'message', 'prefix', 'frame', 'control', 'cancel']),
+    draw.pick(['header', 'header', 'message', 'message', 'prefix', 'frame', 'control']),
   );
   const usual: Headers = [
     [':method', 'POST'],
@@ -104,13 +104,18 @@ function call(draw: Draw, method: protobuf.Method, stream: number, port: number,
       bytes: broken?.bytes ?? encodeFrame(frame),
     };
   });
-  const insert = (step: Step): void => void steps.splice(1 + draw.below(steps.length), 0, step);
-  if (flaws.includes('control')) insert(controlFrame(draw, stream));
-  if (flaws.includes('cancel')) {
-    const cancel = encodeFrame({ type: TYPES.RST_STREAM, flags: 0, stream, payload: uint(4, draw.pick([0, 8])) });
-    insert({ text: `stream ${stream}: cancelled`, bytes: cancel });
-  }
-  return steps;
+  return flaws.includes('control') ? withFurther(draw, steps, controlFrame(draw, stream)) : steps;
+}
+
+/** The steps, with another one somewhere after the first. */
+function withFurther(draw: Draw, steps: readonly Step[], further: Step): readonly Step[] {
+  return steps.toSpliced(1 + draw.below(steps.length), 0, further);
+}
+
+/** A client may cancel any call, so that breaks no rule. */
+function cancelled(draw: Draw, steps: readonly Step[], stream: number): readonly Step[] {
+  const bytes = encodeFrame({ type: TYPES.RST_STREAM, flags: 0, stream, payload: uint(4, draw.pick([0, 8, 8])) });
+  return withFurther(draw, steps, { text: `stream ${stream}: cancelled`, bytes });
 }
 
 export function grpcScript({ draw, port, breaks }: ScriptContext): Script {
@@ -121,15 +126,19 @@ export function grpcScript({ draw, port, breaks }: ScriptContext): Script {
   const settings = encodeFrame({ type: TYPES.SETTINGS, flags: 0, stream: 0, payload: NOTHING });
   // Every other id stays free, so that a frame with a wrong id does not begin a call under that of another.
   const streamOf = (index: number): number => 4 * index + 1;
+  const isCancelled = methods.map(() => draw.chance(0.3));
   const steps = [
     { text: 'the preface and SETTINGS', bytes: Buffer.concat([PREFACE, settings]) },
-    ...methods.flatMap((method, index) => call(draw, method, streamOf(index), port, shares[index] ?? 0)),
+    ...methods.flatMap((method, index) => {
+      const frames = call(draw, method, streamOf(index), port, shares[index] ?? 0);
+      return isCancelled[index] ? cancelled(draw, frames, streamOf(index)) : frames;
+    }),
   ];
   const responses = (received: Buffer): readonly Http2Frame[] =>
     splitFrames(received).filter(({ type }) => type === TYPES.HEADERS || type === TYPES.RST_STREAM);
   return {
     steps,
-    requestCount: methods.length,
+    requestCount: isCancelled.filter((is) => !is).length,
     countResponses: (received) =>
       new Set(
         responses(received).flatMap(({ type, flags, stream }) =>

@@ -27,7 +27,7 @@ function request(draw: Draw, api: ApiName, id: number, port: number, breaks: num
     words.push(`${inner.text} inside, as admin`);
   }
   const flaws = Array.from({ length: breaks }, () => draw.pick(['field', 'field', 'field', 'bytes', 'header']));
-  for (const flaw of flaws) if (flaw === 'field') words.push(breakStruct(draw, schema, body));
+  for (const flaw of flaws) if (flaw === 'field') words.push(breakStruct(draw, schema, body, breaks));
   const encode = (fields: Fields): Uint8Array =>
     encodeRequest(api, version, id, 'ports', fields as RequestFields<ApiName>);
   // Some versions cannot express null in a field that later ones can.

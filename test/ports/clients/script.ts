@@ -5,6 +5,8 @@ import { BROKEN_WAIT_MS, SOUND_WAIT_MS, type Wire } from '../wire.ts';
 
 /** How long a client that does not pipeline lets the server work between two steps. */
 const GAP_MS = 15;
+/** A large message has hundreds of frames, which would take seconds one by one. */
+const MAX_SINGLE_STEPS = 30;
 
 export interface Step extends Described {
   /** The HTTP request in it, if it has a clear end. */
@@ -69,7 +71,8 @@ export async function deliver(wire: Wire, steps: readonly Step[], pace: Pace): P
   const all = Buffer.concat(steps.map(({ bytes }) => bytes));
   const edges = [0, 1, 3, 7, Math.max(8, all.length >> 1), Math.max(8, all.length - 1)];
   const pieces = edges.map((edge, index) => all.subarray(edge, edges[index + 1]));
-  const writes = { 'in one write': [all], 'step by step': steps.map(({ bytes }) => bytes), 'in pieces': pieces }[pace];
+  const single = steps.length > MAX_SINGLE_STEPS ? pieces : steps.map(({ bytes }) => bytes);
+  const writes = { 'in one write': [all], 'step by step': single, 'in pieces': pieces }[pace];
   for (const [index, bytes] of writes.entries()) {
     const before = wire.bytes.length;
     if (index > 0) await wire.until(() => wire.bytes.length > before, GAP_MS);
@@ -79,6 +82,6 @@ export async function deliver(wire: Wire, steps: readonly Step[], pace: Pace): P
 
 /** With `isSound`, the server owes a response or the end of the connection. */
 export async function awaitResponses(wire: Wire, script: Script, isSound: boolean): Promise<void> {
-  if (isSound) await wire.until(() => script.countResponses(wire.bytes) > 0, SOUND_WAIT_MS);
-  await wire.until(() => script.countResponses(wire.bytes) >= script.requestCount, BROKEN_WAIT_MS);
+  if (isSound && script.requestCount > 0) await wire.until(() => script.countResponses(wire.bytes) > 0, SOUND_WAIT_MS);
+  await wire.until(() => script.countResponses(wire.bytes) >= Math.max(1, script.requestCount), BROKEN_WAIT_MS);
 }

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { must } from '../../../src/base/assert.ts';
 
 const FRACTION_STEPS = 2 ** 30;
-const STEP = fc.nat(FRACTION_STEPS - 1);
+const anyStep = (): fc.Arbitrary<number> => fc.nat(FRACTION_STEPS - 1);
 
 export class Draw {
   readonly #generate: fc.GeneratorValue;
@@ -22,11 +22,11 @@ export class Draw {
 
   /** From 0 to `count` − 1. It takes one choice whatever the count is, since signatures differ in length. */
   below(count: number): number {
-    return Math.floor((this.from(STEP) / FRACTION_STEPS) * count);
+    return Math.floor((this.#generate(anyStep) / FRACTION_STEPS) * count);
   }
 
   chance(probability: number): boolean {
-    return this.from(STEP) < probability * FRACTION_STEPS;
+    return this.#generate(anyStep) < probability * FRACTION_STEPS;
   }
 
   pick<const T>(values: readonly T[]): T {
@@ -49,6 +49,6 @@ export class Draw {
 
   /** Choices for something that happens at a time of its own, and must not shift the others. */
   fork(): Draw {
-    return new Draw(String(this.from(STEP)));
+    return new Draw(String(this.#generate(anyStep)));
   }
 }

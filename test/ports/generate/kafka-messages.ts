@@ -5,7 +5,7 @@ import { WireError } from '../../../src/net/kafka/wire/wire-error.ts';
 import { type Described, damaged } from './bytes.ts';
 import type { Draw } from './draw.ts';
 import { type Fields, fieldsIn, type Place } from './trees.ts';
-import { LOOPBACK, oddNumber, oddText, shown, usualNumber, usualText } from './values.ts';
+import { LOOPBACK, longListLength, oddNumber, oddText, shown, usualNumber, usualText } from './values.ts';
 
 const MAX_SAFE = Number.MAX_SAFE_INTEGER;
 const RANGES: Readonly<Record<string, readonly [number, number]>> = {
@@ -67,7 +67,7 @@ function oddScalar(draw: Draw, name: string, type: string): unknown {
   return oddNumber(draw, ...(RANGES[type] ?? [-MAX_SAFE, MAX_SAFE]));
 }
 
-function placesIn(draw: Draw, schema: Schema, struct: Fields): readonly Place[] {
+function placesIn(draw: Draw, schema: Schema, struct: Fields, maxCount: number): readonly Place[] {
   return Object.entries(schema).flatMap(([name, field]): readonly Place[] => {
     if (name === 'host' || name === 'port') return [];
     const { element, isArray, isNullable } = shapeOf(field);
@@ -79,19 +79,21 @@ function placesIn(draw: Draw, schema: Schema, struct: Fields): readonly Place[] 
         return `${name} = ${shown(struct[name])}`;
       };
     const places = isNullable ? [change(() => null)] : [];
-    // A list of lists is repeated only a little, so that two changes do not multiply to gigabytes.
-    const counts = fieldsIn(elements).length > 20 ? [0, 2, 20] : [0, 2, 300];
+    const counts = [0, 2, maxCount];
     if (isArray && elements.length > 0) places.push(change(() => Array(draw.pick(counts)).fill(elements[0])));
     if (typeof element !== 'string')
-      return [...places, ...elements.slice(0, 2).flatMap((inner) => placesIn(draw, element, inner as Fields))];
+      return [
+        ...places,
+        ...elements.slice(0, 2).flatMap((inner) => placesIn(draw, element, inner as Fields, maxCount)),
+      ];
     const odd = (): unknown => oddScalar(draw, name, element);
     return [...places, change(() => (isArray ? [odd()] : odd()))];
   });
 }
 
-/** Gives one field of `struct` an odd value, and returns the words for that. */
-export function breakStruct(draw: Draw, schema: Schema, struct: Fields): string {
-  const places = placesIn(draw, schema, struct);
+/** Gives one field of `struct` an odd value, and returns the words for that. `breaks`: of the whole message. */
+export function breakStruct(draw: Draw, schema: Schema, struct: Fields, breaks = 1): string {
+  const places = placesIn(draw, schema, struct, longListLength(breaks));
   return places.length === 0 ? 'no field to break' : draw.pick(places)();
 }
 

@@ -7,7 +7,7 @@ import { protoType } from '../../schema/proto.ts';
 import { type Described, damaged, NOTHING } from './bytes.ts';
 import type { Draw } from './draw.ts';
 import type { Fields, Place } from './trees.ts';
-import { LOOPBACK, oddNumber, oddText, shown, usualNumber, usualText } from './values.ts';
+import { LOOPBACK, longListLength, oddNumber, oddText, shown, usualNumber, usualText } from './values.ts';
 
 const MAX_DEPTH = 6;
 const [VARINT, FIXED_64, WITH_LENGTH] = [0, 1, 2];
@@ -108,14 +108,25 @@ function canHaveAddress(type: protobuf.Field['resolvedType'], depth = 0): boolea
   return depth > MAX_DEPTH || type.fieldsArray.some(has);
 }
 
+interface Choices {
+  readonly draw: Draw;
+  readonly port: number;
+  /** How often a field may be repeated. */
+  readonly maxCount: number;
+}
+
 /** Other contents for a field, each with the words for it. */
-function changesOf(draw: Draw, field: protobuf.Field, first: unknown, port: number): Record<string, () => unknown> {
+function changesOf(
+  { draw, port, maxCount }: Choices,
+  field: protobuf.Field,
+  first: unknown,
+): Record<string, () => unknown> {
   const { id, resolvedType } = field;
   const ofAny = {
     'left out': () => undefined,
     'with another wire type': () => new Encoded(varint(8 * id + draw.pick([3, 4, 6, 7]))),
     'as an unknown field': () => new Encoded(withLength(draw.pick([0, 99, 2 ** 29 - 1]), draw.bytes(0, 8))),
-    ...(first === undefined ? {} : { repeated: () => Array(draw.pick([2, 100])).fill(first) }),
+    ...(first === undefined ? {} : { repeated: () => Array(draw.pick([2, 2, maxCount])).fill(first) }),
   };
   if (!(resolvedType instanceof protobuf.Type)) {
     const odd = (): unknown => oddScalar(draw, field);
@@ -127,19 +138,19 @@ function changesOf(draw: Draw, field: protobuf.Field, first: unknown, port: numb
   return { ...ofAny, '=': usual, empty: () => new Encoded(withLength(id, NOTHING)), damaged: damage };
 }
 
-function placesIn(draw: Draw, type: protobuf.Type, message: Fields, port: number): readonly Place[] {
+function placesIn(choices: Choices, type: protobuf.Type, message: Fields): readonly Place[] {
   return type.fieldsArray.flatMap((field): readonly Place[] => {
     const { name, resolvedType, partOf } = field;
     const [first] = [message[name] ?? []].flat();
     const isOneOfMany = first === undefined && (partOf?.fieldsArray.length ?? 0) > 8 && resolvedType?.name !== 'Error';
     if (ADDRESS_FIELDS.includes(name) || first instanceof Encoded || isOneOfMany) return [];
     const place = (): string => {
-      const [words, change] = draw.entry(changesOf(draw, field, first, port));
+      const [words, change] = choices.draw.entry(changesOf(choices, field, first));
       message[name] = change();
       return words === '=' ? `${name} = ${shown(message[name])}` : `${name} ${words}`;
     };
     const isNested = resolvedType instanceof protobuf.Type && first !== undefined;
-    return [place, ...(isNested ? placesIn(draw, resolvedType, first as Fields, port) : [])];
+    return [place, ...(isNested ? placesIn(choices, resolvedType, first as Fields) : [])];
   });
 }
 
@@ -153,7 +164,7 @@ export function brokenMessage(
 ): Described {
   const words = [`${type.name} ${shown(message)}`];
   for (let done = 0; done < count; done++) {
-    const places = placesIn(draw, type, message, port);
+    const places = placesIn({ draw, port, maxCount: longListLength(count) }, type, message);
     if (places.length > 0) words.push(draw.pick(places)());
   }
   return { text: words.join(', with '), bytes: encodeMessage(type, message) };

@@ -54,10 +54,17 @@ export function oddNumber(draw: Draw, min: number, max: number): number {
   return draw.pick([-2, -1, 0, 1000, min, max, ...LIMITS].filter((number) => number >= min && number <= max));
 }
 
+/** For a message with so many breaks. A long list in a long list, or of long texts, would have gigabytes. */
+export function longListLength(breaks: number): number {
+  return breaks === 1 ? 12_000 : 50;
+}
+
 /** A value in a line of the report. */
 export function shown(value: unknown): string {
-  const text = JSON.stringify(value, (_, inner: unknown) =>
-    inner instanceof Uint8Array ? Buffer.from(inner).toString('hex') : inner,
-  );
+  // The second argument has been through `toJSON` already, which turns a Buffer into a list.
+  const text = JSON.stringify(value, function (this: Record<string, unknown>, key: string, inner: unknown) {
+    const original = this[key];
+    return original instanceof Uint8Array ? Buffer.from(original).toString('hex') : inner;
+  });
   return text !== undefined && text.length > 300 ? `${text.slice(0, 300)}… (${text.length} letters)` : String(text);
 }

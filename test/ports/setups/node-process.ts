@@ -4,6 +4,7 @@ import { Program } from '../../e2e/program.ts';
 import { until } from '../../e2e/until.ts';
 import type { Fields } from '../generate/trees.ts';
 import type { Place, Problem } from '../subject.ts';
+import { isThrownInLibrary } from './stacks.ts';
 
 /** Events that a node logs only for a bug. */
 const BUG_EVENTS = ['connection-failed', 'http-failed'];
@@ -39,12 +40,6 @@ export function generalized(text: string): string {
     .replace(/(["'`]).*?\1/g, '…')
     .replace(/\d+/g, 'N')
     .slice(0, 140);
-}
-
-/** Whether the place that has thrown is in Node or in a package. */
-function isThrownInLibrary(stack: string): boolean {
-  const thrower = /^\s+at .*:\d+:\d+\)?$/m.exec(stack)?.[0] ?? '';
-  return /[( ]node:|node_modules|[/-]grpc[\w-]*\.c?js/.test(thrower);
 }
 
 export class NodeProcess {
