@@ -80,6 +80,7 @@ async function commandProblems(program: Program, command: string): Promise<reado
   }
   const { signal } = await program.ended;
   if (signal !== null) return [{ title: `the process ends with ${signal}`, detail: program.stderr }];
+  if (/^Node\.js v/m.test(program.stderr)) return [{ title: 'an exception is not caught', detail: program.stderr }];
   const stack = /^(?!Quorate)\w*Error\b.*(\n {4}at .*)+/m.exec(program.stderr)?.[0];
   return stack === undefined ? [] : [untyped(stack)];
 }

@@ -1,9 +1,11 @@
 /** A process of the program under test, and the verdicts on its life and its log. */
 import { join } from 'node:path';
+import { EXIT_CODES } from '../../../src/cli/exit-codes.ts';
 import { Program } from '../../e2e/program.ts';
 import { until } from '../../e2e/until.ts';
 import type { Fields } from '../generate/trees.ts';
 import type { Place, Problem } from '../subject.ts';
+import { logLinesIn } from './log-lines.ts';
 import { isThrownInLibrary } from './stacks.ts';
 
 /** Events that a node logs only for a bug. */
@@ -46,7 +48,7 @@ export class NodeProcess {
   readonly program: Program;
   readonly #counts = new Map<string, number>();
   #sinceMs = performance.now();
-  #readLetters = 0;
+  readonly #readLetters = { stdout: 0, stderr: 0 };
 
   constructor(place: Place, args: readonly string[]) {
     this.program = launch(place, args);
@@ -68,7 +70,7 @@ export class NodeProcess {
   async ending(): Promise<Problem | null> {
     if (!this.program.hasEnded) return null;
     const { code, signal } = await this.program.ended;
-    const fatal = parsed(this.program.stdout).findLast(({ level }) => level === 'fatal' || level === 'error');
+    const fatal = logLinesIn(this.program.stdout).findLast(({ level }) => level === 'fatal' || level === 'error');
     const said = /^.*(Error|Assertion).*$/m.exec(this.program.stderr)?.[0] ?? fatal?.reason ?? fatal?.message ?? '';
     return {
       title: `the process ends with ${signal ?? code}: ${generalized(String(said))}`,
@@ -78,11 +80,13 @@ export class NodeProcess {
 
   /** Whether it has ended in order, with an error that has a code. That needs the flag `--debug`. */
   async hasEndedWithTypedError(): Promise<boolean> {
-    const { signal } = await this.program.ended;
+    const { code } = await this.program.ended;
     const { stdout, stderr } = this.program;
-    return (
-      signal === null && stderr.includes('QuorateError') && !/\b(Type|Range|Invariant)Error\b/.test(stdout + stderr)
-    );
+    // A shadow that cannot follow any longer gives its error as an obstacle to the migration.
+    if (code === EXIT_CODES.unhealthy) return stdout.includes('Obstacle:');
+    const isBug = /\b(Type|Range|Invariant)Error\b/.test(stdout + stderr);
+    const isUncaught = /^Node\.js v/m.test(stderr);
+    return code !== null && stderr.includes('QuorateError') && !isBug && !isUncaught;
   }
 
   /** Exceptions in Quorate's own code, and events that are logged too often. */
@@ -119,13 +123,11 @@ export class NodeProcess {
   }
 
   #newLines(): readonly Fields[] {
-    const end = this.program.stdout.lastIndexOf('\n') + 1;
-    const text = this.program.stdout.slice(this.#readLetters, end);
-    this.#readLetters = end;
-    return parsed(text);
+    return (['stdout', 'stderr'] as const).flatMap((stream) => {
+      const output = this.program[stream];
+      const from = this.#readLetters[stream];
+      this.#readLetters[stream] = output.lastIndexOf('\n') + 1;
+      return logLinesIn(output.slice(from, this.#readLetters[stream]));
+    });
   }
-}
-
-function parsed(text: string): readonly Fields[] {
-  return text.split('\n').flatMap((line) => (line.startsWith('{') && line.endsWith('}') ? [JSON.parse(line)] : []));
 }
