@@ -1,6 +1,6 @@
 /**
- * A socket for a library that would otherwise read the connection by itself, and work through all that has arrived. This
- * one passes the bytes on in small pieces, in turns with the work of other connections. So does its end.
+ * A socket for a library that would otherwise read the connection by itself, and work through all that has arrived.
+ * This one passes the bytes on in small pieces, in turns with the work of other connections. So does its end.
  */
 import type { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
