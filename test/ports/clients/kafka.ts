@@ -57,11 +57,16 @@ function framesIn(bytes: Buffer): readonly Buffer[] {
   return frames;
 }
 
-/** A response without an error. One that has only empty lists responds to a request for nothing. */
+/** False for the response to a request for nothing, such as for no topics, or for a topic without partitions. */
+function hasResults(struct: Fields): boolean {
+  const lists: readonly unknown[][] = Object.values(struct).filter(Array.isArray);
+  const isResult = (element: unknown): boolean =>
+    typeof element !== 'object' || 'errorCode' in (element as Fields) || hasResults(element as Fields);
+  return lists.length === 0 || lists.some((list) => list.some(isResult));
+}
+
 function isSuccess(body: Fields): boolean {
-  const lists = Object.values(body).filter(Array.isArray);
-  const codes = fieldsIn(body).filter(([name]) => /errorCode$/i.test(name));
-  return codes.every(([, code]) => code === 0) && (lists.length === 0 || lists.some(({ length }) => length > 0));
+  return hasResults(body) && fieldsIn(body).every(([name, value]) => !/errorCode$/i.test(name) || value === 0);
 }
 
 function grantsIn(requests: readonly Buffer[], received: Buffer, { mayBeUser, access }: Standing): readonly string[] {

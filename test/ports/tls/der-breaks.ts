@@ -87,6 +87,7 @@ export function brokenCertificate(draw: Draw, raw: Buffer, signer: Holder | null
   const isExtended = FIELDS[at] === 'extensions' && draw.chance(0.5);
   const { text, bytes } = isExtended ? extended(draw, field, quoted) : changed(draw, field, FIELDS[at] ?? 'field');
   const signed = encode(TAGS.sequence, ...fields.map(({ whole }) => whole).with(at, bytes));
-  const seal = signer === null ? signature : encode(BITS, uint(1, 0), sign('sha256', signed, signer.key.privateKey));
+  const hash = signer?.key.privateKey.asymmetricKeyType === 'ed25519' ? null : 'sha256';
+  const seal = signer === null ? signature : encode(BITS, uint(1, 0), sign(hash, signed, signer.key.privateKey));
   return { text, bytes: encode(TAGS.sequence, signed, ...[algorithm, seal].filter((part) => part !== undefined)) };
 }
