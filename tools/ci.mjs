@@ -1,6 +1,6 @@
 // The steps of `.ci/run`. It runs first what fails most often. This file and those that it imports must run before
 // `npm ci`.
-import { FETCH_KAFKA, HISTORIES, KAFKA_SMOKE, RANDOM_FAILURES, TLS_SETUPS, TWIN_RUN } from './kafka-steps.mjs';
+import { FETCH_KAFKA, HISTORIES, KAFKA_SMOKE, PORTS, RANDOM_FAILURES, TLS_SETUPS, TWIN_RUN } from './kafka-steps.mjs';
 import { OLDEST_RELEASE } from './node-releases.mjs';
 import { ENVIRONMENT, runSteps } from './run-steps.mjs';
 import { CHECKS, longSteps } from './steps.mjs';
@@ -24,6 +24,7 @@ await runSteps([
   ...longSteps({ profiles: ['evidence', 'kafka'], liteSeeds: 75, swarmSeeds: 8, quorumRuns: 1, hasPauses: false }),
   ...KAFKA_SMOKE,
   TLS_SETUPS,
+  PORTS,
   HISTORIES,
   RANDOM_FAILURES,
   TWIN_RUN,

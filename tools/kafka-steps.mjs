@@ -16,6 +16,17 @@ export const KAFKA_SMOKE = [
 /** It needs the compiled tests, and no cluster. @type {import('./run-steps.mjs').Step} */
 export const TLS_SETUPS = ['Kafka: TLS set-ups', `${program('kafka/tls-setups/main')} --setups 100`];
 
+/**
+ * The same cases in each run. In the other set-ups of this suite, a node's timers decide what a case does, or too few
+ * cases fit into a minute.
+ *
+ * @type {import('./run-steps.mjs').Step}
+ */
+export const PORTS = [
+  'nearly valid input at the ports',
+  `${program('ports/main')} --seed 1 --cases 300 --setup ssl,sasl,roles,java,stand-in,shadow,library`,
+];
+
 /** A virtual environment of Python, for librdkafka's clients. */
 const LIBRDKAFKA = 'node_modules/.cache/librdkafka';
 
