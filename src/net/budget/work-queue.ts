@@ -7,6 +7,11 @@ import type { Containment } from './containment.ts';
 const SLICE_MS = 5;
 /** How long one connection runs while others wait. */
 const QUANTUM_MS = 1;
+/**
+ * How many turns in a row may be left to new connections, and for how long. Turns count, and not only time, because the
+ * driver's work on the last slice fills the first ones.
+ */
+const MAX_POSTPONED = { turns: 32, ms: 50 };
 
 /** Does a small piece of work, and returns whether there is more. */
 export type Step = () => boolean;
@@ -26,8 +31,9 @@ export class WorkQueue {
   #isScheduled = false;
   #sliceEndMs = 0;
   #isPostponed = false;
+  #skippedTurns = 0;
 
-  /** Skips the next slice, so that the next turn comes sooner. Waiting work still gets about half of the time. */
+  /** Skips the next slice, so that the next turn comes sooner. Waiting work still gets a part of the time. */
   postpone(): void {
     this.#isPostponed = this.#isScheduled;
   }
@@ -73,8 +79,10 @@ export class WorkQueue {
   }
 
   #runSlice(): void {
-    const isSkipped = this.#isPostponed && performance.now() < this.#sliceEndMs + SLICE_MS;
+    const mayWait = this.#skippedTurns < MAX_POSTPONED.turns && performance.now() < this.#sliceEndMs + MAX_POSTPONED.ms;
+    const isSkipped = this.#isPostponed && mayWait;
     this.#isPostponed = false;
+    this.#skippedTurns = isSkipped ? this.#skippedTurns + 1 : 0;
     if (isSkipped) {
       setImmediate(() => this.#runSlice());
       return;
