@@ -40,7 +40,16 @@ export class Containment {
 
   /** Contains all listeners of `emitter`, also those of libraries, and an event `error` that has none. */
   watch(emitter: EventEmitter): void {
-    const emit = this.around(emitter.emit.bind(emitter));
-    emitter.emit = (...args) => emit(...args) ?? true;
+    const { emit } = emitter;
+    const { fail } = this;
+    // Each commit causes dozens of events, so this does not go through `around`.
+    emitter.emit = (...args) => {
+      try {
+        return emit.apply(emitter, args);
+      } catch (thrown) {
+        fail(thrown);
+        return true;
+      }
+    };
   }
 }
