@@ -56,7 +56,7 @@ export const LOG_EVENTS = {
   'client-held-back':
     'A client must wait because it creates or deletes partitions faster than its quota allows: who, and how long. At most one line a second; others are at level debug.',
   'command-done':
-    'An election, a move of replicas, or a change of quotas, features, delegation tokens or brokers was carried out.',
+    "An election, a move of replicas, or a change of quotas, features, delegation tokens or brokers was carried out. Of one user's changes of tokens, 30 an hour are logged.",
   'configs-altered': 'Settings were changed. The values are not logged, because they may be secret.',
   'controller-log-shrank':
     'A controller has restarted without records that it had flushed. It copies them again from this leader.',

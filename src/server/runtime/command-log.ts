@@ -13,6 +13,7 @@ import type { ControllerService, Sender } from '../../engine/driver/ports.ts';
 import { type Command, declarationOf, type Reply } from '../../schema/commands/commands.ts';
 import type { Change, Changes } from '../../schema/commands/declared.ts';
 import type { CommandResult, Origin } from '../../schema/descriptions.ts';
+import { TOKEN_COMMANDS } from '../audit/token-entries.ts';
 
 /** Maximum number of names in a line. The rest are counted. */
 const MAX_NAMES = 20;
@@ -20,6 +21,8 @@ const MAX_NAMES = 20;
 const SHARED_MS = 1000;
 /** A broker that is rejected tries again many times a second, and may use any id. So the limit is for its host. */
 const REJECTIONS = { maxLines: 3, periodMs: 3_600_000, maxHosts: 1_000 };
+/** Any user may change tokens without a permission, as often as it likes. The audit log has those that are left out. */
+const TOKEN_CHANGES = { maxChanges: 30, periodMs: 3_600_000, maxPrincipals: 1_000 };
 const NO_CLIENT: Origin = { principal: null, address: null };
 
 /**
@@ -49,6 +52,7 @@ export function withCommandLog(service: ControllerService, log: Log): LoggedServ
   const refusals = new Refusals(logAfterReply);
   const heldBack = new HeldBack(logAfterReply);
   const registrationRates = new BoundedMap<string, LogRate>(REJECTIONS.maxHosts);
+  const tokenRates = new BoundedMap<string | null, LogRate>(TOKEN_CHANGES.maxPrincipals);
   return {
     submit(command, done, sender, parts) {
       const logAndFinish = (result: CommandResult): void => {
@@ -89,6 +93,7 @@ export function withCommandLog(service: ControllerService, log: Log): LoggedServ
       logRejectedRegistration(command.brokerId, result.failure, origin);
     const { changes: changesOf } = declarationOf(command.kind);
     if (changesOf === null) return;
+    if (TOKEN_COMMANDS.has(command.kind) && tokenRateOf(origin).admit(performance.now()) === null) return;
     if (result.kind === 'failed') {
       refusals.log(command.kind, [{ name: null, failure: result.failure }], origin);
       return;
@@ -96,6 +101,12 @@ export function withCommandLog(service: ControllerService, log: Log): LoggedServ
     const changes = changesOf(result.reply, command);
     lines.log(command.kind, changes, origin);
     refusals.log(command.kind, changes.items, origin);
+  }
+
+  function tokenRateOf({ principal }: Origin): LogRate {
+    const rate = tokenRates.get(principal) ?? new LogRate(TOKEN_CHANGES.maxChanges, TOKEN_CHANGES.periodMs);
+    tokenRates.set(principal, rate);
+    return rate;
   }
 
   /** A Kafka broker gets only the error code, so the reason is found nowhere else. */

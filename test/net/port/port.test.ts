@@ -4,6 +4,7 @@ import { connect as connectTcp, type Socket } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { connect } from 'node:tls';
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { accountOf } from '../../../src/net/budget/connection-budget.ts';
 import { type Arrival, Port, type PortOptions } from '../../../src/net/port/port.ts';
 import { TlsSource } from '../../../src/net/tls/tls-source.ts';
 import {
@@ -226,6 +227,19 @@ describe('a TLS port', () => {
     rejected.write(firstBytes, 'latin1');
     await end(rejected);
     expect(accepted.readyState).toBe('open');
+  });
+
+  test('keeps a client without a certificate that has logged in with a password', async () => {
+    const kafka = ({ socket }: Arrival): void => accountOf(socket).notePrincipal('User:alice');
+    const { port } = await open({ tls: source, mutual: true, timeoutMs: 1_000, handlers: { kafka, grpc: () => {} } });
+    const address = { port: port.number, host: '127.0.0.1', ...trusting() };
+    const user = connect(address).resume();
+    onTestFinished(() => void user.destroy());
+    await new Promise((resolve) => user.write(KAFKA, 'latin1', resolve));
+    const rejected = connect(address);
+    rejected.write(HTTP2);
+    await end(rejected);
+    expect(user.readyState).toBe('open');
   });
 
   test('refuses a second handshake, in which a client could change its certificate', async () => {

@@ -1,4 +1,4 @@
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { failure } from '../../../src/base/error.ts';
 import type { Command, Reply } from '../../../src/schema/commands/commands.ts';
 import { Measures } from '../../../src/server/metrics/measures.ts';
@@ -194,4 +194,21 @@ test('logs three rejected registrations of a host, however many ids and ports it
   for (let id = 100; id < 1_100; id++) await register(id, `10.0.0.9:${id}`);
   await register(7, '10.0.0.7:100');
   expect(loggedIds).toEqual([100, 101, 102, 7]);
+});
+
+test("logs only a few of one user's changes of tokens, and still those of another user", async () => {
+  const principals: unknown[] = [];
+  const service = new FakeService();
+  service.respond = () => ({ kind: 'failed', failure: failure('POLICY_VIOLATION', 'too many tokens'), leader: null });
+  const logged = withCommandLog(service, (_level, _event, { principal }) => void principals.push(principal));
+  let nowMs = 0;
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
+  onTestFinished(() => clock.mockRestore());
+  for (const principal of [...Array.from({ length: 100 }, () => 'User:bob'), 'User:alice']) {
+    nowMs += 1000;
+    const command = { kind: 'CreateDelegationToken' } as Command;
+    await new Promise((resolve) => logged.submit(command, resolve, { ...SENDER, principal }));
+  }
+  await expect.poll(() => principals.at(-1)).toBe('User:alice');
+  expect(principals).toHaveLength(31);
 });
