@@ -30,6 +30,8 @@ import { MemoryLimit } from './memory-limit.ts';
 export const HOSTILE: Scenario = { run, runs: 1, minutes: 10, sideBySide: false };
 
 const IDS = [1, 2, 3];
+const CONTROLLERS = IDS.map((id) => `controller-${id}`);
+const NODES = [...CONTROLLERS, 'broker-101'];
 const MIB = 1024 * 1024;
 const MEMORY_BYTES = 512 * MIB;
 const PACE_MS = 3_000;
@@ -51,12 +53,18 @@ async function run(options: RunOptions): Promise<RunOutcome> {
   };
   const wrapperOf = (id: number): readonly string[] => limits[id - 1]?.wrapper ?? [];
   const cluster = await KafkaProcesses.start(IDS.length, linesOf, 'quorate', [], { wrapperOf });
+  // A signal ends this program without the clean-up below.
+  const killAll = (): void => {
+    for (const name of NODES.filter((each) => cluster.isRunning(each))) cluster.signal(name, 'SIGKILL');
+  };
+  process.once('exit', killAll);
   try {
     const login = `listener.name.controller.plain.sasl.jaas.config=${PLAIN} username="node" password="${NODE_PASSWORD}";`;
     const protocols = 'listener.security.protocol.map=CONTROLLER:SASL_PLAINTEXT,PLAINTEXT:PLAINTEXT';
     await cluster.startBroker(101, { properties: [protocols, 'sasl.mechanism.controller.protocol=PLAIN', login] });
     return await watchFloods(options, cluster, targets);
   } finally {
+    process.off('exit', killAll);
     await cluster.destroy();
     for (const limit of limits) limit.remove();
   }
@@ -99,11 +107,11 @@ async function watchFloods(
   const stopFloods = startFloods(targets);
   const untilMs = nowMs() + minutes * 60_000;
   let [rounds, peakBytes] = [0, 0];
-  for (; nowMs() < untilMs && IDS.every((id) => cluster.isRunning(`controller-${id}`)); rounds++) {
+  for (; nowMs() < untilMs && CONTROLLERS.every((name) => cluster.isRunning(name)); rounds++) {
     await pause(PACE_MS);
     await timed('command', () => command('topics', 'create', '--topic', `topic-${rounds}`));
     await Promise.all(targets.map(({ http }) => timed('scrape', () => scrape(http))));
-    const running = IDS.map((id) => `controller-${id}`).filter((name) => cluster.isRunning(name));
+    const running = CONTROLLERS.filter((name) => cluster.isRunning(name));
     peakBytes = Math.max(peakBytes, ...running.map((name) => cluster.residentBytes(name)));
   }
   report(`connections of each flood: ${await stopFloods()}`);
@@ -119,10 +127,9 @@ async function watchFloods(
 }
 
 function problemsOf(cluster: KafkaProcesses, electionsBefore: number, report: RunOptions['report']): readonly string[] {
-  const names = IDS.map((id) => `controller-${id}`);
-  const ended = [...names, 'broker-101'].filter((name) => !cluster.isRunning(name));
+  const ended = NODES.filter((name) => !cluster.isRunning(name));
   const counts = new Map<string, number>();
-  for (const [, event = ''] of names.flatMap((name) => [...cluster.log(name).matchAll(/"event":"([\w-]+)"/g)]))
+  for (const [, event = ''] of CONTROLLERS.flatMap((name) => [...cluster.log(name).matchAll(/"event":"([\w-]+)"/g)]))
     counts.set(event, (counts.get(event) ?? 0) + 1);
   report(`log lines: ${JSON.stringify(Object.fromEntries(counts))}`);
   return [
