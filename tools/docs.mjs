@@ -6,6 +6,8 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ERROR_NUMBERS } from '../dist/base/error.js';
 import { LOG_EVENTS } from '../dist/base/log-events.js';
+import { REFUSED_PROPERTIES, REFUSED_SECURITY_PROPERTIES } from '../dist/base/settings/kafka/java-table.js';
+import { REFUSED } from '../dist/base/settings/kafka/settings-table.js';
 import { exitCodeOf } from '../dist/cli/exit-codes.js';
 import { HEALTH_PROBLEMS } from '../dist/client/health/health-problems.js';
 import { SETTINGS } from '../dist/config/settings.js';
@@ -50,6 +52,15 @@ const TABLES = {
         see ? `[${code(name)}](${see})` : code(name),
         what,
       ]),
+    ),
+  'refused settings': () =>
+    table(
+      ['setting', 'what Kafka does with it', 'whom a controller would let in'],
+      [
+        ...refusedRows(REFUSED, ''),
+        ...refusedRows(REFUSED_PROPERTIES, '-D'),
+        ...refusedRows(REFUSED_SECURITY_PROPERTIES, ''),
+      ],
     ),
   causes: () => meanings(['cause', 'meaning'], ROLE_CHANGE_CAUSES),
   metrics: () => metricsTable(CONTROLLER_METRICS),
@@ -129,6 +140,15 @@ function metricsTable(metrics) {
     ['metric', 'type', 'meaning'],
     Object.entries(metrics).map(([name, { type, help }]) => [code(name), type, help]),
   );
+}
+
+/** @param {typeof REFUSED} rows @param {string} prefix */
+function refusedRows(rows, prefix) {
+  return rows.map(({ keys, task, letsIn }) => [
+    keys.map((key) => code(prefix + key)).join(', '),
+    `It ${task}.`,
+    letsIn,
+  ]);
 }
 
 /** Only the names, by their MBean's domain and type. Kafka documents what they mean. */

@@ -151,6 +151,8 @@ export const LOG_EVENTS = {
   'listener-memory-failed': 'This node cannot read or write the file that says which listeners have worked.',
   'node-fault-reachable':
     'This version of Node has a known fault by which a client can end the controller. Logged at each start.',
+  'setting-not-obeyed':
+    "By this setting, Kafka's controller keeps out clients that this one lets in. Logged at each start.",
   'listener-open': 'A listener has no access control: every client may do everything. Logged at each start.',
   'log-ends-unavailable':
     'A broker cannot be asked where its logs end, because the controller has no login for it, or the login lacks a right.',

@@ -71,6 +71,8 @@ export interface Config extends Sections {
   readonly overrides?: readonly string[];
   /** Only for a Kafka file. It replaces no placeholder, so it starts no provider. */
   readonly hasKafkaKey?: (key: string) => boolean;
+  /** Only for a Kafka file. */
+  readonly unobeyedSettings?: UnobeyedSettings;
   /** Left out: the file names none. They are read late, so that a wrong placeholder does not prevent a start. */
   readonly reporters?: () => readonly MetricsReporter[];
   /** Only for a Kafka file without a broker: Kafka's keys as they are written, without secrets. */
@@ -290,6 +292,8 @@ export interface NodeConfig extends Sections {
   readonly overrides?: readonly string[];
   /** Only for a Kafka file. It replaces no placeholder, so it starts no provider. */
   readonly hasKafkaKey?: (key: string) => boolean;
+  /** Only for a Kafka file. */
+  readonly unobeyedSettings?: UnobeyedSettings;
   /** Left out: the file names none. They are read late, so that a wrong placeholder does not prevent a start. */
   readonly reporters?: () => readonly MetricsReporter[];
   /** Only for a Kafka file without a broker: Kafka's keys as they are written, without secrets. */
@@ -299,3 +303,9 @@ export interface NodeConfig extends Sections {
   /** The Java classes that check new topics and changes of configs. Left out: there are none. */
   readonly policyClasses?: { readonly topic?: string; readonly configs?: string };
 }
+
+/**
+ * Returns a line for each setting by which Kafka's controller would keep clients out, and Quorate's does not.
+ * `javaOptions`: those of a running Kafka, in place of the ones in this process's variables.
+ */
+export type UnobeyedSettings = (javaOptions?: readonly string[]) => readonly string[];

@@ -203,6 +203,7 @@ function finish(written: WrittenConfig | KafkaConfig, text: string, host: HostEn
       nodeId: kafka?.nodeId ?? null,
       ownNodeId: kafka === null && own !== null && 'id' in own ? own.id : null,
       bootstrapServers: kafka?.bootstrapServers ?? [],
+      ...(kafka?.unobeyedSettings && { unobeyedSettings: kafka.unobeyedSettings }),
       ...shape,
       clusterId: shape.clusterId?.trim() ?? null,
       controllers: shape.controllers.map((entry) => controller(entry, base)).sort((a, b) => a.id - b.id),

@@ -1,4 +1,5 @@
 /** Extracts the settings of one node from the configuration of a cluster. */
+
 import { QuorateError } from '../base/error.ts';
 import type { NodeId } from '../base/ids.ts';
 import type { ClientLogin, JavaLogin } from '../base/sasl.ts';
@@ -14,6 +15,7 @@ import {
   type SecurityConfig,
 } from './config.ts';
 import { NODE_ID } from './environment/environment-names.ts';
+import { mappingProblems } from './kafka/mapping-rules/read-rules.ts';
 import { kafkaListenerName, mapFiles, mapListeners } from './listeners.ts';
 import { deepFreeze } from './plain-data.ts';
 
@@ -117,4 +119,9 @@ export function certificatePurposes(
 /** Whether the file lists the voters. A cluster.yaml always does. */
 export function hasStaticVoters({ hasKafkaKey }: NodeConfig): boolean {
   return hasKafkaKey?.('controller.quorum.voters') ?? true;
+}
+
+/** A line for each setting that the controller starts with, but does not obey as Kafka's would. */
+export function unobeyedSettingsOf({ security, unobeyedSettings }: NodeConfig): readonly string[] {
+  return [...mappingProblems(security), ...(unobeyedSettings?.() ?? [])];
 }

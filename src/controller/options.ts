@@ -68,6 +68,8 @@ const DEFAULTS = {
   quotaBurstSeconds: 11,
   /** The limits and defaults for the configs of groups, by Kafka's keys. Other configs have those of GROUP_CONFIGS. */
   groupSettings: new Map() as ReadonlyMap<string, number>,
+  /** The names of the controller's listeners, in capital letters [controller.listener.names]. */
+  listenerNames: [] as readonly string[],
   /** The maximum size of a response on the wire, in bytes. A response that cannot fit is not collected. */
   maxResponseBytes: 16 * 1024 * 1024,
   /** Milliseconds without an append after which a no-op record is due; 0: never [metadata.max.idle.interval.ms]. */

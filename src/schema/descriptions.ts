@@ -131,6 +131,8 @@ export interface ControllerDescription extends NodeStatus {
   readonly pluginProblem?: string;
   /** The limits of its machine that the node is near. Left out: none is known. */
   readonly nearLimits?: readonly LimitUse[];
+  /** A line for each setting by which Kafka's controller would keep more clients out. Left out if there is none. */
+  readonly unobeyedSettings?: readonly string[];
 }
 
 export const lostRecords = message<LostRecords>({
@@ -173,6 +175,7 @@ export const controllerDescription = message<ControllerDescription>({
   brokerProblem: [18, absentAs(undefined, string)],
   nearLimits: [19, limitUses],
   pluginProblem: [20, absentAs(undefined, string)],
+  unobeyedSettings: [21, absentAs(undefined, wrappedList(string))],
   peerProblem: [30, absentAs(undefined, string)],
   lostRecords: [40, absentAs(undefined, lostRecords)],
   missingFiles: [41, absentAs(undefined, wrappedList(string))],

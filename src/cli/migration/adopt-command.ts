@@ -12,6 +12,7 @@ import { differencesAround } from '../../migration/differences.ts';
 import { countKeptTopics, keptFilesIn, removeKeptFiles } from '../../node/broker-data/kept/kept-files.ts';
 import { requireStartable } from '../../node/checks/check-node.ts';
 import { hasPlugins } from '../../node/checks/check-plugins.ts';
+import { requireOptionsObeyed } from '../../node/checks/check-restrictions.ts';
 import { type ConfiguredNode, type NodeBroker, readConfiguredNode } from '../../node/configured-node.ts';
 import { refuseChangedDirectories } from '../../node/maintenance/storage/changed-directories.ts';
 import { writesLogFiles } from '../../node/supervisor/kafka-conventions/log-files.ts';
@@ -65,6 +66,7 @@ async function adopt(io: CliIo, options: AdoptCommandOptions, configured: Config
   const checkStartable = (clusterId: string): Promise<void> =>
     requireStartable(io, { ...configured, clusterId }, 'adopt');
   const adoption = await prepareAdoption(io, target, { ...mode, checkStartable });
+  if ('kafkaPid' in adoption && adoption.kafkaPid !== null) await requireOptionsObeyed(target.node, adoption.kafkaPid);
   const report = adoptionReport(adoption, target, mode);
   if (mode.dryRun) return withDifferences(report, target);
   await confirmStep(io, options, report);

@@ -80,6 +80,7 @@ export function remarksOn(findings: HealthFindings): string[] {
     ...minimumRemarks(known),
     ...(typeof quorum === 'string' || quorum.ledByKafka ? [] : soleVoterRemarks(controllers, states)),
     ...controllers.flatMap(backupRemarks),
+    ...controllers.flatMap(unobeyedRemarks),
     ...staleRestore(controllers),
     ...limitRemarks(controllers),
     ...histories.flatMap(diskRemarks),
@@ -131,6 +132,11 @@ function withoutVote(controllers: readonly SurveyedController[], voters: readonl
 function backupRemarks({ status }: SurveyedController): string[] {
   if (typeof status === 'string' || status.backupProblem === undefined) return [];
   return [`the last backup of controller ${status.nodeId} has failed: ${status.backupProblem}`];
+}
+
+export function unobeyedRemarks({ status }: SurveyedController): string[] {
+  if (typeof status === 'string') return [];
+  return (status.unobeyedSettings ?? []).map((line) => `controller ${status.nodeId} does not obey a setting: ${line}`);
 }
 
 /** A cluster can work well after a restore, and still lack topics that its brokers had. */

@@ -1,7 +1,8 @@
-/** The keys of a Kafka file that Quorate's controllers use. */
+/** The keys of a Kafka file that Quorate's controllers use. The lists follow from the table of Kafka's settings. */
 import { SASL_MECHANISMS } from '../../base/sasl.ts';
+import { obeyedKeys } from '../../base/settings/kafka/find-setting.ts';
 import { type SettingKind, settingKinds } from '../schema.ts';
-import { KAFKA_SYNONYMS, SETTINGS } from '../settings.ts';
+import { SETTINGS } from '../settings.ts';
 
 export const OWN_PREFIX = 'quorate.';
 const SECTIONS = [...Object.keys(SETTINGS), 'metrics', 'console'];
@@ -27,25 +28,7 @@ export const BUILDER_KEY = 'principal.builder.class';
 /** A listener with one of these names has this protocol, unless the file says otherwise. */
 export const PROTOCOLS: readonly string[] = ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'];
 
-const SSL_KEYS = [
-  'ssl.keystore.type',
-  'ssl.keystore.location',
-  'ssl.keystore.password',
-  'ssl.keystore.certificate.chain',
-  'ssl.keystore.key',
-  'ssl.key.password',
-  'ssl.truststore.type',
-  'ssl.truststore.location',
-  'ssl.truststore.password',
-  'ssl.truststore.certificates',
-  'ssl.protocol',
-  'ssl.enabled.protocols',
-  'ssl.cipher.suites',
-  'ssl.client.auth',
-  'ssl.endpoint.identification.algorithm',
-  'ssl.principal.mapping.rules',
-] as const;
-export type SslKey = (typeof SSL_KEYS)[number];
+export type SslKey = `ssl.${string}`;
 
 export const MAX_REAUTH_KEY = 'connections.max.reauth.ms';
 export const TOKEN_SECRET_KEY = 'delegation.token.secret.key';
@@ -55,47 +38,18 @@ export const ZOOKEEPER_MIGRATION_KEY = 'zookeeper.metadata.migration.enable';
 
 /** Keys for a single listener, after `listener.name.NAME.` */
 export const LISTENER_KEYS: readonly string[] = [
-  BUILDER_KEY,
-  ...SSL_KEYS,
-  'sasl.enabled.mechanisms',
+  ...obeyedKeys(({ ofListener }) => ofListener === true),
   ...SASL_MECHANISMS.map((mechanism) => `${mechanism.toLowerCase()}.sasl.jaas.config`),
 ];
 
 /** Keys that are used if a listener has another protocol than PLAINTEXT, or if there are ACLs. */
-const SECURITY_KEYS: readonly string[] = [
-  ...SSL_KEYS,
-  'sasl.enabled.mechanisms',
-  'sasl.mechanism.controller.protocol',
-  'super.users',
-  'allow.everyone.if.no.acl.found',
-];
+const SECURITY_KEYS = obeyedKeys(({ read }) => read === 'ifSecured');
 
 /** Keys that are always used. */
 export const USED_KEYS: readonly string[] = [
-  'node.id',
-  'broker.id',
-  'process.roles',
-  'controller.quorum.voters',
-  'controller.quorum.bootstrap.servers',
-  'controller.quorum.auto.join.enable',
-  'listeners',
-  'advertised.listeners',
-  'controller.listener.names',
-  'listener.security.protocol.map',
-  'log.dir',
-  'log.dirs',
-  'metadata.log.dir',
-  'broker.rack',
-  'auto.leader.rebalance.enable',
-  TOKEN_SECRET_KEY,
-  TOKEN_MASTER_KEY,
-  ZOOKEEPER_MIGRATION_KEY,
-  AUTHORIZER_KEY,
-  BUILDER_KEY,
-  ...Object.values(POLICY_KEYS),
+  ...obeyedKeys(({ read }) => read === 'always'),
   HTTP_KEY,
   IGNORED_KEYS_KEY,
-  ...KAFKA_SYNONYMS.keys(),
 ];
 
 export const KAFKA_KEYS: readonly string[] = [...USED_KEYS, ...SECURITY_KEYS];

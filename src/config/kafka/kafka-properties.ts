@@ -3,9 +3,11 @@
  * that are not used.
  */
 
+import { KEYS_OF_KAFKA } from '../../base/settings/kafka/find-setting.ts';
 import { isLikeKey, shownKey } from '../../base/settings/key-names.ts';
 import { closestName } from '../../base/text/closest-name.ts';
 import type { Address } from '../address.ts';
+import type { UnobeyedSettings } from '../config.ts';
 import { type ConfigProblem, shown, type WrittenConfig } from '../config-problem.ts';
 import type { HostEnvironment } from '../host-environment.ts';
 import { REPORTER_KEYS } from '../metrics-reporters.ts';
@@ -23,15 +25,17 @@ import {
   USED_KEYS,
   ZOOKEEPER_MIGRATION_KEY,
 } from './kafka-keys.ts';
-import { readKafkaSecurity } from './kafka-security.ts';
+import { readKafkaSecurity, readProtocols } from './kafka-security.ts';
 import { readKafkaSettings } from './kafka-settings.ts';
 import { addOwnSettings, isOwnKey, warnOfUnusedOwnKeys } from './own-keys.ts';
+import { unobeyedSettings } from './refusals/unobeyed-settings.ts';
 
 /** The content of a Kafka file, in the shape of cluster.yaml. */
 export interface KafkaConfig extends WrittenConfig {
   readonly warnings: readonly ConfigProblem[];
   readonly nodeId: number | null;
   readonly bootstrapServers: readonly Address[];
+  readonly unobeyedSettings?: UnobeyedSettings;
 }
 
 export function readKafkaConfig(file: KafkaFile, host: HostEnvironment): KafkaConfig {
@@ -43,7 +47,8 @@ export function readKafkaConfig(file: KafkaFile, host: HostEnvironment): KafkaCo
   const clusterId = readClusterId(file);
   file.setBy('quorum.autoJoin', 'controller.quorum.auto.join.enable');
   const { controllers, bootstrapServers, listenerNames } = readKafkaControllers(file, nodeId, host);
-  const security = readKafkaSecurity(file, listenerNames);
+  const protocols = readProtocols(file, listenerNames);
+  const security = readKafkaSecurity(file, protocols);
   const tokenKey = file.isSet(TOKEN_SECRET_KEY) ? TOKEN_SECRET_KEY : TOKEN_MASTER_KEY;
   const tokenSecretKey = file.value(tokenKey);
   file.setBy('security.tokenSecretKey', tokenKey);
@@ -71,6 +76,7 @@ export function readKafkaConfig(file: KafkaFile, host: HostEnvironment): KafkaCo
     warnings,
     nodeId,
     bootstrapServers,
+    unobeyedSettings: (javaOptions) => unobeyedSettings(file, protocols, javaOptions),
   };
 }
 
@@ -133,8 +139,9 @@ function sortKeys(file: KafkaFile, security: object | null, used: readonly strin
   for (const key of file.keys()) {
     if (isOwnKey(key) || isInterBrokerKey(file, key) || REPORTER_KEYS.includes(key)) continue;
     if (used.includes(key) || (isSecured && isSecurityKey(key)) || key.startsWith('config.providers')) continue;
-    // No other key of Kafka's is that close to one of these.
-    const intended = closestName(key, USED_KEYS, Math.min(3, Math.floor(key.length / 4)));
+    const intended = KEYS_OF_KAFKA.has(key)
+      ? null
+      : closestName(key, USED_KEYS, Math.min(3, Math.floor(key.length / 4)));
     if (intended === null) ignored.push(key);
     else file.warnings.push({ path: [key], atKey: true, message: `is not known (did you mean ${intended}?)` });
   }

@@ -8,11 +8,11 @@ import { shown } from '../config-problem.ts';
 import { listItems } from '../plain-data.ts';
 import { readAccessPlugins } from './access-plugins.ts';
 import type { KafkaFile } from './kafka-file.ts';
-import { refuseGuards } from './kafka-guards.ts';
 import { AUTHORIZER_KEY, PROTOCOLS, type SslKey } from './kafka-keys.ts';
 import { readSasl } from './kafka-sasl.ts';
 import { readHostCheck, readStores } from './kafka-stores.ts';
 import { readOtherRules, readVoterRules, rulesKeyOf } from './mapping-rules/read-rules.ts';
+import { type ListenerProtocols, rejectRefusedKeys } from './refusals/refused-keys.ts';
 
 const OPEN: ListenerSecurity = {
   protocol: 'plaintext',
@@ -28,17 +28,13 @@ const ALL_USERS = ['User:*'];
 /** The principal of clients that have not authenticated. */
 const ANONYMOUS = 'User:ANONYMOUS';
 
-/**
- * The section `security`; null: all listeners are open. `listenerNames`: the controller's. Without a QUORATE, the first
- * one becomes it.
- */
-export function readKafkaSecurity(file: KafkaFile, listenerNames: readonly string[]): object | null {
-  const protocols = readProtocols(file, listenerNames);
-  refuseGuards(file, protocols);
+/** The section `security`; null: all listeners are open. Without a listener QUORATE, the first one becomes it. */
+export function readKafkaSecurity(file: KafkaFile, protocols: ListenerProtocols): object | null {
+  rejectRefusedKeys(file, protocols);
   const plugins = readAccessPlugins(file, protocols);
   const byAcls = file.value(AUTHORIZER_KEY) !== null;
   if (!byAcls && plugins === null && [...protocols.values()].every((protocol) => protocol === 'PLAINTEXT')) return null;
-  const main = listenerNames.includes(QUORATE) ? QUORATE : listenerNames[0];
+  const main = protocols.has(QUORATE) ? QUORATE : [...protocols.keys()][0];
   const listeners: Record<string, ListenerSecurity> = {};
   for (const [name, protocol] of protocols) {
     const as = name === main ? QUORATE : name;
@@ -118,8 +114,7 @@ function shownByTools(listener: ListenerSecurity | undefined): object {
 
 const MAP = 'listener.security.protocol.map';
 
-/** The protocol of each listener. */
-function readProtocols(file: KafkaFile, listenerNames: readonly string[]): ReadonlyMap<string, string> {
+export function readProtocols(file: KafkaFile, listenerNames: readonly string[]): ListenerProtocols {
   const declared = new Map(
     file.list(MAP).map((mapping) => {
       const [name = '', protocol = ''] = mapping.split(':').map((part) => part.trim().toUpperCase());

@@ -41,6 +41,7 @@ import { droppedProtection, TopicProtection } from '../topics/topic-protection.t
 import { brokerConfigProblem, otherNamesOf } from './broker-configs.ts';
 import { CONFIG_DEFINITIONS, defaultListOf, RESOURCE_NAMES, resourceProblem } from './config-resources.ts';
 import type { ConfigDefinitions } from './config-types.ts';
+import { unobeyedConfigProblem } from './controller-configs.ts';
 import { topicConfigsFor } from './former-topic-configs.ts';
 import { groupConflict, groupRangeOf, otherConfigProblem } from './other-configs.ts';
 import { elrEnabled, UNCLEAN_LEADER_ELECTION } from './replication-rules.ts';
@@ -259,7 +260,9 @@ class ConfigAlteration {
   ): Failure | null {
     const kind = this.#decision.state.brokers.clusterKind();
     if (type === 'BROKER') {
-      const problem = brokerConfigProblem(kind, name, value, resourceName === DEFAULT_BROKER_RESOURCE);
+      const problem =
+        brokerConfigProblem(kind, name, value, resourceName === DEFAULT_BROKER_RESOURCE) ??
+        unobeyedConfigProblem(this.#decision, resourceName, name);
       return problem ?? (name === CORDONED_LOG_DIRS ? this.#cordoningProblem() : null);
     }
     if (type === 'TOPIC') return newTopicConfigProblem(kind, name, value, this.#topicDefinitions);

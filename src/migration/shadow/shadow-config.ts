@@ -3,9 +3,8 @@
 import { QuorateError } from '../../base/error.ts';
 import { type Address, isWildcardHost } from '../../config/address.ts';
 import { type NodeConfig, QUORATE } from '../../config/config.ts';
-import { mappingProblems } from '../../config/kafka/mapping-rules/read-rules.ts';
 import { parseConfig } from '../../config/load-config.ts';
-import { nodeConfig } from '../../config/node-config.ts';
+import { nodeConfig, unobeyedSettingsOf } from '../../config/node-config.ts';
 
 /** The smallest configuration, for the defaults of all settings. */
 const NO_SETTINGS = 'controllers: [{ id: 0, dir: unused, listeners: { QUORATE: "localhost:1" } }]';
@@ -21,9 +20,9 @@ export function defaultNode(): NodeConfig {
   return nodeConfig(parseConfig('shadow.yaml', NO_SETTINGS, { hostname: 'localhost', environment: {} }).config, null);
 }
 
-/** The shadow has the settings of `node`, and above all its protection. Throws INVALID_ARGUMENT for a mapping rule. */
+/** The shadow has the settings of `node`, above all its protection. Throws INVALID_ARGUMENT if it cannot obey one. */
 export function shadowConfig(node: NodeConfig, { listen, http, clusterId }: ShadowAddresses): NodeConfig {
-  const problems = mappingProblems(node.security);
+  const problems = unobeyedSettingsOf(node);
   if (problems.length > 0) throw new QuorateError('INVALID_ARGUMENT', problems.join('\n'));
   return {
     ...node,

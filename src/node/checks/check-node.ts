@@ -11,10 +11,10 @@ import { checkCodecDirectories } from './check-codec-directories.ts';
 import { checkDirectories } from './check-directories.ts';
 import { checkKafka } from './check-kafka.ts';
 import { checkListeners } from './check-listeners.ts';
-import { checkMappingRules } from './check-mapping-rules.ts';
 import { checkMonitoring } from './check-monitoring.ts';
 import { checkOwnName } from './check-own-name.ts';
 import { checkPlugins } from './check-plugins.ts';
+import { checkRestrictions } from './check-restrictions.ts';
 import { checkBrokerAtVoters, checkBrokerStores, checkControllerStores } from './check-stores.ts';
 import { type Finding, warning } from './doctor-finding.ts';
 import { type CheckRules, PURPOSES, type Purpose } from './purposes.ts';
@@ -29,7 +29,7 @@ export async function checkNode(io: CheckIo, node: ConfiguredNode, purpose: Purp
     ...(broker === null ? [] : checkBrokerStores(broker, io.wallMs())),
     ...(controller === null ? await checkBrokerAtVoters(broker, rules, io.wallMs()) : []),
     ...(controller !== null && broker?.loginWarning ? [warning('login', broker.loginWarning)] : []),
-    ...(controller === null ? [] : [...checkMappingRules(controller, rules), ...checkOwnName(controller, io.wallMs())]),
+    ...(controller === null ? [] : [...checkRestrictions(controller, rules), ...checkOwnName(controller, io.wallMs())]),
     ...checkDirectories(node, rules),
     ...(broker === null ? [] : checkCodecDirectories(node.around.environment, rules)),
     ...(await checkListeners(node, rules.isRestart ? process.ppid : null)),

@@ -78,6 +78,8 @@ export interface GrpcServerOptions {
   readonly hasBrokerWithoutLevels?: () => boolean;
   /** Left out by a server without backups, or without a broker; see {@link ControllerDescription}. */
   readonly backupProblem?: () => string | null;
+  /** The settings by which Kafka's controller would keep out clients that this one lets in. */
+  readonly unobeyedSettings?: () => readonly string[];
   readonly otherHistories?: () => readonly OtherHistory[];
   readonly peerProblem?: () => string | null;
   readonly brokerProblem?: (() => string | null) | undefined;
@@ -336,11 +338,18 @@ function nodeProblems(
   options: GrpcServerOptions,
 ): Pick<
   ControllerDescription,
-  'backupProblem' | 'brokerProblem' | 'nearLimits' | 'otherHistories' | 'peerProblem' | 'pluginProblem'
+  | 'backupProblem'
+  | 'brokerProblem'
+  | 'nearLimits'
+  | 'otherHistories'
+  | 'peerProblem'
+  | 'pluginProblem'
+  | 'unobeyedSettings'
 > {
   const [backupProblem, brokerProblem] = [options.backupProblem?.(), options.brokerProblem?.()];
   const [nearLimits, peerProblem] = [options.nearLimits?.(), options.peerProblem?.()];
   const otherHistories = options.otherHistories?.() ?? [];
+  const unobeyedSettings = options.unobeyedSettings?.() ?? [];
   const pluginProblem = sharedJvm().problems().join('; ');
   return {
     ...(backupProblem && { backupProblem }),
@@ -349,5 +358,6 @@ function nodeProblems(
     ...(peerProblem && { peerProblem }),
     ...(pluginProblem && { pluginProblem }),
     ...(nearLimits && { nearLimits }),
+    ...(unobeyedSettings.length > 0 && { unobeyedSettings }),
   };
 }

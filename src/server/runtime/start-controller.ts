@@ -14,7 +14,7 @@ import type { Log } from '../../base/log.ts';
 import { SeededRandom } from '../../base/random.ts';
 import { ListenerWatch } from '../../brokers/probe/listener-watch.ts';
 import type { NodeConfig } from '../../config/config.ts';
-import { ownLogin } from '../../config/node-config.ts';
+import { ownLogin, unobeyedSettingsOf } from '../../config/node-config.ts';
 import { FileMinimums } from '../../controller/configs/file-minimums.ts';
 import { declaresNoLevels } from '../../controller/features/broker-features.ts';
 import { Driver } from '../../engine/driver/driver.ts';
@@ -255,6 +255,8 @@ export async function startHoldingController(
     checkPosition: (fetch) => driver.losses.checkKafkaFetch({ ...fetch, sentBy: lastLeaderOf?.(fetch) }),
     admitFetch: brokers.restore?.admit.bind(brokers.restore),
   });
+  const unobeyed = unobeyedSettingsOf(config);
+  for (const message of unobeyed) log('warn', 'setting-not-obeyed', { message });
   const grpc: GrpcServer = createGrpcServer({
     service,
     electionHistory: () => ({ nodeId: config.nodeId, wallMs: Date.now(), changes: history.changes }),
@@ -274,6 +276,7 @@ export async function startHoldingController(
     otherHistories: () => driver.losses.otherHistories(),
     peerProblem: () => transport.problemWith(driver.status().leader?.id ?? null),
     backupProblem: () => backups?.problem ?? null,
+    unobeyedSettings: () => unobeyed,
     brokerProblem,
     nearLimits,
     raft: transport.incoming,

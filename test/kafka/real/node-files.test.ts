@@ -8,6 +8,7 @@ import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { QuorateError } from '../../../src/base/error.ts';
 import { isSecretConfig } from '../../../src/base/secret-configs.ts';
+import { KEYS_OF_KAFKA } from '../../../src/base/settings/kafka/find-setting.ts';
 import { isKnownKey } from '../../../src/base/settings/shown-value.ts';
 import type { NodeConfig } from '../../../src/config/config.ts';
 import { ENVIRONMENT } from '../../../src/config/environment/environment-source.ts';
@@ -143,10 +144,20 @@ test('names the key or variable of a mistake, instead of writing a file that Kaf
   }
 });
 
-test('shows the values of the keys that Kafka defines, except its passwords', async () => {
-  const args = ['-cp', await kafkaClassPath(KAFKA_VERSION), resolve('test/kafka/real/ListKeys.java')];
+/** The type and the name of each key that this release defines. */
+async function keysOfKafka(version: string): Promise<readonly (readonly [type: string, key: string])[]> {
+  const args = ['-cp', await kafkaClassPath(version), resolve('test/kafka/real/ListKeys.java')];
   const lines = (await promisify(execFile)(javaProgram(), args)).stdout.trim().split('\n');
   expect(lines.length).toBeGreaterThan(300);
-  for (const [type, key = ''] of lines.map((line) => line.split(' ')))
+  return lines.map((line) => line.split(' ')).map(([type = '', key = '']) => [type, key]);
+}
+
+test.each([KAFKA_VERSION, '3.9.2'])('has a row in the table of settings for each key of Kafka %s', async (version) => {
+  const keys = (await keysOfKafka(version)).map(([, key]) => key);
+  expect(keys.filter((key) => !KEYS_OF_KAFKA.has(key))).toEqual([]);
+});
+
+test('shows the values of the keys that Kafka defines, except its passwords', async () => {
+  for (const [type, key] of await keysOfKafka(KAFKA_VERSION))
     expect(isKnownKey(key), key).toBe(type !== 'PASSWORD' && !isSecretConfig(key));
 });

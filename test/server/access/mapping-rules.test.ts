@@ -5,7 +5,7 @@ import { securityAt } from '../../../src/config/listeners.ts';
 import { type LoadedConfig, parseConfig } from '../../../src/config/load-config.ts';
 import { nodeConfig } from '../../../src/config/node-config.ts';
 import { shadowConfig } from '../../../src/migration/shadow/shadow-config.ts';
-import { checkMappingRules } from '../../../src/node/checks/check-mapping-rules.ts';
+import { checkRestrictions } from '../../../src/node/checks/check-restrictions.ts';
 import { PURPOSES } from '../../../src/node/checks/purposes.ts';
 import { type AccessRules, Principals } from '../../../src/server/access/principals.ts';
 import { issue } from '../../net/tls/any-certificate.ts';
@@ -84,8 +84,8 @@ describe.each([
 
   test('let a controller start, with a warning', () => {
     expect(load(values).warnings).toEqual([expect.stringContaining(why)]);
-    expect(checkMappingRules(nodeWith(values), PURPOSES.start)).toEqual([]);
-    expect(checkMappingRules(nodeWith(values), PURPOSES.restart)).toEqual([]);
+    expect(checkRestrictions(nodeWith(values), PURPOSES.start)).toEqual([]);
+    expect(checkRestrictions(nodeWith(values), PURPOSES.restart)).toEqual([]);
   });
 
   test('give a name only to those who may vote', () => {
@@ -94,7 +94,7 @@ describe.each([
   });
 
   test.each(['validate', 'doctor', 'adopt'] as const)('are refused by %s', (purpose) => {
-    expect(checkMappingRules(nodeWith(values), PURPOSES[purpose])).toEqual([
+    expect(checkRestrictions(nodeWith(values), PURPOSES[purpose])).toEqual([
       { check: 'settings', status: 'problem', message: expect.stringContaining(why) },
     ]);
   });
@@ -134,7 +134,7 @@ describe('with a second listener', () => {
     (rules) => {
       expect(namesAtPorts({ [SECOND]: rules })).toEqual(['User:CN=voter,OU=ops', null]);
       expect(load({ ...TWO, [SECOND]: rules }).warnings).toEqual([expect.stringContaining(SECOND)]);
-      expect(checkMappingRules(nodeWith({ ...TWO, [SECOND]: rules }), PURPOSES.adopt)).toMatchObject([
+      expect(checkRestrictions(nodeWith({ ...TWO, [SECOND]: rules }), PURPOSES.adopt)).toMatchObject([
         { status: 'problem', message: expect.stringContaining(SECOND) },
       ]);
     },

@@ -1,4 +1,5 @@
 /** Reads the system properties that Kafka's Java would get from its environment. */
+import { optionsIn } from '../../../jvm/java-options.ts';
 import type { Environment } from '../../environment/placeholders.ts';
 
 /** The variables from which a broker's Java gets options. Later ones override earlier ones. */
@@ -7,17 +8,23 @@ const JAVA_OPTIONS = [
   'JDK_JAVA_OPTIONS',
   'KAFKA_HEAP_OPTS',
   'KAFKA_JVM_PERFORMANCE_OPTS',
+  'KAFKA_GC_LOG_OPTS',
   'KAFKA_JMX_OPTS',
+  'KAFKA_LOG4J_OPTS',
   'KAFKA_OPTS',
+  'EXTRA_ARGS',
   '_JAVA_OPTIONS',
 ];
 
-/** The system properties that `-Dname=value` sets. Like Kafka's scripts, it splits the variables at blanks. */
 export function javaProperties(environment: Environment): ReadonlyMap<string, string> {
-  const words = JAVA_OPTIONS.flatMap((variable) => (environment[variable] ?? '').split(/\s+/));
+  return propertiesIn(optionsIn(environment, JAVA_OPTIONS));
+}
+
+/** The system properties that `-Dname=value` sets. */
+export function propertiesIn(options: readonly string[]): ReadonlyMap<string, string> {
   return new Map(
-    words.flatMap((word) => {
-      const [, name, value = ''] = /^-D([^=]+)(?:=(.*))?$/.exec(word) ?? [];
+    options.flatMap((option) => {
+      const [, name, value = ''] = /^-D([^=]+)(?:=(.*))?$/.exec(option) ?? [];
       return name === undefined ? [] : [[name, value] as const];
     }),
   );

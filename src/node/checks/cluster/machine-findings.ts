@@ -1,5 +1,6 @@
 /** Checks how the nodes are set up on their machines: backups, directories, limits, users and metrics. */
 import { machineRemarks } from '../../../client/health/machine-remarks.ts';
+import { unobeyedRemarks } from '../../../client/health/remarks.ts';
 import { spaceRemarks } from '../../../client/health/space-remarks.ts';
 import type { NodeSetup } from '../../../schema/commands/reports/node-setup.ts';
 import type { NodeDescription } from '../../../schema/node-description.ts';
@@ -25,6 +26,7 @@ export function* machineFindings({ nodes, brokers, brokerConfigs, health }: Clus
       `node ${status.nodeId}: the last backup has failed: ${status.backupProblem}; see ${BACKUPS}`,
     );
   }
+  for (const remark of health.controllers.flatMap(unobeyedRemarks)) yield problem('settings', remark);
   for (const remark of machineRemarks(health.controllers, brokers)) yield warning('limits', remark);
   // These share one cure.
   const space = spaceRemarks(brokers);
