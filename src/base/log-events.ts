@@ -62,6 +62,10 @@ export const LOG_EVENTS = {
     'A controller has restarted without records that it had flushed. It copies them again from this leader.',
   'connection-failed':
     "An exception while serving a client has ended that client's connection. This is a bug, so please report it. Logged once for each place in the code.",
+  'connection-host-unknown':
+    'A host name in the limits for connections, or that of a controller, has no address. It is looked up again when a limit is reached.',
+  'connection-limited':
+    'A connection is closed or has to wait, because of a limit such as `max.connections.per.ip`. Logged once for each address and limit.',
   'controller-started': 'The controller has started: cluster, directory, address.',
   'cut-records-not-saved': 'The disk had no space for a copy of the records that were cut off the log.',
   diagnostics: 'The state of the controller and figures of its process, on request (SIGQUIT or SIGUSR2).',

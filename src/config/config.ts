@@ -81,6 +81,16 @@ export interface Config extends Sections {
   readonly kafkaOriginals?: () => Readonly<Record<string, string>>;
   /** The Java classes that check new topics and changes of configs. Left out: there are none. */
   readonly policyClasses?: { readonly topic?: string; readonly configs?: string };
+  /** Only for a Kafka file that limits connections. */
+  readonly connectionLimits?: FileConnectionLimits;
+}
+
+/** What a Kafka file says about the limits for connections. */
+export interface FileConnectionLimits {
+  /** By Kafka's key, as they are written. */
+  readonly values: Readonly<Record<string, string>>;
+  /** Those in `quorate.ignored.keys`. Their stored values are not used either. */
+  readonly ignored: readonly string[];
 }
 
 /** A class of `metric.reporters`, or of `kafka.metrics.reporters`, whose classes read Yammer's registry. */
@@ -302,6 +312,8 @@ export interface NodeConfig extends Sections {
   readonly kafkaOriginals?: () => Readonly<Record<string, string>>;
   /** The Java classes that check new topics and changes of configs. Left out: there are none. */
   readonly policyClasses?: { readonly topic?: string; readonly configs?: string };
+  /** Only for a Kafka file that limits connections. */
+  readonly connectionLimits?: FileConnectionLimits;
 }
 
 /**

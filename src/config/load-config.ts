@@ -10,6 +10,7 @@ import { controllerWarnings } from './check-controllers.ts';
 import { policyWarnings } from './check-policies.ts';
 import { type Config, type ControllerConfig, DEFAULT_CONFIG_FILE } from './config.ts';
 import { type ConfigSource, configError, pathText, problemLines, type WrittenConfig } from './config-problem.ts';
+import { readConnectionLimits } from './connection-limits.ts';
 import { overlayEnvironment } from './environment/environment-settings.ts';
 import { ENVIRONMENT, environmentSource, hasControllers } from './environment/environment-source.ts';
 import { ownId } from './environment/own-id.ts';
@@ -130,6 +131,7 @@ export function parseConfig(file: string, text: string, host: HostEnvironment = 
 function finishKafka(input: KafkaInput, host: HostEnvironment): LoadedConfig {
   const file = openKafkaFile(input, host, { mayStartJava: true });
   const [topic, configs] = [file.value(POLICY_KEYS.topic), file.value(POLICY_KEYS.configs)];
+  const connectionLimits = readConnectionLimits(file);
   const load = (from: KafkaFile): LoadedConfig => finish(readKafkaConfig(from, host), input.text ?? '', host);
   const loaded = load(file);
   const { config } = loaded;
@@ -142,6 +144,7 @@ function finishKafka(input: KafkaInput, host: HostEnvironment): LoadedConfig {
     ...(overrides.length > 0 && { overrides }),
     ...(!file.isForBroker && { kafkaConfigs: describedConfigs(file) }),
     ...((topic || configs) && { policyClasses: { ...(topic && { topic }), ...(configs && { configs }) } }),
+    ...(connectionLimits && { connectionLimits }),
     hasKafkaKey: (key: string) => file.isSet(key),
     kafkaOriginals: () => withBothIds(file.originals()),
   };

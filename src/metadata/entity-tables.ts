@@ -48,6 +48,12 @@ export function entityKey(entity: QuotaEntity): string {
 export class ClientQuotaTable extends CowMap<EntityQuotas> {
   /** How many entities have each key. */
   readonly #keyCounts = new Map<string, number>();
+  #changeCount = 0;
+
+  /** Shows whether a copy is current. It is no part of the metadata. */
+  get changeCount(): number {
+    return this.#changeCount;
+  }
 
   /** Whether any entity has a quota with this key. */
   isUsed(key: string): boolean {
@@ -67,6 +73,7 @@ export class ClientQuotaTable extends CowMap<EntityQuotas> {
   replace(entity: QuotaEntity, values: ReadonlyMap<string, number>): void {
     this.#count(this.valuesOf(entity), -1);
     this.#count(values, 1);
+    this.#changeCount++;
     if (values.size === 0) this.delete(entityKey(entity));
     else this.set(entityKey(entity), { entity, values });
   }

@@ -28,7 +28,7 @@ export interface ReadonlyState extends StateView {
   readonly partitions: PartitionRows &
     Pick<PartitionTable, 'assignedTo' | 'inIsrOf' | 'leaderless' | 'leadsOf' | 'liveRows' | 'read'>;
   readonly acls: MapView<StoredAcl> & { readonly index: ReadonlyAclIndex; readonly changeCount: number };
-  readonly clientQuotas: StateView['clientQuotas'] & Pick<ClientQuotaTable, 'isUsed' | 'valuesOf'>;
+  readonly clientQuotas: StateView['clientQuotas'] & Pick<ClientQuotaTable, 'changeCount' | 'isUsed' | 'valuesOf'>;
   readonly scramCredentials: StateView['scramCredentials'] & Pick<ScramCredentialTable, 'of'>;
   readonly delegationTokens: StateView['delegationTokens'] & Pick<DelegationTokenTable, 'weightOf'>;
 }

@@ -9,6 +9,7 @@ import { closestName } from '../../base/text/closest-name.ts';
 import type { Address } from '../address.ts';
 import type { UnobeyedSettings } from '../config.ts';
 import { type ConfigProblem, shown, type WrittenConfig } from '../config-problem.ts';
+import { connectionKeysOf } from '../connection-limits.ts';
 import type { HostEnvironment } from '../host-environment.ts';
 import { REPORTER_KEYS } from '../metrics-reporters.ts';
 import { hasPrefixOfKafka } from './described-configs.ts';
@@ -59,7 +60,7 @@ export function readKafkaConfig(file: KafkaFile, host: HostEnvironment): KafkaCo
       `is true, but Quorate reads nothing from ZooKeeper: ${first}; then remove this key`,
     );
   }
-  sortKeys(file, security, clusterId === null ? USED_KEYS : [...USED_KEYS, CLUSTER_ID_KEY]);
+  sortKeys(file, security, [...USED_KEYS, ...connectionKeysOf(file), ...(clusterId === null ? [] : [CLUSTER_ID_KEY])]);
   warnOfUnusedOwnKeys(file, true);
   const settings = readKafkaSettings(file);
   addOwnSettings(file, settings);

@@ -99,6 +99,7 @@ export class ShadowServers {
     this.metadata = {
       state: () => (standIn === undefined || view.hasMetadata() ? view : standIn).state(),
       lag: () => view.lag(),
+      voterAddresses: () => quorum.status().voters.map(({ address }) => address),
     };
     this.grpc = this.#grpcServer(log, standIn);
     this.http = new HttpListener({

@@ -48,6 +48,10 @@ export class Account implements Holder {
   /** When the connection was opened, or last completed a request. */
   activeMs: number = performance.now();
   dueMs = 0;
+  /** `sasl.server.max.receive.size`; null: it is not set. */
+  maxLoginBytes: number | null = null;
+  /** Called when the client turns out to be a controller or a broker. */
+  onMember: (() => void) | null = null;
 
   constructor(budget: ConnectionBudget, socket: Socket, onFailure: OnFailure) {
     this.containment = new Containment((thrown) => {
@@ -79,8 +83,10 @@ export class Account implements Holder {
 
   /** Notes a complete request. The rank never falls. */
   noteRequest(rank: 'client' | 'member'): void {
-    if (this.rank !== 'member') this.rank = rank;
     this.activeMs = performance.now();
+    if (this.rank === 'member') return;
+    this.rank = rank;
+    if (rank === 'member') this.onMember?.();
   }
 
   /** Counts memory outside of the socket; a negative number releases it. May close connections, also this one. */

@@ -44,6 +44,13 @@ export function greetingOf(socket: Socket): Greeting | null {
   return isGreeting(text) ? text : null;
 }
 
+/** Up to `max` of the bytes that have arrived, without reading them. */
+export function firstBytesOf(socket: Socket, max: number): Uint8Array {
+  const first: Buffer | null = socket.read(Math.min(max, socket.readableLength));
+  if (first !== null) socket.unshift(first);
+  return first ?? new Uint8Array();
+}
+
 /**
  * Calls back once with the protocol and leaves all bytes in the socket to be read. Destroys the socket if the client
  * does not send enough in time, or disconnects.

@@ -24,7 +24,7 @@ import { subjectOf } from '../tls/subject.ts';
 import { createTlsServer } from '../tls/tls-server.ts';
 import type { TlsSource } from '../tls/tls-source.ts';
 import { type ClientIdentity, clientOf, verifyCertificate, withoutCertificate } from './client-identity.ts';
-import { detectProtocol } from './detect-protocol.ts';
+import { detectProtocol, type Protocol } from './detect-protocol.ts';
 import { FailedConnections } from './failed-connections.ts';
 import { FailedHandshakes } from './failed-handshakes.ts';
 
@@ -43,6 +43,18 @@ export type ConnectionHandler = (arrival: Arrival) => void;
  */
 export type ConnectionHandlers = Partial<Record<'grpc' | 'kafka' | 'http', ConnectionHandler>>;
 
+/** Decides about one connection. Each check calls `proceed` now or later, or closes the connection. */
+export interface ConnectionChecks {
+  beforeHandshake(proceed: () => void): void;
+  /** `socket` has the first bytes of the client, after any TLS. */
+  beforeServing(socket: Socket, proceed: () => void): void;
+}
+
+const NO_CHECKS: ConnectionChecks = {
+  beforeHandshake: (proceed) => proceed(),
+  beforeServing: (_socket, proceed) => proceed(),
+};
+
 export interface PortOptions {
   /** A name or an address of this machine; '' for every interface. */
   readonly host: string;
@@ -57,6 +69,8 @@ export interface PortOptions {
   readonly handlers: ConnectionHandlers;
   /** Limits the connections of all ports together. If left out, there is no limit. */
   readonly budget?: ConnectionBudget;
+  /** Gets each accepted socket. If left out, every connection is served. */
+  readonly checksFor?: ((accepted: Socket) => ConnectionChecks) | undefined;
   readonly log: Log;
   /** Timeout for the handshake, then for the first bytes, and then for a refused client (default 10,000). */
   readonly timeoutMs?: number;
@@ -76,7 +90,7 @@ export class Port {
   readonly #budget: ConnectionBudget;
   readonly #servers: Server[] = [];
   /** Accepted connections without a handler yet. */
-  readonly #waiting = new Set<Socket>();
+  readonly #waiting = new Map<Socket, ConnectionChecks>();
   #number = 0;
 
   private constructor(options: PortOptions) {
@@ -108,7 +122,7 @@ export class Port {
   close(): void {
     this.#failures.close();
     for (const server of this.#servers) server.close();
-    for (const socket of this.#waiting) socket.destroy();
+    for (const socket of this.#waiting.keys()) socket.destroy();
   }
 
   async #bind(): Promise<void> {
@@ -139,10 +153,9 @@ export class Port {
   #createServer(): Server {
     const { tls, mutual } = this.#options;
     if (tls === null)
-      return createPlainServer((socket) => {
-        this.#wait(socket);
-        this.#begin(socket, { socket, identity: withoutCertificate(socket) });
-      });
+      return createPlainServer((socket) =>
+        this.#accept(socket, () => this.#begin(socket, { socket, identity: withoutCertificate(socket) })),
+      );
     // Browsers use the first of their protocols that the port offers. Kafka's clients do not choose one by TLS.
     const offered = this.#options.handlers.http === undefined ? 'h2' : 'http/1.1';
     const server = createTlsServer(tls, {
@@ -150,7 +163,10 @@ export class Port {
       offered,
       handshakeTimeoutMs: this.#timeoutMs,
     });
-    server.on('connection', (socket) => this.#wait(socket));
+    // Node's own listener would begin the handshake at once.
+    const beginHandshake = must(server.listeners('connection')[0], 'a TLS server must listen for connections');
+    server.removeAllListeners('connection');
+    server.on('connection', (socket) => this.#accept(socket, () => beginHandshake.call(server, socket)));
     server.on('tlsClientError', (error, socket) => this.#failures.note(error, socket));
     server.on('secureConnection', (socket) => {
       const accepted = acceptedSocketOf(socket);
@@ -174,11 +190,16 @@ export class Port {
     return null;
   }
 
-  #wait(accepted: Socket): void {
+  #accept(accepted: Socket, proceed: () => void): void {
     const peer = clientOf(accepted);
-    this.#budget.open(accepted, (thrown) => this.#exceptions.note(peer, thrown));
-    this.#waiting.add(accepted);
-    accepted.once('close', () => this.#waiting.delete(accepted));
+    const { containment } = this.#budget.open(accepted, (thrown) => this.#exceptions.note(peer, thrown));
+    // An error closes the socket, also while it waits.
+    accepted.on('error', () => {}).once('close', () => this.#waiting.delete(accepted));
+    containment.run(() => {
+      const checks = this.#options.checksFor?.(accepted) ?? NO_CHECKS;
+      this.#waiting.set(accepted, checks);
+      checks.beforeHandshake(proceed);
+    });
   }
 
   /** Detects the protocol of a client, and passes the connection to the handler. */
@@ -188,16 +209,23 @@ export class Port {
       accountOf(socket).notePrincipal(`subject ${subjectOf(identity.certificate.raw)}`);
     // The handler notices the end of the connection itself.
     socket.on('error', () => {});
-    detectProtocol(socket, this.#timeoutMs, (protocol) => {
-      this.#waiting.delete(accepted);
-      // Probes need no certificate, and HTTP ends idle connections by itself.
-      if (identity.certificateProblem !== null && protocol !== 'http') this.#endAfterTimeout(socket);
-      const take = protocol === 'tls' ? undefined : this.#options.handlers[protocol];
-      if (take !== undefined) take(arrival);
-      else if (protocol === 'tls') this.#failures.noteTlsOnPlainPort(socket);
-      else if (protocol === 'http') socket.end(NO_HTTP);
-      else socket.destroy();
-    });
+    detectProtocol(socket, this.#timeoutMs, (protocol) =>
+      this.#waiting.get(accepted)?.beforeServing(socket, () => {
+        this.#waiting.delete(accepted);
+        this.#serve(arrival, protocol);
+      }),
+    );
+  }
+
+  #serve(arrival: Arrival, protocol: Protocol): void {
+    const { socket, identity } = arrival;
+    // Probes need no certificate, and HTTP ends idle connections by itself.
+    if (identity.certificateProblem !== null && protocol !== 'http') this.#endAfterTimeout(socket);
+    const take = protocol === 'tls' ? undefined : this.#options.handlers[protocol];
+    if (take !== undefined) take(arrival);
+    else if (protocol === 'tls') this.#failures.noteTlsOnPlainPort(socket);
+    else if (protocol === 'http') socket.end(NO_HTTP);
+    else socket.destroy();
   }
 
   /** Invariant 4. Some listeners take a password in place of a certificate. */

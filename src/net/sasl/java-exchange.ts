@@ -30,7 +30,7 @@ export interface LoginClient {
 }
 
 /** Kafka's default of sasl.server.max.receive.size. Tickets and tokens that list many groups are large. */
-const MAX_MESSAGE_BYTES = 512 * 1024;
+export const MAX_MESSAGE_BYTES: number = 512 * 1024;
 const MAX_REASON_LENGTH = 500;
 const OUTAGE_INTERVAL_MS = 1_000;
 

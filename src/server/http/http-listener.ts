@@ -53,6 +53,7 @@ const BUG: HttpResponse = {
 /** A connection and its client. */
 interface Client {
   readonly senders: RequestSenders;
+  readonly consoleRefusal: () => string | null;
   /** Number of requests whose responses are not sent yet. */
   requests: number;
 }
@@ -95,9 +96,15 @@ export class HttpListener {
 
   /**
    * Serves the connection of an HTTP client. `caller` null: clients need not authenticate, and everybody may do
-   * everything. `login` null: there are no passwords.
+   * everything. `login` null: there are no passwords. `consoleRefusal` says why the client's address may use only
+   * probes and metrics; null: it may use the console too.
    */
-  take(socket: Socket, caller: Caller | null, login: Login | null = null): void {
+  take(
+    socket: Socket,
+    caller: Caller | null,
+    login: Login | null = null,
+    consoleRefusal: () => string | null = () => null,
+  ): void {
     if (!this.#maxConnections.tryAdmit(this.#connections.size))
       for (const idle of givingWay([...this.#connections].map(accountOf).filter(({ isOpen }) => isOpen))) idle.close();
     this.#connections.add(socket);
@@ -105,7 +112,8 @@ export class HttpListener {
       this.#connections.delete(socket);
       this.#streams.endAllOf(socket);
     });
-    this.#clients.set(socket, { senders: new RequestSenders(socket, caller, login, this.#logins), requests: 0 });
+    const senders = new RequestSenders(socket, caller, login, this.#logins);
+    this.#clients.set(socket, { senders, consoleRefusal, requests: 0 });
     this.#server.emit('connection', socket);
   }
 
@@ -185,7 +193,9 @@ export class HttpListener {
 
   async #serveInTurn(route: Route, request: IncomingMessage, target: Target): Promise<HttpResponse | CheckedEvents> {
     const { socket } = request;
-    const { senders } = this.#clientOf(socket);
+    const { senders, consoleRefusal } = this.#clientOf(socket);
+    const excluded = isOfApi(route) && route.isProbe !== true ? consoleRefusal() : null;
+    if (excluded !== null) return refusal('CLUSTER_AUTHORIZATION_FAILED', excluded, 403);
     if (route.role === null) return this.#serve(route, request, target, senders.connected);
     const sender = await senders.senderOf(request.headers.authorization);
     const turns = isOfApi(route) ? this.#apiRequests : this.#scrapes;

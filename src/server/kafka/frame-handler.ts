@@ -49,13 +49,20 @@ export class FrameHandler {
   admit(bytes: number): number {
     const { caller, sasl } = this.#context;
     const isInLogin = caller?.isKnown === false || sasl?.isLoggingIn === true;
-    const limit = isInLogin
-      ? Math.max(UNAUTHENTICATED_REQUEST_BYTES, sasl?.maxMessageBytes ?? 0)
-      : this.#maxRequestBytes;
+    const limit = isInLogin ? this.#maxLoginBytes() : this.#maxRequestBytes;
     this.#isTooLarge = bytes > limit;
     if (bytes > 0 && bytes <= limit) return bytes;
     this.#log.refuse('size', `a request has ${bytes} bytes, but only 1 to ${limit} are allowed`);
     return isInLogin || bytes <= 0 || bytes > MAX_DROPPED_BYTES ? 0 : HEADER_BYTES;
+  }
+
+  /** `sasl.server.max.receive.size` lowers the limit of every login, but raises only that for tickets and tokens. */
+  #maxLoginBytes(): number {
+    const { sasl } = this.#context;
+    if (sasl === null) return UNAUTHENTICATED_REQUEST_BYTES;
+    const configured = this.#account.maxLoginBytes;
+    if (sasl.maxMessageBytes > UNAUTHENTICATED_REQUEST_BYTES) return configured ?? sasl.maxMessageBytes;
+    return Math.min(UNAUTHENTICATED_REQUEST_BYTES, configured ?? UNAUTHENTICATED_REQUEST_BYTES);
   }
 
   /** Calls `respond` once. A frame that cannot be served gets null, which ends the connection. */

@@ -11,13 +11,13 @@ import { type Address, addressText, isWildcardHost } from '../../config/address.
 import { asksForCertificate, type NodeConfig, type PortConfig, QUORATE } from '../../config/config.ts';
 import { securityAt } from '../../config/listeners.ts';
 import { certificatePurposes } from '../../config/node-config.ts';
-import type { Lag } from '../../controller/access/client.ts';
 import { sharedJvm } from '../../jvm/plugin-jvm.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { ConnectionBudget } from '../../net/budget/connection-budget.ts';
 import { budgetLimits } from '../../net/budget/process-limits.ts';
+import { nameLookups } from '../../net/channel/name-lookups.ts';
 import { type VerifiedLogin, withLogin } from '../../net/port/client-identity.ts';
-import { type Arrival, type ConnectionHandler, type ConnectionHandlers, Port } from '../../net/port/port.ts';
+import { type Arrival, type ConnectionHandler, Port, type PortOptions } from '../../net/port/port.ts';
 import type { TokenSource } from '../../net/sasl/known-tokens.ts';
 import type { CredentialSource, NeedsOldPassword } from '../../net/sasl/known-users.ts';
 import type { Expiry } from '../../net/tls/chains.ts';
@@ -25,6 +25,8 @@ import { TlsSource } from '../../net/tls/tls-source.ts';
 import { Authorizer } from '../access/authorizer.ts';
 import { AccessPlugins } from '../access/plugins/access-plugins.ts';
 import type { AuthorizedState } from '../access/plugins/java-authorizer.ts';
+import { Admission } from '../admission/admission.ts';
+import type { LimitMetadata } from '../admission/current-limits.ts';
 import type { GrpcServer } from '../grpc/server.ts';
 import type { HttpListener } from '../http/http-listener.ts';
 import type { Login } from '../http/request-senders.ts';
@@ -32,6 +34,7 @@ import type { KafkaListener } from '../kafka/listener.ts';
 import { RefusalLog } from '../kafka/refusal-log.ts';
 import { JavaLogins } from './java-logins.ts';
 import { Logins, loginOptionsOf } from './logins.ts';
+import { onTick } from './loop/shared-tick.ts';
 import { reachableNodeFault } from './node-faults.ts';
 import { tryRenewal } from './try-certificates.ts';
 
@@ -49,10 +52,10 @@ interface Listener {
 }
 
 /** The newest metadata of the node, with the ACLs, users and tokens. */
-export interface NodeMetadata {
-  readonly state: () => Pick<ReadonlyState, 'acls' | 'brokers' | 'configs' | 'topics'> & CredentialSource & TokenSource;
-  /** Why the node has not caught up since its start; null: it has. */
-  readonly lag: () => Lag | null;
+export interface NodeMetadata extends LimitMetadata {
+  readonly state: () => Pick<ReadonlyState, 'acls' | 'brokers' | 'clientQuotas' | 'configs' | 'topics'> &
+    CredentialSource &
+    TokenSource;
   /** Left out: the node serves no brokers. */
   readonly needsOldPassword?: NeedsOldPassword;
 }
@@ -88,6 +91,7 @@ export class ControllerPorts {
   /** Who takes new connections; null: the ports have not been opened. */
   #serving: { readonly servers: Servers; readonly metadata: NodeMetadata } | null = null;
   #address: string | null = null;
+  #stopAdmission: () => void = () => {};
 
   /** Reads the certificates. If one cannot be used, throws INVALID_ARGUMENT that names the file. */
   constructor(config: NodeConfig, log: Log, takeBound: TakeBoundPort = () => null) {
@@ -134,6 +138,7 @@ export class ControllerPorts {
     this.#address ??= await this.#bindAll({
       state: () => this.#current.metadata.state(),
       lag: () => this.#current.metadata.lag(),
+      voterAddresses: () => this.#current.metadata.voterAddresses(),
       needsOldPassword: (user, mechanism) => this.#current.metadata.needsOldPassword?.(user, mechanism) ?? false,
     });
     return this.#address;
@@ -148,6 +153,7 @@ export class ControllerPorts {
       service: () => this.#current.servers.grpc.service,
       state: () => accessState(metadata),
     });
+    const admission = this.#startAdmission(metadata);
     const addresses: string[] = [];
     for (const listener of this.#listeners) {
       const isFirst = listener === this.first;
@@ -155,8 +161,8 @@ export class ControllerPorts {
         isFirst ? this.#current.servers.grpc.take(arrival) : void arrival.socket.destroy();
       const { host } = listener.port;
       const port = await this.#bind(listener.port, listener, {
-        grpc: toGrpc,
-        kafka: this.#kafkaHandler(listener, toGrpc, metadata),
+        handlers: { grpc: toGrpc, kafka: this.#kafkaHandler(listener, toGrpc, metadata) },
+        checksFor: (accepted) => admission.checksFor(kafkaNameOf(listener.port), accepted),
       });
       const where = { host, port, tls: listener.tls !== null };
       if (isFirst) this.#log('info', 'grpc-listening', where);
@@ -167,12 +173,24 @@ export class ControllerPorts {
     if (fault !== null) this.#log('warn', 'node-fault-reachable', { message: fault });
     const { http: address } = this.#config;
     if (address !== null) {
-      const port = await this.#bind(address, this.first, { http: this.#httpHandler(metadata) });
+      const port = await this.#bind(address, this.first, {
+        handlers: { http: this.#httpHandler(metadata, admission) },
+      });
       const host = isWildcardHost(address.host) ? 'localhost' : address.host;
       const url = `${this.first.tls === null ? 'http' : 'https'}://${addressText({ host, port })}/`;
       this.#log('info', 'http-listening', { url });
     }
     return addresses[0] ?? '';
+  }
+
+  #startAdmission(metadata: NodeMetadata): Admission {
+    const [config, log] = [this.#config, this.#log];
+    const listeners = config.ports.map(kafkaNameOf);
+    const nowMs = (): number => performance.now();
+    const admission = new Admission({ config, listeners, metadata, names: nameLookups, log, nowMs });
+    this.#stopAdmission();
+    this.#stopAdmission = onTick(() => admission.check());
+    return admission;
   }
 
   /** A new authorizer for the clients of a port; null: everybody may do everything. */
@@ -190,10 +208,14 @@ export class ControllerPorts {
   }
 
   /** Returns the number of the port. */
-  async #bind({ host, port }: Address, listener: Listener, handlers: ConnectionHandlers): Promise<number> {
+  async #bind(
+    { host, port }: Address,
+    listener: Listener,
+    serving: Pick<PortOptions, 'handlers' | 'checksFor'>,
+  ): Promise<number> {
     const [tls, mutual] = [listener.tls, asksForCertificate(listener.port.security)];
     const bound = this.#takeBound(addressText({ host, port }));
-    const opened = await Port.open({ host, port, bound, tls, mutual, handlers, budget: this.budget, log: this.#log });
+    const opened = await Port.open({ host, port, bound, tls, mutual, ...serving, budget: this.budget, log: this.#log });
     this.#open.push(opened);
     return opened.number;
   }
@@ -209,7 +231,7 @@ export class ControllerPorts {
       this.javaLogins,
       metadata.needsOldPassword,
     );
-    const via = listener.port.names.find((name) => name !== QUORATE) ?? QUORATE;
+    const via = kafkaNameOf(listener.port);
     return ({ socket, identity }) => {
       const inGrpc = (left: Socket, verified: VerifiedLogin): void =>
         toGrpc({ socket: left, identity: withLogin(identity, verified) });
@@ -219,7 +241,7 @@ export class ControllerPorts {
   }
 
   /** Takes browsers, Prometheus and probes, with the protection of the first port. */
-  #httpHandler(metadata: NodeMetadata): ConnectionHandler {
+  #httpHandler(metadata: NodeMetadata, admission: Admission): ConnectionHandler {
     const authorizer = this.authorizerOf(this.first, metadata);
     const login = loginOptionsOf(
       this.first.port,
@@ -235,17 +257,24 @@ export class ControllerPorts {
       const { peer } = identity;
       const failed = (message: string): void => failures.note(socket.remoteAddress ?? '', peer, message, message);
       const check: Login | null = login && ((name, password) => logins.login(login(identity), name, password, failed));
-      this.#current.servers.http.take(socket, authorizer?.callerOf(identity) ?? null, check);
+      this.#current.servers.http.take(socket, authorizer?.callerOf(identity) ?? null, check, () =>
+        admission.consoleRefusal(socket),
+      );
     };
   }
 
   /** Stops accepting connections and reloading certificates. */
   close(): void {
+    this.#stopAdmission();
     this.#plugins?.close();
     for (const port of this.#open) port.close();
     this.javaLogins.close();
     for (const { tls } of this.#listeners) tls?.close();
   }
+}
+
+function kafkaNameOf({ names }: PortConfig): string {
+  return names.find((name) => name !== QUORATE) ?? QUORATE;
 }
 
 function accessState({ state, lag }: NodeMetadata): AuthorizedState {

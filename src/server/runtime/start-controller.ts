@@ -217,6 +217,7 @@ export async function startHoldingController(
   const metadata = {
     state,
     lag: () => driver.lag,
+    voterAddresses: () => driver.inspect().raft.voters.flatMap(({ endpoints }) => endpoints),
     needsOldPassword: (user: string, mechanism: string) => driver.needsOldPassword(user, mechanism),
   };
   const { stopped } = life;

@@ -75,9 +75,9 @@ describe('keys that belong only to the broker or only to the controller', () => 
   });
 
   test('lists the keys that neither broker nor controller uses in one warning', () => {
-    const lines = ['controller.quorum.append.linger.ms=5', 'listener.name.controller.max.connections=9'];
+    const lines = ['controller.quorum.append.linger.ms=5', 'listener.name.controller.num.network.threads=9'];
     expect(read([...lines, 'listener.name.plaintext.max.connections=9', 'log.retention.hours=1']).warnings).toMatch(
-      /^\S+:7:1 controller.quorum.append.linger.ms: is not used here, nor are listener.name.controller.max.connections$/,
+      /^\S+:7:1 controller.quorum.append.linger.ms: is not used here, nor are listener.name.controller.num.network.threads$/,
     );
   });
 
