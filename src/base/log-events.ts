@@ -240,6 +240,10 @@ export const LOG_EVENTS = {
   'states-agree-again': 'Controllers whose states differed hold the same state again.',
   'states-differ':
     'Controllers hold different states at the same offset. This must never happen: see docs/disaster.md, "A controller whose state differs".',
+  'stored-stores-refused':
+    'A key store or trust store that was set with kafka-configs cannot be used: which configs, and why. The earlier stores stay in use.',
+  'stored-stores-used':
+    "A listener uses the key store or trust store of these configs, which were set with kafka-configs. If it names none, the stores of the node's file count again.",
   'stranger-refused':
     'A message from another process was rejected: it belongs to another cluster or voter, or is not possible. Logged once for each.',
   'stop-marker-failed': '`kafka-server-stop.sh` will not find this node, so stop it with SIGTERM.',

@@ -79,6 +79,8 @@ export interface Config extends Sections {
   readonly kafkaConfigs?: Readonly<Record<string, string>>;
   /** Only for a Kafka file: all its values as plug-ins get them. A function keeps secrets out of copies. */
   readonly kafkaOriginals?: () => Readonly<Record<string, string>>;
+  /** Only for a Kafka file: a listener with the stores that are stored for it. Throws INVALID_ARGUMENT. */
+  readonly withStoredStores?: (listener: StoredListener) => ListenerSecurity;
   /** The Java classes that check new topics and changes of configs. Left out: there are none. */
   readonly policyClasses?: { readonly topic?: string; readonly configs?: string };
   /** Only for a Kafka file that limits connections. */
@@ -150,6 +152,15 @@ export interface ListenerSecurity extends CertificateFiles {
   readonly checkHostName: boolean;
   /** Logins; null: none. */
   readonly sasl: SaslConfig | null;
+}
+
+/** A listener of a Kafka file, and the configs for its stores in the cluster's metadata. */
+export interface StoredListener {
+  /** Its name in the file. */
+  readonly name: string;
+  /** What the file says. */
+  readonly security: ListenerSecurity;
+  readonly stored: ReadonlyMap<string, string>;
 }
 
 export function asksForCertificate({ protocol, sasl }: ListenerSecurity): boolean {
@@ -310,6 +321,8 @@ export interface NodeConfig extends Sections {
   readonly kafkaConfigs?: Readonly<Record<string, string>>;
   /** Only for a Kafka file: all its values as plug-ins get them. A function keeps secrets out of copies. */
   readonly kafkaOriginals?: () => Readonly<Record<string, string>>;
+  /** Only for a Kafka file: a listener with the stores that are stored for it. Throws INVALID_ARGUMENT. */
+  readonly withStoredStores?: (listener: StoredListener) => ListenerSecurity;
   /** The Java classes that check new topics and changes of configs. Left out: there are none. */
   readonly policyClasses?: { readonly topic?: string; readonly configs?: string };
   /** Only for a Kafka file that limits connections. */

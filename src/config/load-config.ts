@@ -8,7 +8,7 @@ import { parseAddress } from './address.ts';
 import { configProblems } from './check-config.ts';
 import { controllerWarnings } from './check-controllers.ts';
 import { policyWarnings } from './check-policies.ts';
-import { type Config, type ControllerConfig, DEFAULT_CONFIG_FILE } from './config.ts';
+import { type Config, type ControllerConfig, DEFAULT_CONFIG_FILE, type StoredListener } from './config.ts';
 import { type ConfigSource, configError, pathText, problemLines, type WrittenConfig } from './config-problem.ts';
 import { readConnectionLimits } from './connection-limits.ts';
 import { overlayEnvironment } from './environment/environment-settings.ts';
@@ -24,6 +24,7 @@ import { type KafkaInput, openKafkaFile } from './kafka/kafka-input.ts';
 import { POLICY_KEYS } from './kafka/kafka-keys.ts';
 import { type KafkaConfig, readKafkaConfig } from './kafka/kafka-properties.ts';
 import { kafkaProperties, kafkaVariables } from './kafka/kafka-variables.ts';
+import { withStoredStores } from './kafka/stored/stored-stores.ts';
 import { withUtf8Logins } from './kafka/utf8-logins.ts';
 import { endpointsOf, listenersOf, mapListeners, withPaths } from './listeners.ts';
 import { REPORTER_KEYS, readReporters } from './metrics-reporters.ts';
@@ -146,6 +147,7 @@ function finishKafka(input: KafkaInput, host: HostEnvironment): LoadedConfig {
     ...((topic || configs) && { policyClasses: { ...(topic && { topic }), ...(configs && { configs }) } }),
     ...(connectionLimits && { connectionLimits }),
     hasKafkaKey: (key: string) => file.isSet(key),
+    withStoredStores: (listener: StoredListener) => withStoredStores(file, workingDirectoryOf(host), listener),
     kafkaOriginals: () => withBothIds(file.originals()),
   };
   return { ...loaded, config: deepFreeze({ ...config, security, ...written }) };

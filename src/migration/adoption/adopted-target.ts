@@ -108,7 +108,7 @@ export function findSource(layout: NodeLayout, isRolling = false): string {
 export function askOtherVoters(
   io: VoterAccess,
   config: NodeConfig,
-  { clusterId, voters }: Pick<KafkaMetadata, 'clusterId' | 'voters'>,
+  { clusterId, voters, state }: Pick<KafkaMetadata, 'clusterId' | 'voters'> & Partial<Pick<KafkaMetadata, 'state'>>,
   timeoutMs: number,
 ): Promise<readonly VoterResponse[]> {
   const known = knownVoters(config, voters);
@@ -118,7 +118,8 @@ export function askOtherVoters(
       : config.bootstrapServers.filter(
           (each) => !config.endpoints.some(({ host, port }) => host === each.host && port === each.port),
         );
-  return io.askVoters({ config, clusterId, addresses, timeoutMs });
+  const stored = state?.configs.configsOf('BROKER', String(config.nodeId));
+  return io.askVoters({ config, ...(stored?.size && { stored }), clusterId, addresses, timeoutMs });
 }
 
 /**

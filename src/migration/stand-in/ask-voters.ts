@@ -3,6 +3,7 @@ import { ERROR_NUMBERS, errorCodeOf, type Failure, failure } from '../../base/er
 import { type OffsetAndEpoch, ZERO_EPOCH, ZERO_OFFSET } from '../../base/ids.ts';
 import { type Address, addressText } from '../../config/address.ts';
 import type { NodeConfig } from '../../config/config.ts';
+import type { StoredConfigs } from '../../config/kafka/stored/stored-stores.ts';
 import { ownLogin } from '../../config/node-config.ts';
 import { ChannelTls } from '../../net/channel/channel-tls.ts';
 import { fetchRequest } from '../../net/kafka/log/metadata-partition.ts';
@@ -15,6 +16,8 @@ const LOG_START: OffsetAndEpoch = { offset: ZERO_OFFSET, epoch: ZERO_EPOCH };
 
 export interface VoterQuery {
   readonly config: NodeConfig;
+  /** The node's configs in the metadata, which may name other stores than its file. */
+  readonly stored?: StoredConfigs;
   readonly clusterId: string;
   readonly addresses: readonly Address[];
   readonly timeoutMs: number;
@@ -34,8 +37,13 @@ export interface VoterAccess {
 }
 
 /** One response for each address. Throws INVALID_ARGUMENT if the node's certificates cannot be used. */
-export async function askVoters({ config, addresses, ...query }: VoterQuery): Promise<readonly VoterResponse[]> {
-  const ports = new ControllerPorts(config, () => {});
+export async function askVoters({
+  config,
+  stored,
+  addresses,
+  ...query
+}: VoterQuery): Promise<readonly VoterResponse[]> {
+  const ports = new ControllerPorts(config, () => {}, undefined, stored);
   const link = new KafkaConnections(new ChannelTls(ports.first.tls, ownLogin(config)));
   try {
     return await Promise.all(addresses.map((address) => askWithProgram(link, address, query)));

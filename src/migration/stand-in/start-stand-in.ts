@@ -9,10 +9,11 @@
  */
 
 import type { ProcessEvidence } from '../../base/brokers/broker-evidence.ts';
-import { messageOf, QuorateError } from '../../base/error.ts';
+import { caught, messageOf, QuorateError } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
 import type { Random } from '../../base/random.ts';
 import { randomUuid } from '../../base/uuid.ts';
+import type { StoredConfigs } from '../../config/kafka/stored/stored-stores.ts';
 import { ownLogin } from '../../config/node-config.ts';
 import { checkNotHeld } from '../../directories/format-node.ts';
 import { javaHolderOf } from '../../engine/storage/directory-lock.ts';
@@ -36,6 +37,9 @@ import {
 } from '../../server/runtime/start-controller.ts';
 import { onceThereIsSpace } from '../../server/runtime/wait-for-space.ts';
 import type { NodeLayout } from '../adoption/node-layout.ts';
+import { readStoreConfigs } from '../adoption/node-store-configs.ts';
+import { isStandIn, keptKafkaDisk } from '../adoption/stand-in-files.ts';
+import { KafkaFiles } from '../follower/kafka-files.ts';
 import { standInProgress } from '../hand-back/waiting-stand-in.ts';
 import { KafkaConnections } from '../kafka-link.ts';
 import { StandInListener } from '../listener/stand-in-listener.ts';
@@ -61,7 +65,16 @@ export async function startStandIn(options: StandInOptions): Promise<RunningNode
   const { config, logger } = options;
   const log: Log = (level, event, detail) => logger.log(level, event, detail);
   log('info', 'process-started', { pid: process.pid, node: process.version, dir: config.dir });
-  return withLockAndPorts(config, log, (held) => new StandInProcess(options, log, held).start());
+  const readStored = (): StoredConfigs => readAtStart(options);
+  return withLockAndPorts(config, log, readStored, (held) => new StandInProcess(options, log, held).start());
+}
+
+/** After a loss of power, Kafka's files may need their repair before they can be read. */
+function readAtStart({ config, layout }: StandInOptions): StoredConfigs {
+  const stored = caught(() => readStoreConfigs(config, layout));
+  if (!(stored instanceof QuorateError)) return stored;
+  if (isStandIn(layout)) KafkaFiles.repair(keptKafkaDisk(layout));
+  return readStoreConfigs(config, layout);
 }
 
 async function takeOver(

@@ -25,6 +25,8 @@ export interface VoterTrial {
   readonly isMutual: boolean;
   /** For a listener that may want a certificate and a login. It rejects the certificate only during the login. */
   readonly user?: SaslUser | null;
+  /** A voter that accepts no connection gets a finding too. */
+  readonly mustRun?: boolean;
 }
 
 export interface VoterFinding {
@@ -40,6 +42,7 @@ export async function tryVoter(trial: VoterTrial): Promise<VoterFinding | null> 
   const failed = (message: string): VoterFinding => ({ hasFailed: true, message });
   try {
     const first = await onConnection(trial, (socket) => askWithoutLogin(socket, isMutual));
+    if (first === null && trial.mustRun) return { hasFailed: false, message: `nothing listens at ${address}` };
     const needsLogin = first?.isQuorate === true && user !== null;
     const reason = needsLogin ? await onConnection(trial, (socket) => reasonAtLogin(socket, user)) : first?.reason;
     return typeof reason === 'string' ? failed(`the controller at ${address} rejects this node: ${reason}`) : null;

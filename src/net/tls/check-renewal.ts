@@ -15,14 +15,12 @@ export interface Renewal {
   readonly next: TlsContext;
 }
 
-const OR_RESTART = 'If the change is intended, restart the node';
-
-/** Rejects with INVALID_ARGUMENT if connections that work with `old` could fail with `next`. */
-export async function checkRenewal({ files, old, next }: Renewal, nowMs: number): Promise<void> {
-  const [own, trust] = [
-    fileName(files.certificateFile ?? ''),
-    fileName(files.caFile ?? files.java?.defaultTrustStore ?? ''),
-  ];
+/**
+ * Throws INVALID_ARGUMENT if the new files are incomplete, or give the node another name or fewer host names. `todo`:
+ * a sentence that says how to make such a change.
+ */
+export function checkIdentity({ files, old, next }: Renewal, nowMs: number, todo: string): void {
+  const [own, trust] = namesOf(files);
   if (isCutOff(next.cert ?? '')) throw usageError(`${own} is incomplete: copy it again`);
   if (isCutOff(trustedIn(next))) throw usageError(`${trust} is incomplete: copy it again`);
   const [[before], [after]] = [certificatesOf(old.cert ?? ''), certificatesOf(next.cert ?? '')];
@@ -30,15 +28,21 @@ export async function checkRenewal({ files, old, next }: Renewal, nowMs: number)
   if (before.subject !== after.subject) {
     const names = `${nameLine(after.subject)} in place of ${nameLine(before.subject)}`;
     const what = `the certificate in ${own} has another name, and so other rights: ${names}`;
-    throw usageError(`${what}. \`quorate certs renew\` keeps the name. ${OR_RESTART}`);
+    throw usageError(`${what}. \`quorate certs renew\` keeps the name. ${todo}`);
   }
+  const lost = hostsIn(before).filter((host) => !hostsIn(after).includes(host));
+  if (lost.length > 0 && hasValidCertificate(old, nowMs))
+    throw usageError(`the certificate in ${own} lacks a host name of the old one: ${lost.join(', ')}. ${todo}`);
+}
+
+/** Rejects with INVALID_ARGUMENT if connections that work with `old` could fail with `next`. */
+export async function checkRenewal(renewal: Renewal, nowMs: number): Promise<void> {
+  checkIdentity(renewal, nowMs, 'If the change is intended, restart the node');
+  const { files, old, next } = renewal;
+  if (next.cert === undefined || !hasValidCertificate(old, nowMs)) return;
+  const [own, trust] = namesOf(files);
   const handshake = (client: TlsContext, server: TlsContext, mutual: boolean) =>
     tryHandshake({ client, server, mutual, host: null });
-  // Nothing works with the old files any more.
-  if (endOf(before) < nowMs && !isTrustedItself(old, before.raw)) return;
-  const lost = hostsIn(before).filter((host) => !hostsIn(after).includes(host));
-  if (lost.length > 0)
-    throw usageError(`the certificate in ${own} lacks a host name of the old one: ${lost.join(', ')}. ${OR_RESTART}`);
   // A trust store may be only for the certificates of others.
   if ((await handshake(old, old, false)) !== null) return;
   const failed = await handshake(next, next, files.purposes?.includes('client') ?? false);
@@ -52,6 +56,16 @@ export async function checkRenewal({ files, old, next }: Renewal, nowMs: number)
     const what = `${trust} does not accept the old certificate, which other nodes may still use, because ${failedWithOld.problem}`;
     throw usageError(`${what}. Keep the old authority until all nodes have loaded their new certificates`);
   }
+}
+
+function namesOf({ certificateFile, caFile, java }: TlsFiles): readonly [own: string, trust: string] {
+  return [fileName(certificateFile ?? ''), fileName(caFile ?? java?.defaultTrustStore ?? '')];
+}
+
+/** Without one, nothing works with these files any more. */
+function hasValidCertificate(context: TlsContext, nowMs: number): boolean {
+  const [own] = certificatesOf(context.cert ?? '');
+  return own !== undefined && (endOf(own) >= nowMs || isTrustedItself(context, own.raw));
 }
 
 /** TLS ignores a last PEM block that has no end. */

@@ -10,6 +10,8 @@
  * 4. Refused files are read again at every check: the problem may have been their owner, their mode or the time, and
  *    none of these shows in what is compared between checks.
  * 5. A node's own files must also pass `check-renewal.ts`. Clients in its process use what the node has accepted.
+ * 6. If a listener's files are replaced by others, only the clients of that listener follow. Other listeners and
+ *    brokers may have the same files in the configuration, and keep them.
  */
 import { stat } from 'node:fs/promises';
 import { isDeepStrictEqual } from 'node:util';
@@ -31,7 +33,7 @@ export interface TlsSourceEvents {
 /** How often the files are checked. */
 const POLL_INTERVAL_MS = 2_000;
 
-/** The open sources of a node's own files. */
+/** The open sources of a node's own files, with the files that its configuration names. */
 const OF_NODE = new Map<TlsSource, TlsFiles>();
 
 /** What a node in this process has accepted of these files, or else their content. Throws INVALID_ARGUMENT. */
@@ -43,8 +45,11 @@ export function tlsMaterialInUse(files: TlsFiles): TlsMaterial {
 /** A listener checks its files itself, for its own purposes. */
 function nodeSourceOf(files: TlsFiles): TlsSource | undefined {
   if (files.purposes !== undefined) return undefined;
+  const same = [...OF_NODE].filter(([, own]) => isDeepStrictEqual(inputsOf(own), inputsOf(files)));
+  // The clients of a listener get the very same object `java` from the configuration (invariant 6).
+  const ofListener = same.findLast(([, own]) => own.java !== undefined && own.java === files.java);
   // The last one is that of the controller, whose checks are the strictest.
-  return [...OF_NODE].findLast(([, own]) => isDeepStrictEqual(inputsOf(own), inputsOf(files)))?.[0];
+  return (ofListener ?? same.findLast(([source]) => isDeepStrictEqual(inputsOf(source.files), inputsOf(files))))?.[0];
 }
 
 /** All that the material depends on. */
@@ -53,7 +58,7 @@ function inputsOf({ certificateFile, keyFile, keyPassword, caFile, java }: TlsFi
 }
 
 export class TlsSource {
-  readonly #files: TlsFiles;
+  #files: TlsFiles;
   readonly #events: TlsSourceEvents;
   readonly #listeners = new Set<(context: TlsContext) => void>();
   readonly #timer: NodeJS.Timeout;
@@ -73,6 +78,13 @@ export class TlsSource {
     return source;
   }
 
+  /** Like {@link ofNode}. `replacement`: the files to begin with, as after {@link replace}. */
+  static ofListener(files: TlsFiles, replacement: TlsFiles | null, events: TlsSourceEvents): TlsSource {
+    const source = TlsSource.ofNode(replacement ?? files, events);
+    OF_NODE.set(source, files);
+    return source;
+  }
+
   /**
    * Reads the files. Throws INVALID_ARGUMENT with the name of the file if they cannot be used. `pollIntervalMs`: how
    * often they are checked (default 2000).
@@ -83,6 +95,11 @@ export class TlsSource {
     this.#material = tlsMaterialInUse(files);
     this.#timer = setInterval(() => void this.#poll(), pollIntervalMs);
     this.#timer.unref();
+  }
+
+  /** The files that are checked. */
+  get files(): TlsFiles {
+    return this.#files;
   }
 
   /** The material in use; a new object after each reload. */
@@ -110,6 +127,13 @@ export class TlsSource {
     this.#listeners.add(listener);
   }
 
+  /** Uses and checks other files from now on. The caller has read and tried them. */
+  replace(files: TlsFiles, material: TlsMaterial): void {
+    this.#files = files;
+    [this.#read, this.#seen, this.#refusal] = ['', '', null];
+    this.#use(material);
+  }
+
   /** Stops checking the files. The material in use stays usable. */
   close(): void {
     this.#closed = true;
@@ -134,22 +158,24 @@ export class TlsSource {
   async #reload(look: string): Promise<void> {
     const reported = look === this.#read ? this.#refusal : null;
     this.#read = look;
+    const files = this.#files;
+    const isWanted = (): boolean => !this.#closed && files === this.#files;
     let next: TlsMaterial;
     try {
-      next = readTlsFiles(this.#files, Date.now());
+      next = readTlsFiles(files, Date.now());
       if (OF_NODE.has(this) && !isDeepStrictEqual(next, this.#material)) {
-        const renewal = { files: this.#files, old: this.#material.context, next: next.context };
+        const renewal = { files, old: this.#material.context, next: next.context };
         await checkRenewal(renewal, Date.now());
         await this.#events.tryOthers?.(renewal);
       }
     } catch (thrown) {
       if (!(thrown instanceof QuorateError)) throw thrown;
       this.#refusal = thrown.message;
-      if (!this.#closed && thrown.message !== reported) this.#events.refused(thrown);
+      if (isWanted() && thrown.message !== reported) this.#events.refused(thrown);
       return;
     }
     this.#refusal = null;
-    if (!this.#closed) this.#use(next);
+    if (isWanted()) this.#use(next);
   }
 
   #use(material: TlsMaterial): void {

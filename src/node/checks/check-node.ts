@@ -18,14 +18,17 @@ import { checkRestrictions } from './check-restrictions.ts';
 import { checkBrokerAtVoters, checkBrokerStores, checkControllerStores } from './check-stores.ts';
 import { type Finding, warning } from './doctor-finding.ts';
 import { type CheckRules, PURPOSES, type Purpose } from './purposes.ts';
+import { storesInUse } from './stores-in-use.ts';
 
 type CheckIo = Pick<Host, 'err' | 'wallMs'>;
 
 export async function checkNode(io: CheckIo, node: ConfiguredNode, purpose: Purpose): Promise<readonly Finding[]> {
   const rules: CheckRules = PURPOSES[purpose];
   const { controller, broker } = node;
+  const stores = controller && (await storesInUse(node, controller, rules, io.wallMs()));
   const findings = [
-    ...(controller === null ? [] : await checkControllerStores(controller, broker !== null, rules, io.wallMs())),
+    ...(stores?.findings ?? []),
+    ...(stores === null ? [] : await checkControllerStores(stores.controller, broker !== null, rules, io.wallMs())),
     ...(broker === null ? [] : checkBrokerStores(broker, io.wallMs())),
     ...(controller === null ? await checkBrokerAtVoters(broker, rules, io.wallMs()) : []),
     ...(controller !== null && broker?.loginWarning ? [warning('login', broker.loginWarning)] : []),

@@ -12,7 +12,7 @@ import { ownProblem, voterFindings, WAYS_OUT } from '../../server/runtime/try-ce
 import type { NodeBroker } from '../configured-node.ts';
 import { DAY_MS } from '../maintenance/certificates/certificate-files.ts';
 import { type Finding, ok, problem, warning } from './doctor-finding.ts';
-import type { CheckRules } from './purposes.ts';
+import { type CheckRules, isDown } from './purposes.ts';
 
 const FATAL_FOR_JAVA = /cannot read the \w+ file |password is wrong/;
 
@@ -46,11 +46,6 @@ async function checkPort(
 
 function findingOf({ hasFailed, message }: VoterFinding): Finding {
   return hasFailed ? problem('tls', `${message}. ${WAYS_OUT}`) : warning('tls', message);
-}
-
-/** A node that is down gains nothing from a refusal, and must not depend on the others. */
-function isDown({ starts, isRestart = false }: CheckRules): boolean {
-  return starts && !isRestart;
 }
 
 /** For a node without a controller. {@link checkBrokerStores} reports files that cannot be read. */

@@ -23,3 +23,8 @@ export const PURPOSES = {
   formatAndRestart: { needsFormat: false, runBy: 'quorate', fetchesKafka: true, starts: true, isRestart: true },
 } as const satisfies Record<string, CheckRules>;
 export type Purpose = keyof typeof PURPOSES;
+
+/** A node that is down gains nothing from a refusal, and must not depend on the others. */
+export function isDown({ starts, isRestart = false }: CheckRules): boolean {
+  return starts && !isRestart;
+}

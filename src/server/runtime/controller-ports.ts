@@ -9,8 +9,8 @@ import { must } from '../../base/assert.ts';
 import type { Log } from '../../base/log.ts';
 import { type Address, addressText, isWildcardHost } from '../../config/address.ts';
 import { asksForCertificate, type NodeConfig, type PortConfig, QUORATE } from '../../config/config.ts';
+import type { StoredConfigs } from '../../config/kafka/stored/stored-stores.ts';
 import { securityAt } from '../../config/listeners.ts';
-import { certificatePurposes } from '../../config/node-config.ts';
 import { sharedJvm } from '../../jvm/plugin-jvm.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { ConnectionBudget } from '../../net/budget/connection-budget.ts';
@@ -21,7 +21,7 @@ import { type Arrival, type ConnectionHandler, Port, type PortOptions } from '..
 import type { TokenSource } from '../../net/sasl/known-tokens.ts';
 import type { CredentialSource, NeedsOldPassword } from '../../net/sasl/known-users.ts';
 import type { Expiry } from '../../net/tls/chains.ts';
-import { TlsSource } from '../../net/tls/tls-source.ts';
+import type { TlsSource } from '../../net/tls/tls-source.ts';
 import { Authorizer } from '../access/authorizer.ts';
 import { AccessPlugins } from '../access/plugins/access-plugins.ts';
 import type { AuthorizedState } from '../access/plugins/java-authorizer.ts';
@@ -36,13 +36,15 @@ import { JavaLogins } from './java-logins.ts';
 import { Logins, loginOptionsOf } from './logins.ts';
 import { onTick } from './loop/shared-tick.ts';
 import { reachableNodeFault } from './node-faults.ts';
-import { tryRenewal } from './try-certificates.ts';
+import { ListenerStores } from './stores/listener-stores.ts';
 
 /** A port of the configuration, and how it is protected. */
 interface Listener {
   readonly port: PortConfig;
   /** Certificate, key and the authorities for client certificates; null: plain text. */
   readonly tls: TlsSource | null;
+  /** Owns `tls`. */
+  readonly stores: ListenerStores | null;
   /** A client's certificate names it. */
   readonly mutual: boolean;
   /** Clients without a certificate must log in with a password. */
@@ -93,8 +95,11 @@ export class ControllerPorts {
   #address: string | null = null;
   #stopAdmission: () => void = () => {};
 
-  /** Reads the certificates. If one cannot be used, throws INVALID_ARGUMENT that names the file. */
-  constructor(config: NodeConfig, log: Log, takeBound: TakeBoundPort = () => null) {
+  /**
+   * Reads the certificates. If one cannot be used, throws INVALID_ARGUMENT that names the file. `stored`: the node's
+   * configs at the end of its own log.
+   */
+  constructor(config: NodeConfig, log: Log, takeBound: TakeBoundPort = () => null, stored: StoredConfigs = new Map()) {
     this.#takeBound = takeBound;
     this.budget = new ConnectionBudget(budgetLimits(config.limits.maxRequestBytes));
     this.javaLogins = new JavaLogins(config, () => this.#serving?.servers.onLoginOutage?.());
@@ -102,7 +107,7 @@ export class ControllerPorts {
     this.#log = log;
     this.#plugins = config.security.plugins === undefined ? null : new AccessPlugins(config, sharedJvm(), log);
     try {
-      for (const port of config.ports) this.#listeners.push(createListener(port, config, log));
+      for (const port of config.ports) this.#listeners.push(createListener(port, config, stored, log));
     } catch (thrown) {
       this.close();
       throw thrown;
@@ -127,6 +132,11 @@ export class ControllerPorts {
         ? []
         : port.names.map((listener) => ({ listener, subject: first.subject, validTo: first.validTo }));
     });
+  }
+
+  /** A line for each listener that cannot use the stores that are stored for it. */
+  get storeProblems(): readonly string[] {
+    return this.#listeners.flatMap(({ stores }) => stores?.problem ?? []);
   }
 
   /**
@@ -154,6 +164,9 @@ export class ControllerPorts {
       state: () => accessState(metadata),
     });
     const admission = this.#startAdmission(metadata);
+    const ownConfigs = (): StoredConfigs | null =>
+      metadata.lag() === null ? metadata.state().configs.configsOf('BROKER', String(this.#config.nodeId)) : null;
+    for (const { stores } of this.#listeners) await stores?.start(ownConfigs);
     const addresses: string[] = [];
     for (const listener of this.#listeners) {
       const isFirst = listener === this.first;
@@ -269,7 +282,7 @@ export class ControllerPorts {
     this.#plugins?.close();
     for (const port of this.#open) port.close();
     this.javaLogins.close();
-    for (const { tls } of this.#listeners) tls?.close();
+    for (const { stores } of this.#listeners) stores?.close();
   }
 }
 
@@ -287,23 +300,14 @@ function loginWanted({ security: { sasl } }: PortConfig): string {
   return `Log in by ${[...sasl.mechanisms, ...sasl.java.mechanisms].join(' or ')}, as with --command-config`;
 }
 
-function createListener(port: PortConfig, config: NodeConfig, log: Log): Listener {
-  const { protocol, sasl, ...files } = port.security;
+function createListener(port: PortConfig, config: NodeConfig, stored: StoredConfigs, log: Log): Listener {
+  const { protocol, sasl } = port.security;
   const mutual = protocol === 'mtls';
   const hasPasswords = sasl !== null;
   const isGuarded = mutual || hasPasswords || config.security.authorizer === 'acls';
   if (!isGuarded) warnOpen(port, config, log);
-  if (protocol === 'plaintext') return { port, tls: null, mutual, hasPasswords, isGuarded };
-  const tls = TlsSource.ofNode(
-    { ...files, purposes: certificatePurposes(config, port) },
-    {
-      reloaded: (certificate) => log('info', 'certificates-reloaded', { ...certificate }),
-      refused: (error) => log('error', 'certificates-refused', { message: error.message }),
-      tryOthers: (renewal) => tryRenewal(config, port, renewal),
-    },
-  );
-  log('info', 'certificates-loaded', { protocol, ...tls.certificate });
-  return { port, tls, mutual, hasPasswords, isGuarded };
+  const stores = protocol === 'plaintext' ? null : new ListenerStores(config, port, stored, log);
+  return { port, tls: stores?.source ?? null, stores, mutual, hasPasswords, isGuarded };
 }
 
 function warnOpen(port: PortConfig, config: NodeConfig, log: Log): void {

@@ -9,11 +9,13 @@
 import { randomBytes } from 'node:crypto';
 import type { ProcessEvidence } from '../../base/brokers/broker-evidence.ts';
 import type { Clock } from '../../base/clock.ts';
+import { caught, QuorateError } from '../../base/error.ts';
 import type { BoundUse } from '../../base/limiter.ts';
 import type { Log } from '../../base/log.ts';
 import { SeededRandom } from '../../base/random.ts';
 import { ListenerWatch } from '../../brokers/probe/listener-watch.ts';
 import type { NodeConfig } from '../../config/config.ts';
+import type { StoredConfigs } from '../../config/kafka/stored/stored-stores.ts';
 import { ownLogin, unobeyedSettingsOf } from '../../config/node-config.ts';
 import { FileMinimums } from '../../controller/configs/file-minimums.ts';
 import { declaresNoLevels } from '../../controller/features/broker-features.ts';
@@ -22,6 +24,7 @@ import type { DriverObserver } from '../../engine/driver/options.ts';
 import type { ControllerService, KafkaFetch } from '../../engine/driver/ports.ts';
 import { type DirectoryLock, lockDirectory } from '../../engine/storage/directory-lock.ts';
 import { NodeDisk } from '../../engine/storage/node-disk.ts';
+import { replayDirectory } from '../../engine/storage/replayed-directory.ts';
 import { readRestorePoint } from '../../engine/storage/restore-point.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
@@ -61,6 +64,7 @@ import { NodeScheduler } from './node-scheduler.ts';
 import { ownNode } from './own-node.ts';
 import { withQuotaHosts } from './quota-hosts.ts';
 import { Readiness } from './readiness.ts';
+import { storeConfigsOnDisk } from './stores/configs-on-disk.ts';
 import { VoterAddresses } from './voter-addresses.ts';
 import { onceThereIsSpace } from './wait-for-space.ts';
 
@@ -142,7 +146,9 @@ export async function startController(options: StartOptions): Promise<RunningCon
   const { config, logger } = options;
   const log: Log = (level, event, detail) => logger.log(level, event, detail);
   log('info', 'process-started', { pid: process.pid, node: process.version, dir: config.dir });
-  return withLockAndPorts(config, log, (held) => startHoldingController(options, log, held), options.takeBoundPort);
+  const readStored = (): StoredConfigs => storeConfigsOnDisk(config, new NodeDisk(config.dir), replayDirectory);
+  const start = (held: Held): Promise<RunningController> => startHoldingController(options, log, held);
+  return withLockAndPorts(config, log, readStored, start, options.takeBoundPort);
 }
 
 /** The directory and the ports of a node. A stand-in passes them on to the controller, so that no port is closed. */
@@ -151,17 +157,25 @@ export interface Held {
   readonly ports: ControllerPorts;
 }
 
-/** Locks the directory and reads the certificates. If `start` fails, both are released. Otherwise it owns them. */
+/**
+ * Locks the directory and reads the certificates. If `start` fails, both are released. Otherwise it owns them.
+ * `readStored` reads the node's configs from its log.
+ */
 export async function withLockAndPorts<T>(
   config: NodeConfig,
   log: Log,
+  readStored: () => StoredConfigs,
   start: (held: Held) => Promise<T>,
   takeBoundPort?: TakeBoundPort,
 ): Promise<T> {
   const lock = lockDirectory(config.dir);
   let ports: ControllerPorts | null = null;
   try {
-    ports = new ControllerPorts(config, log, takeBoundPort);
+    const stored = caught(readStored);
+    // If the log is damaged, the start says what to do.
+    if (stored instanceof QuorateError)
+      log('error', 'stored-stores-refused', { message: `the log cannot be read ahead: ${stored.message}` });
+    ports = new ControllerPorts(config, log, takeBoundPort, stored instanceof QuorateError ? new Map() : stored);
     await ports.javaLogins.start();
     return await start({ lock, ports });
   } catch (error) {
@@ -277,7 +291,7 @@ export async function startHoldingController(
     otherHistories: () => driver.losses.otherHistories(),
     peerProblem: () => transport.problemWith(driver.status().leader?.id ?? null),
     backupProblem: () => backups?.problem ?? null,
-    unobeyedSettings: () => unobeyed,
+    unobeyedSettings: () => [...unobeyed, ...ports.storeProblems],
     brokerProblem,
     nearLimits,
     raft: transport.incoming,

@@ -48,22 +48,47 @@ export async function voterFindings(
   return findings.filter((finding) => finding !== null);
 }
 
-/** Rejects if a voter works with the old files, but not with the new. One that fails with both must not block them. */
+/** Rejects if a voter works with the old files, but not with the new. */
 export async function tryRenewal(config: NodeConfig, port: PortConfig, { old, next }: Renewal): Promise<void> {
-  const problems = await Promise.all(
-    addressesFor(config, port).map(async (address) => {
-      const finding = await tryAt(address, port, next);
-      return finding?.hasFailed && !(await tryAt(address, port, old))?.hasFailed ? [finding.message] : [];
-    }),
-  );
-  const [first] = problems.flat();
+  const [first] = (await lostVoters(config, port, { old, next })).values();
   if (first !== undefined) throw usageError(`with the new files, ${first}. All nodes must trust an authority first`);
 }
 
-function tryAt(address: string, { security }: PortConfig, context: TlsContext): Promise<VoterFinding | null> {
-  const { checkHostName, protocol, sasl } = security;
+/** Why each voter fails, by its address. */
+export type LostVoters = ReadonlyMap<string, string>;
+
+export interface VoterComparison extends Pick<Renewal, 'old' | 'next'> {
+  /** The result of the trial before. These voters stay lost until they work. */
+  readonly earlier?: LostVoters;
+  /** If `next` leaves the node no majority, all voters that fail are lost. They may have stores of the same kind. */
+  readonly needsMajority?: boolean;
+}
+
+/** The voters that work with the old stores, but not with the new. One that fails with both must not block them. */
+export async function lostVoters(config: NodeConfig, port: PortConfig, trial: VoterComparison): Promise<LostVoters> {
+  const { old, next, earlier, needsMajority = false } = trial;
+  const tried = await Promise.all(
+    addressesFor(config, port).map(async (address) => ({ address, finding: await tryAt(address, port, next, true) })),
+  );
+  const isCutOff = needsMajority && 2 * tried.filter(({ finding }) => finding?.hasFailed).length > tried.length;
+  const lost = await Promise.all(
+    tried.map(async ({ address, finding }): Promise<readonly (readonly [string, string])[]> => {
+      if (finding === null) return [];
+      if (earlier?.has(address)) {
+        const silent = `the controller at ${address} has failed the last trial, and does not respond now`;
+        return [[address, finding.hasFailed ? finding.message : silent]];
+      }
+      const isLost = finding.hasFailed && (isCutOff || !(await tryAt(address, port, old))?.hasFailed);
+      return isLost ? [[address, finding.message]] : [];
+    }),
+  );
+  return new Map(lost.flat());
+}
+
+function tryAt(address: string, port: PortConfig, context: TlsContext, mustRun = false): Promise<VoterFinding | null> {
+  const { checkHostName, protocol, sasl } = port.security;
   const user = sasl?.needsCertificate ? sasl.controller : null;
-  return tryVoter({ address, certificates: { context, checkHostName }, isMutual: protocol === 'mtls', user });
+  return tryVoter({ address, certificates: { context, checkHostName }, isMutual: protocol === 'mtls', user, mustRun });
 }
 
 function addressesFor(config: NodeConfig, { names }: PortConfig): readonly string[] {

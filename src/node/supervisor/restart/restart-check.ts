@@ -7,7 +7,8 @@ import { usageError } from '../../../base/common-errors.ts';
 import type { CheckTerms } from '../../../schema/commands/node-run.ts';
 import { requireStartable } from '../../checks/check-node.ts';
 import { examineBackups } from '../../checks/doctor-backups.ts';
-import type { Purpose } from '../../checks/purposes.ts';
+import { PURPOSES, type Purpose } from '../../checks/purposes.ts';
+import { storesInUse } from '../../checks/stores-in-use.ts';
 import type { ConfiguredNode } from '../../configured-node.ts';
 import type { NodeHost } from '../../node-host.ts';
 import { compareSetups } from './comparison/compare-setups.ts';
@@ -29,7 +30,8 @@ export interface CheckRequest extends CheckTerms, Pick<Circumstances, 'voters'> 
 export async function checkRestart(io: NodeHost, node: ConfiguredNode, purpose: Purpose): Promise<number> {
   if (node.around.environment.RESTART_CHECK_PROTOCOL === PROTOCOL.RESTART_CHECK_PROTOCOL) {
     const { running, acceptedKeys, ...cluster } = (await json(process.stdin)) as CheckRequest;
-    const next = readSetup(node, io.wallMs());
+    const stores = node.controller && (await storesInUse(node, node.controller, PURPOSES[purpose], io.wallMs()));
+    const next = readSetup(stores === null ? node : { ...node, controller: stores.controller }, io.wallMs());
     const comparison = await compareSetups(running, next, { ...cluster, hasPartitions }, acceptedKeys);
     io.err(`${COMPARISON}${JSON.stringify(comparison)}\n`);
     if (comparison.refusals.length > 0) return 1;
