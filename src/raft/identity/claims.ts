@@ -91,6 +91,8 @@ function problemOfResponse(core: Core, response: RaftResponse): string | null {
     content.kind === 'diverging' ? content.endOffset : content.kind === 'snapshot' ? content.snapshotId : null;
   if (named !== null && named.epoch > epoch)
     return `it refers to epoch ${named.epoch}, which is newer than its own epoch ${epoch}`;
+  if (content.kind === 'snapshot' && content.snapshotId.offset === 0)
+    return 'it offers a snapshot at offset 0, where each node has only its own';
   const isInvalid = content.kind === 'batches' && content.batches.some(({ control }) => control?.some(isWithoutVoters));
   return isInvalid ? 'its log has a voter set that is empty or has a duplicate' : null;
 }

@@ -6,7 +6,7 @@ import type { Raft } from '../../../src/raft/raft.ts';
 import { endpointsOf } from '../cluster.ts';
 import { ask, directoryOf, errorsOf, fetchRequest, follower, soleLeader, stored, voteRequest } from '../one-raft.ts';
 import { beginOf, keyFor, position, voteOf } from '../peer-messages.ts';
-import { following, leading, votersRecord } from '../replica.ts';
+import { EMPTY, following, leading, votersRecord } from '../replica.ts';
 
 const credible = (own: number, epoch: number): boolean => isPlausibleEpoch(own as Epoch, epoch as Epoch);
 
@@ -146,6 +146,13 @@ test.each<FetchContent>([
   { kind: 'diverging', endOffset: position(4, 4) },
 ])('reports a response of the kind $kind that refers to a future epoch', (content) => {
   expect(following().respond(2, 'Fetch', { content }).emitted('refusedReplica')[0]?.why).toContain('refers to epoch 4');
+});
+
+test('reports a leader that offers its bootstrap snapshot, and does not begin to receive it', () => {
+  const node = following(EMPTY).receive(beginOf(2, 3));
+  node.respond(2, 'Fetch', { content: { kind: 'snapshot', snapshotId: position(0, 0) } });
+  expect(node.emitted('receiveSnapshot')).toEqual([]);
+  expect(node.emitted('refusedReplica')[0]?.why).toContain('offers a snapshot at offset 0');
 });
 
 test('a follower that knows no voters yet takes a newer epoch from any node', () => {
