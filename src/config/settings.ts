@@ -148,7 +148,7 @@ const timers = {
     what: 'A move job gives up a partition that has waited this long for a broker or a leader.',
   }),
   quotaWindowMs: milliseconds(1000, 1000, HOUR_MS, {
-    what: 'Length of a window for the quota controller_mutation_rate. See limits.quotaWindows.',
+    what: 'Length of a window for quotas and the rates of connections. See limits.quotaWindows.',
     kafka: { key: 'controller.quota.window.size.seconds', factor: 1000, min: 1 },
   }),
   commandTimeoutMs: milliseconds(30_000, 100, HOUR_MS, {

@@ -1,6 +1,6 @@
 /** Measures the rate of new connections over several windows, as Kafka's quotas do. So a short burst may exceed it. */
 
-/** `quota.window.num` and `quota.window.size.seconds` */
+/** `controller.quota.window.num` and `controller.quota.window.size.seconds` */
 export interface QuotaWindows {
   readonly count: number;
   readonly sizeMs: number;

@@ -116,11 +116,17 @@ export const OBEYED: readonly ObeyedRow[] = [
     keys: words('max.connections.per.ip max.connections.per.ip.overrides'),
   },
   {
-    why: 'They limit idle connections, and the messages of a client that authenticates.',
+    why: 'It ends idle connections.',
+    read: 'always',
+    access: 'file',
+    keys: ['connections.max.idle.ms'],
+  },
+  {
+    why: 'It limits the messages of a client that authenticates.',
     read: 'always',
     ofListener: true,
     access: 'file',
-    keys: words('connections.max.idle.ms sasl.server.max.receive.size'),
+    keys: ['sasl.server.max.receive.size'],
   },
   {
     why: 'They say how brokers connect to each other, which is how the controller connects to them.',
