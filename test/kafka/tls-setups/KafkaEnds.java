@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.lang.reflect.Field;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -18,21 +19,36 @@ import java.security.Security;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.List;
 import java.util.Properties;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
+import javax.security.auth.login.Configuration;
 import kafka.server.KafkaConfig;
+import kafka.server.KafkaRaftServer;
+import kafka.server.SharedServer;
+import kafka.tools.StorageTool;
 import org.apache.kafka.common.network.ConnectionMode;
 import org.apache.kafka.common.security.auth.SslAuthenticationContext;
 import org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder;
+import org.apache.kafka.common.security.authenticator.LoginManager;
 import org.apache.kafka.common.security.ssl.SslFactory;
 import org.apache.kafka.common.security.ssl.SslPrincipalMapper;
+import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.common.utils.internals.Exit;
+import org.apache.kafka.image.MetadataDelta;
+import org.apache.kafka.image.MetadataImage;
+import org.apache.kafka.image.loader.LoaderManifest;
+import org.apache.kafka.image.publisher.MetadataPublisher;
 
 /**
  * Both ends of a connection, set up by Kafka's classes from a controller's file. Each line of the input is a command
  * with tabs between its words, and gets one line as its result. A client sends a request, and gets its principal.
+ * It also runs whole controllers of Kafka, one after the other.
  */
 public final class KafkaEnds {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
@@ -42,6 +58,7 @@ public final class KafkaEnds {
   private static final byte[] REQUEST = {0, 0, 0, 10, 0, 18, 0, 0, 0, 0, 0, 1, -1, -1};
 
   private static volatile SslFactory served;
+  private static Controller controller;
 
   public static void main(String[] arguments) throws IOException {
     // Those of OpenJDK 17. Systems change them.
@@ -49,6 +66,8 @@ public final class KafkaEnds {
         "jdk.tls.disabledAlgorithms",
         "SSLv3, TLSv1, TLSv1.1, DTLSv1.0, RC4, DES, MD5withRSA, DH keySize < 1024, EC keySize < 224, 3DES_EDE_CBC, anon, NULL, ECDH");
     for (String part : new String[] {"keyPbe", "certPbe", "mac"}) System.setProperty("keystore.pkcs12." + part + "IterationCount", "8");
+    // A controller that cannot start would end the JVM.
+    Exit.setHaltProcedure((status, message) -> {});
     ServerSocket listener = new ServerSocket(0, 10, LOOPBACK);
     Thread server = new Thread(() -> serve(listener));
     server.setDaemon(true);
@@ -63,6 +82,8 @@ public final class KafkaEnds {
         out.println("no " + failure.toString().replaceAll("\\s+", " "));
       }
     }
+    // A controller that has failed can leave threads behind.
+    System.exit(0);
   }
 
   private static String execute(String[] words) throws Exception {
@@ -77,6 +98,18 @@ public final class KafkaEnds {
           connection.write(REQUEST);
           return new String(connection.read(), StandardCharsets.UTF_8);
         }
+      }
+      case "format" -> {
+        if (StorageTool.execute(words, new PrintStream(OutputStream.nullOutputStream())) != 0) throw new IOException("not formatted");
+      }
+      case "start" -> {
+        controller = new Controller(words[1], words[2]);
+        controller.start();
+      }
+      case "catch up" -> controller.catchUp();
+      case "stop" -> {
+        if (controller != null) controller.stop();
+        controller = null;
       }
       default -> throw new IllegalArgumentException(words[0]);
     }
@@ -106,13 +139,17 @@ public final class KafkaEnds {
 
   private static SslFactory factory(ConnectionMode mode, String file, String defaultTrustStore) throws IOException {
     System.setProperty("javax.net.ssl.trustStore", defaultTrustStore);
+    SslFactory factory = new SslFactory(mode);
+    factory.configure(configIn(file).valuesWithPrefixOverride("listener.name.controller."));
+    return factory;
+  }
+
+  private static KafkaConfig configIn(String file) throws IOException {
     Properties properties = new Properties();
     try (InputStream text = Files.newInputStream(Path.of(file))) {
       properties.load(text);
     }
-    SslFactory factory = new SslFactory(mode);
-    factory.configure(KafkaConfig.fromProps(properties, false).valuesWithPrefixOverride("listener.name.controller."));
-    return factory;
+    return KafkaConfig.fromProps(properties, false);
   }
 
   private static void serve(ServerSocket listener) {
@@ -127,6 +164,58 @@ public final class KafkaEnds {
       } catch (IOException | RuntimeException refused) {
         // The client reports it: it gets an alert, or no response.
       }
+    }
+  }
+
+  /** Kafka's own server. As its last publisher, this learns of each change after the parts that apply it. */
+  private static final class Controller implements MetadataPublisher {
+    private static final String JAAS_FILE = "java.security.auth.login.config";
+
+    private final KafkaRaftServer server;
+    private SharedServer shared;
+    private long appliedOffset = -1;
+
+    /** A JAAS file of "-" is none. */
+    Controller(String file, String jaasFile) throws IOException {
+      if (jaasFile.equals("-")) System.clearProperty(JAAS_FILE);
+      else System.setProperty(JAAS_FILE, jaasFile);
+      Configuration.setConfiguration(null);
+      server = new KafkaRaftServer(configIn(file), Time.SYSTEM);
+    }
+
+    void start() throws Exception {
+      server.startup();
+      Field field = KafkaRaftServer.class.getDeclaredField("sharedServer");
+      field.setAccessible(true);
+      shared = (SharedServer) field.get(server);
+      shared.loader().installPublishers(List.of(this)).get();
+      catchUp();
+    }
+
+    synchronized void catchUp() throws InterruptedException, TimeoutException {
+      long lastOffset = Math.max(0, shared.raftManager().client().logEndOffset() - 1);
+      long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MS);
+      while (appliedOffset < lastOffset) {
+        if (System.nanoTime() > deadline) throw new TimeoutException("the offset " + lastOffset + " is not applied");
+        wait(TIMEOUT_MS);
+      }
+    }
+
+    void stop() {
+      server.shutdown();
+      server.awaitShutdown();
+      LoginManager.closeAll();
+    }
+
+    @Override
+    public String name() {
+      return "set-ups";
+    }
+
+    @Override
+    public synchronized void onMetadataUpdate(MetadataDelta delta, MetadataImage image, LoaderManifest manifest) {
+      appliedOffset = image.offset();
+      notifyAll();
     }
   }
 

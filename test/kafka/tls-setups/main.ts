@@ -3,30 +3,53 @@ import { rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { compare, isWrong, VERDICTS } from './compare.ts';
+import { runControllers } from './controllers/run.ts';
 import { drawSetup } from './draw.ts';
 import { KafkaEnds } from './kafka-ends.ts';
 
 const USAGE = `usage: npm test -- tls [options]
 
-  --seed N     the first set-up (default 1)
-  --setups N   how many (default 2000)
-  --dir DIR    where the files of wrong set-ups stay (default dist-test/tls-setups)
-  --verbose    also print each refusal`;
+  --seed N         the first set-up (default 1)
+  --setups N       how many set-ups of two ends of a TLS connection
+  --controllers N  how many set-ups of whole controllers; without either option, 2000 and 500
+  --jobs N         how many set-ups of controllers run at once (default 2)
+  --checkout DIR   take Quorate's controller from this built checkout (default .)
+  --dir DIR        where the files of wrong set-ups stay (default dist-test/tls-setups)
+  --verbose        also print each refusal, and where only Kafka allows something`;
 
 const { values } = parseArgs({
   options: {
     seed: { type: 'string', default: '1' },
-    setups: { type: 'string', default: '2000' },
+    setups: { type: 'string' },
+    controllers: { type: 'string' },
+    jobs: { type: 'string', default: '2' },
+    checkout: { type: 'string', default: '.' },
     dir: { type: 'string', default: join('dist-test', 'tls-setups') },
-    verbose: { type: 'boolean' },
+    verbose: { type: 'boolean', default: false },
     help: { type: 'boolean' },
   },
 });
 
 if (values.help) console.log(USAGE);
-else await main(countIn(values.seed), countIn(values.setups));
+else await main(countIn(values.seed), countIn(values.jobs));
 
-async function main(first: number, count: number): Promise<void> {
+async function main(first: number, jobs: number): Promise<void> {
+  const { setups, controllers } =
+    (values.setups ?? values.controllers) ? values : { setups: '2000', controllers: '500' };
+  if (setups !== undefined) await compareEnds(first, countIn(setups));
+  if (controllers === undefined) return;
+  const places = { dir: resolve(values.dir, 'controllers'), checkout: resolve(values.checkout) };
+  const isRight = await runControllers({
+    first,
+    count: countIn(controllers),
+    jobs,
+    isVerbose: values.verbose,
+    ...places,
+  });
+  if (!isRight) process.exitCode = 1;
+}
+
+async function compareEnds(first: number, count: number): Promise<void> {
   const kafka = await KafkaEnds.start();
   const verdicts: string[] = [];
   for (let seed = first; seed < first + count; seed++) {

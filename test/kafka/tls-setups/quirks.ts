@@ -22,6 +22,16 @@ export class Quirks {
     return this.choose(name, oneIn, [''], side) !== undefined;
   }
 
+  /** For a choice that every set-up makes. */
+  pick<const T>(name: string, values: readonly T[]): T {
+    return this.choose(name, 1, values) as T;
+  }
+
+  /** Draws from the same seed, for choices that are too many to list. */
+  unlisted(): Quirks {
+    return new Quirks(this.#seed);
+  }
+
   /** undefined: the set-up does not have this quirk. */
   choose<const T>(name: string, oneIn: number, values: readonly T[], side?: Side): T | undefined {
     const random = new SeededRandom(this.#seed, name);
