@@ -165,7 +165,7 @@ function checkModules(file: KafkaFile, key: string, mechanism: string, { modules
     file.refuse(key, `has another login module; allowed: ${wanted}`);
 }
 
-/** If several modules have a user, the first one counts. */
+/** If several modules have a user, the first one counts. As in Kafka, nobody can log in with an empty password. */
 function plainUsers({ modules }: Logins): readonly NamedPassword[] {
   const passwords = new Map<string, string>();
   for (const { options } of modules.filter(({ name }) => name === PLAIN_MODULE)) {
@@ -174,5 +174,5 @@ function plainUsers({ modules }: Logins): readonly NamedPassword[] {
       if (user !== undefined && !passwords.has(user)) passwords.set(user, password);
     }
   }
-  return [...passwords].map(([name, password]) => ({ name, password }));
+  return [...passwords].filter(([, password]) => password !== '').map(([name, password]) => ({ name, password }));
 }

@@ -48,6 +48,11 @@ test('takes the users and the login of the controllers from the section KafkaSer
   });
 });
 
+test('leaves out a user with an empty password, who cannot log in at Kafka either', () => {
+  const modules = `${PLAIN} username="node" password="a" user_bob="" user_alice="b"; ${PLAIN} user_bob="c";`;
+  expect(loadSasl(OPTION + jaasFile(`KafkaServer { ${modules} };`))?.users).toEqual([{ name: 'alice', password: 'b' }]);
+});
+
 test.each(['=', 'file:', 'file://'])('accepts %s before the path of the file', (prefix) => {
   expect(loadSasl(`${OPTION}/overridden ${OPTION}${prefix}${jaasFile(SERVER)}`)?.controller?.name).toBe('node');
 });
