@@ -33,6 +33,8 @@ const MAX_LOGGED = 1000;
 const MAX_KEY_LETTERS = 500;
 /** The reason has the names in a client's certificate, which the client can choose. */
 const MAX_REASONS_OF_HOST = 10;
+const RULES =
+  "Use another certificate, or add a rule to ssl.principal.mapping.rules in the controllers' server.properties";
 
 /** How access is decided, if not only by roles. */
 export interface AuthorizerOptions {
@@ -110,16 +112,22 @@ export class Authorizer {
     const { anonymous } = this.#options;
     if (user !== undefined)
       return this.#known(connection, host, this.#principals.named(login?.principal?.name ?? `User:${user}`));
-    if (certificate !== null && this.#options.needsLogin !== true)
-      return this.#known(connection, host, this.#principals.of(certificate));
+    if (certificate !== null && this.#options.needsLogin !== true) {
+      const principal = this.#principals.of(certificate);
+      // With plug-ins, a Java class names the client.
+      const lacksName = principal.name === null && this.#principals.needsName && !this.#options.plugins;
+      if (!lacksName) return this.#known(connection, host, principal);
+      const problem = `its certificate (${principal.subject}) matches no principal rule`;
+      return this.#unauthenticated(connection, problem, RULES);
+    }
     if (anonymous !== null) return this.#known(connection, host, this.#principals.named(anonymous), true);
     const problem = this.#options.needsLogin === true ? 'it is not authenticated' : certificateProblem;
     return this.#unauthenticated(connection, problem ?? NO_CERTIFICATE);
   }
 
   /** A client without a principal: all its requests are refused. */
-  #unauthenticated(connection: Connection, problem: string): Caller {
-    const why = `${REJECTED_CLIENT}${problem}. ${this.#options.wanted ?? CERTIFICATE}`;
+  #unauthenticated(connection: Connection, problem: string, advice = this.#options.wanted ?? CERTIFICATE): Caller {
+    const why = `${REJECTED_CLIENT}${problem}. ${advice}`;
     const refused = (): Failure => this.#refuse(connection.peer, null, problem, why);
     return {
       name: null,
@@ -129,7 +137,7 @@ export class Authorizer {
       isSuper: false,
       ...refusing(refused),
       aclsAllow: () => this.#options.acls === null,
-      atConsole: () => this.#unauthenticated(connection, problem),
+      atConsole: () => this.#unauthenticated(connection, problem, advice),
       onBehalfOf: (name, from) => this.#known(connection, from, this.#principals.named(name)),
     };
   }

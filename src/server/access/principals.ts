@@ -45,6 +45,11 @@ export class Principals {
     this.#isKafkaFile = isKafkaFile;
   }
 
+  /** Whether a certificate that no rule names is rejected, as in Kafka. Otherwise its holder only lacks all rights. */
+  get needsName(): boolean {
+    return this.#isKafkaFile;
+  }
+
   /** The principal of a certificate, which must have been verified. `raw`: the certificate in DER. */
   of({ raw }: { readonly raw: Uint8Array }): Principal {
     const subject = subjectOf(raw);

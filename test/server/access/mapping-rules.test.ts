@@ -7,6 +7,7 @@ import { nodeConfig } from '../../../src/config/node-config.ts';
 import { shadowConfig } from '../../../src/migration/shadow/shadow-config.ts';
 import { checkRestrictions } from '../../../src/node/checks/check-restrictions.ts';
 import { PURPOSES } from '../../../src/node/checks/purposes.ts';
+import { Authorizer } from '../../../src/server/access/authorizer.ts';
 import { type AccessRules, Principals } from '../../../src/server/access/principals.ts';
 import { issue } from '../../net/tls/any-certificate.ts';
 import { NODE, ROOT } from '../../net/tls/test-chains.ts';
@@ -62,6 +63,18 @@ test.each([
   ['depends on the release of Java', 'RULE:CN=(voter)\\b.*/$1/,DEFAULT', 'voteré'],
 ])('a subject gets no name if its rule %s', (_, rules, commonName) => {
   expect(nameOf(nodeWith({ [KEY]: rules }).security, commonName)).toBeNull();
+});
+
+test('rejects even a request that needs no permission if no rule names the certificate, as Kafka does', () => {
+  const { security } = nodeWith({ [KEY]: 'RULE:^CN=(alice)$/$1/' });
+  const authorizer = new Authorizer(security, () => {}, { acls: { allowsIfNoAcl: true }, anonymous: null });
+  const refusalOf = (commonName: string): string | undefined => {
+    const certificate = issue({ ...NODE, name: [[['CN', commonName]]] }, ROOT);
+    const caller = authorizer.callerOf({ peer: '10.0.0.9:1', certificate, certificateProblem: null });
+    return caller.authorizeRequest('Metadata', 'readOnly', null)?.message;
+  };
+  expect(refusalOf('alice')).toBeUndefined();
+  expect(refusalOf('bob')).toContain('this client is rejected: its certificate (CN=bob) matches no principal rule');
 });
 
 test('rules from a variable replace those of a Kafka file, and mean what they mean in a cluster.yaml', () => {
