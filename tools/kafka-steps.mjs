@@ -14,7 +14,7 @@ export const KAFKA_SMOKE = [
 ];
 
 /** It needs the compiled tests, and no cluster. @type {import('./run-steps.mjs').Step} */
-export const TLS_SETUPS = ['Kafka: TLS set-ups', `${program('kafka/tls-setups/main')} --setups 100`];
+export const TLS_SETUPS = ['Kafka: TLS set-ups', `${program('kafka/tls-setups/main')} --setups 100 --controllers 20`];
 
 /**
  * The same cases in each run. In the other set-ups of this suite, a node's timers decide what a case does, or too few
