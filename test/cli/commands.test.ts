@@ -52,6 +52,8 @@ acls add --allow-host h --topic t => needs --allow-principal
 acls add --allow-principal User:a --producer => needs --topic
 acls add --allow-principal User:a --consumer --topic t => needs --topic and --group
 acls add --allow-principal User:a --idempotent --topic t => needs --producer
+acls add --allow-principal User:a --broker --topic t => give only principals and hosts
+acls remove --broker => needs the broker's principal
 acls remove => name a resource
 configs alter --topic t => give --add-config
 configs alter --add-config a=1 => give one of --topic

@@ -2,6 +2,7 @@
 
 import { usageError } from '../../base/common-errors.ts';
 import { hasUsualOperation, OPERATIONS_OF } from '../../metadata/security/acl-operations.ts';
+import { BROKER_PERMISSIONS } from '../../metadata/security/broker-permissions.ts';
 import {
   ACL_OPERATIONS,
   ACL_WILDCARD,
@@ -42,6 +43,7 @@ export const ENTRY = [
   option('--operation <name>', 'operation, such as Read (default: All)', gather),
   option('--producer', 'all that a producer needs: Write, Describe and Create on topics'),
   option('--consumer', 'all that a consumer needs: Read and Describe on topics, Read on groups'),
+  option('--broker', 'all that a node with only a broker needs, instead of being a super user; takes no resource'),
   option('--idempotent', 'with --producer: also IdempotentWrite on the cluster, for old brokers'),
 ] as const;
 type EntryOptions = OptionsOf<typeof ENTRY>;
@@ -113,6 +115,7 @@ function resourcesOf(options: ResourceOptions): readonly Resource[] {
 }
 
 function entriesOf(options: EntryOptions): readonly (readonly [Resource, Entry])[] {
+  if (options.broker === true) return entriesOfBroker(options);
   const { producer, consumer, idempotent, topic, group, cluster, transactionalId, operation = [] } = options;
   if (idempotent === true && producer !== true) throw usageError('--idempotent needs --producer');
   if (producer === true && topic === undefined) throw usageError('--producer needs --topic');
@@ -123,10 +126,7 @@ function entriesOf(options: EntryOptions): readonly (readonly [Resource, Entry])
   if ((producer === true || consumer === true) && operation.length > 0) {
     throw usageError('--operation cannot be used with --producer or --consumer');
   }
-  const principals = [
-    ...whoOf('ALLOW', options.allowPrincipal, options.allowHost, 'allow'),
-    ...whoOf('DENY', options.denyPrincipal, options.denyHost, 'deny'),
-  ];
+  const principals = principalsOf(options);
   const operations = operation.length === 0 ? (['ALL'] as const) : operation.map(operationOf);
   const wanted =
     producer === true || consumer === true
@@ -135,6 +135,25 @@ function entriesOf(options: EntryOptions): readonly (readonly [Resource, Entry])
   return wanted.flatMap(([resource, each]) =>
     principals.map((who) => [resource, { ...who, operation: each }] as const),
   );
+}
+
+function entriesOfBroker(options: EntryOptions): readonly (readonly [Resource, Entry])[] {
+  const { producer, consumer, idempotent, operation, resourcePatternType } = options;
+  const others = [producer, consumer, idempotent, operation, resourcePatternType, ...resourcesOf(options)];
+  if (others.some((each) => each !== undefined))
+    throw usageError('--broker chooses the resources and operations itself; give only principals and hosts with it');
+  const principals = principalsOf(options);
+  if (principals.length === 0) throw usageError("--broker needs the broker's principal; give --allow-principal");
+  return BROKER_PERMISSIONS.flatMap(({ operation: each, ...resource }) =>
+    principals.map((who) => [resource, { ...who, operation: each }] as const),
+  );
+}
+
+function principalsOf(options: EntryOptions): readonly Omit<Entry, 'operation'>[] {
+  return [
+    ...whoOf('ALLOW', options.allowPrincipal, options.allowHost, 'allow'),
+    ...whoOf('DENY', options.denyPrincipal, options.denyHost, 'deny'),
+  ];
 }
 
 /** The operations that a producer or a consumer needs. */
