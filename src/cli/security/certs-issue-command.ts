@@ -16,6 +16,13 @@ import { argument, gather, idNumber, option, wholeNumber } from '../options.ts';
 const ROLE_OF = { controller: 'controller', broker: 'broker', admin: 'admin', 'read-only': 'readOnly' } as const;
 type Kind = keyof typeof ROLE_OF;
 
+/** The names that `certs` gives by default. Files and ACLs grant them more than the kinds in `notFor` may have. */
+const RESERVED_NAMES: readonly { readonly form: RegExp; readonly owner: string; readonly notFor: readonly Kind[] }[] = [
+  { form: /^controller-\d+$/, owner: 'a controller', notFor: ['broker', 'read-only'] },
+  { form: /^admin$/, owner: 'the administrator', notFor: ['broker', 'read-only'] },
+  { form: /^broker(-\d+)?$/, owner: 'a broker', notFor: ['read-only'] },
+];
+
 /** The options of commands that use an existing authority. */
 export const SIGNING = [
   option(
@@ -75,6 +82,11 @@ function nameFor(kind: Kind, { name, id }: IssueOptions): string {
   if (!/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/.test(chosen))
     throw usageError(`'${chosen}' cannot be used as a name; allowed: up to 64 letters, digits, '.', '_' and '-'`);
   if (chosen === 'ca') throw usageError("'ca' is the authority itself; choose another --name");
+  const reserved = RESERVED_NAMES.find(({ form, notFor }) => notFor.includes(kind) && form.test(chosen));
+  if (reserved !== undefined)
+    throw usageError(
+      `'${chosen}' is the name of ${reserved.owner}, and would get its permissions; choose another --name`,
+    );
   return chosen;
 }
 
