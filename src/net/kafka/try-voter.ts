@@ -15,8 +15,8 @@ import { OutgoingConnection } from './outgoing-connection.ts';
 const CONNECT_TIMEOUT_MS = 2_000;
 /** A voter that has accepted the connection runs, but may be busy. */
 const RESPONSE_TIMEOUT_MS = 15_000;
-/** In DescribeCluster. */
-const CONTROLLERS = 2;
+/** In DescribeCluster. A query for the controllers needs Alter, so a broker's would be logged as denied. */
+const BROKERS = 1;
 
 export interface VoterTrial {
   readonly address: string;
@@ -95,7 +95,7 @@ async function askWithoutLogin(socket: Socket, isMutual: boolean): Promise<First
   const isQuorate = connection.program !== 'kafka';
   if (!isQuorate || !isMutual) return { isQuorate, reason: undefined };
   // Quorate's listeners finish each handshake, so that they can give the reason.
-  const { errorMessage } = await connection.request('DescribeCluster', { endpointType: CONTROLLERS });
+  const { errorMessage } = await connection.request('DescribeCluster', { endpointType: BROKERS });
   return { isQuorate, reason: errorMessage?.split(REJECTED_CLIENT)[1] };
 }
 
