@@ -187,6 +187,16 @@ test.each<[string, string, Edit, (readonly Edit[])?]>([
   ['ssl.keystore.type', 'Write PEM', ['=PEM', '=pem']],
   ['sasl.jaas.config', 'no login module', ['sha-512.sasl', 'sha-521.sasl']],
   ['super.users', 'CN=renamed', ['node.pem', 'renamed.pem']],
+  [
+    'super.users',
+    'acls add --broker',
+    ['controller-1', 'controller-7'],
+    [
+      ['broker,controller', 'broker'],
+      ['CONTROLLER://:9093,', ''],
+      ['node.id=1', 'node.id=4'],
+    ],
+  ],
   ['super.users', 'lack User:CN=admin', ['CN=admin', 'CN=admn']],
   ['authorizer.class.name', 'no longer apply', without('authorizer.class.name')],
   ['allow.everyone.if.no.acl.found', 'every client', 'allow.everyone.if.no.acl.found=true'],

@@ -69,10 +69,17 @@ function* principalObjections(old: NodeSetup, next: NodeSetup): Iterable<Objecti
       yield never(AUTHORIZER_KEY, `${what}, which could do nothing`, 'Add all nodes and operators to super.users');
     else if (before?.isSuper !== true) continue;
     else if (before.name === principal.name && !principal.isSuper)
-      yield never('super.users', `${what}, which would no longer be a super user`, 'Keep it in the list');
+      yield demotionObjection(next, `${what}, which would no longer be a super user`);
     else if (before.name !== principal.name && !(principal.isSuper && old.superUsers.includes(principal.name)))
       yield risky('super.users', `${what}, which is no super user there`, procedure);
   }
+}
+
+/** A controller must be a super user to vote. For a broker, ACLs are enough. */
+function demotionObjection(next: NodeSetup, what: string): Objection {
+  return next.roles === 'broker' && hasAuthorizer(next)
+    ? risky('super.users', what, 'Run quorate acls add --broker for it first')
+    : never('super.users', what, 'Keep it in the list');
 }
 
 function* startObjections(before: ListenerSetup, { name, faultyKeys }: ListenerSetup): Iterable<Objection> {
