@@ -75,9 +75,7 @@ properties() {
     *) own='' ;;
   esac
   sed -e "$own" -e "s/^controller.quorum.voters=.*/controller.quorum.voters=$voters/; s/@ID@/$id/; s/@HOST@/$host/g
-    s/^super.users=.*/super.users=$users${role:+User:CN=broker;}User:CN=admin/" "$here/server.properties"
-  [ -z "$role" ] || printf '%s\n' '# All brokers are one user, so that a new one needs no change on the other nodes.' \
-    'ssl.principal.mapping.rules=RULE:^CN=broker-[0-9]+$/CN=broker/,DEFAULT'
+    s/^super.users=.*/super.users=${users}User:CN=admin/" "$here/server.properties"
   [ -z "$rack" ] || printf '\nbroker.rack=%s\n' "$rack"
 }
 
@@ -108,3 +106,4 @@ sed "s/@TARGETS@/$targets/" "$here/prometheus.yml" >/etc/quorate/prometheus.yml
 properties >$file.part
 mv $file.part $file
 echo "Wrote $file for node $id at $host."
+[ -z "$role" ] || echo 'Before it joins a cluster that was set up with 0.8.0 or earlier, see "Add a broker" in docs/production.md.'

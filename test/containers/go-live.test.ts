@@ -1,7 +1,10 @@
-/** Follows docs/production.md on six machines, adds a broker, and restarts the cluster by rack under load. */
+/** Follows docs/production.md on six machines, and then what docs/security.md says about the permissions of brokers. */
 import { expect, test } from 'vitest';
-import { addFirstClient, application, expectSound, quorate, untilScraped } from './live-cluster.ts';
-import { ManualCluster, type Node, stepsOf } from './manual-cluster.ts';
+import type { BrokerDescription } from '../../src/schema/commands/commands.ts';
+import { until } from '../e2e/until.ts';
+import { expectNoRefusals, expectNoSuperUser, useEveryPermission } from './broker-permissions.ts';
+import { addFirstClient, application, expectSound, FILE, findings, quorate, untilScraped } from './live-cluster.ts';
+import { edited, ManualCluster, type Node, stepsOf } from './manual-cluster.ts';
 
 const NODES: readonly Node[] = [
   { id: 1, role: 'controller', zone: 'a' },
@@ -13,11 +16,13 @@ const NODES: readonly Node[] = [
 ];
 const NEW_BROKER: Node = { id: 7, role: 'broker', zone: 'a' };
 const SETUP = stepsOf('From fresh machines');
+const SECURITY = 'docs/security.md';
 const TOPIC = '--bootstrap-server kafka-4:9092,kafka-5:9092,kafka-6:9092 --topic orders';
+const LONG = { timeout: 1_500_000 };
 
-test('the manual leads to a cluster in three zones, which grows and restarts', { timeout: 1_500_000 }, async () => {
-  expect(SETUP.flatMap(({ commands }) => commands).length).toBeLessThanOrEqual(16);
-  const cluster = await ManualCluster.boot([...NODES, NEW_BROKER].map(({ id }) => id));
+test('the manual leads to a cluster in three zones, whose brokers are no super users', LONG, async () => {
+  expect(SETUP.flatMap(({ commands }) => commands).length).toBeLessThanOrEqual(21);
+  const cluster = await ManualCluster.bootWithOwnMachine([...NODES, NEW_BROKER].map(({ id }) => id));
   await cluster.follow(SETUP, NODES);
   await expectSound(cluster, [4, 5, 6]);
   await untilScraped(cluster);
@@ -26,16 +31,44 @@ test('the manual leads to a cluster in three zones, which grows and restarts', {
   await untilMoreAreRead(cluster);
 
   await addBroker(cluster);
+  await useEveryPermission(cluster);
   await untilMoreAreRead(cluster);
   const restart = await cluster.shell(1, quorate('cluster restart --by-rack --yes'));
   expect(restart).toMatch(/^Turn \d: +nodes 4, 7$/m);
   expect(restart).toContain('is complete: 7 of 7 nodes done.');
   await untilMoreAreRead(cluster);
-
-  await expectAllReadOnce(cluster);
   expect(await cluster.shell(1, quorate('cluster health --wait 60'))).not.toMatch(/^Remark/m);
   await expectSound(cluster, [4, 5, 6, 7]);
   expect(await cluster.queryPrometheus('ALERTS{alertstate="firing"}')).not.toContain('alertname');
+
+  await hangBroker(cluster);
+  await expectNoRefusals(cluster, [...NODES, NEW_BROKER]);
+  await expectNoSuperUser(cluster);
+  await shutOutBroker(cluster);
+  await expectAllReadOnce(cluster);
+});
+
+test('a cluster of 0.8.0 follows the advice of doctor under load', LONG, async () => {
+  const cluster = await ManualCluster.bootWithOwnMachine(NODES.map(({ id }) => id));
+  const rule = 'ssl.principal.mapping.rules=RULE:^CN=broker-[0-9]+$/CN=broker/,DEFAULT';
+  const asBefore = `sed -i 's/User:CN=admin/User:CN=broker;&/' ${FILE}; echo '${rule}' >>${FILE}`;
+  const setup = edited(SETUP, (command) => {
+    if (command.includes('acls add --broker')) return null;
+    return command.includes('install.sh') ? `${command}; ${asBefore}` : command;
+  });
+  await cluster.follow(setup, NODES);
+  expect(await findings(cluster)).toContainEqual(expect.stringMatching(/^super-users .*Take brokers out of super/));
+  await addFirstClient(cluster);
+  await startApplications(cluster);
+  await untilMoreAreRead(cluster);
+
+  await cluster.follow(stepsOf('Take brokers out of super.users', SECURITY), NODES);
+  await untilMoreAreRead(cluster);
+  await cluster.shell(1, quorate('cluster health --wait 60'));
+  await expectSound(cluster, [4, 5, 6]);
+  await expectNoRefusals(cluster, NODES);
+  await expectNoSuperUser(cluster);
+  await expectAllReadOnce(cluster);
 });
 
 /** The producer writes numbers until the file `stop` exists. The consumer uses the new protocol of groups. */
@@ -62,12 +95,53 @@ async function untilRead(cluster: ManualCluster, count: number): Promise<void> {
 }
 
 async function addBroker(cluster: ManualCluster): Promise<void> {
-  const issue = SETUP.flatMap(({ commands }) => commands).filter((command) => command.includes('certs issue broker'));
-  await cluster.shell(1, issue.join('\n').replace('4 5 6', `${NEW_BROKER.id}`));
-  const ofEachNode = SETUP.filter(({ where }) => where.startsWith('On each node'));
-  await cluster.follow(ofEachNode, [NEW_BROKER]);
+  const steps = SETUP.flatMap((step) =>
+    /^On each (node|broker)|for each node\./.test(step.where)
+      ? step
+      : edited([step], (line) => (line.startsWith('for id in') ? line.replace('4 5 6', `${NEW_BROKER.id}`) : null)),
+  );
+  await cluster.follow(steps, [NEW_BROKER]);
   expect(await cluster.shell(1, quorate('partitions rebalance --yes'))).toContain('is complete');
   expect(await cluster.shell(NEW_BROKER.id, 'ls /var/lib/quorate/data')).toContain('orders-');
+}
+
+async function describeBroker(cluster: ManualCluster, id: number): Promise<BrokerDescription> {
+  return JSON.parse(await cluster.shell(1, quorate(`brokers describe ${id} --json`)));
+}
+
+/** Only the reports of the nodes show that a broker is sick. */
+async function hangBroker(cluster: ManualCluster): Promise<void> {
+  const signal = (name: string): Promise<string> =>
+    cluster.shell(
+      5,
+      `kill -${name} $(journalctl -u quorate -o cat | grep kafka-broker-started | tail -n 1 | grep -oP '"pid":\\K\\d+')`,
+    );
+  await signal('STOP');
+  const isSidelined = async (): Promise<boolean> =>
+    (await cluster.tryShell(1, quorate('cluster health'))).stdout.includes('broker 5 is sick and sidelined');
+  await until(isSidelined, 'broker 5 to be sidelined');
+  await untilMoreAreRead(cluster);
+  await signal('CONT');
+  await cluster.shell(1, quorate('cluster health --wait 120'));
+}
+
+/** The broker goes on running until the others have taken over, as it would in the hands of a thief. */
+async function shutOutBroker(cluster: ManualCluster): Promise<void> {
+  const { id } = NEW_BROKER;
+  await cluster.shell(1, quorate('partitions elect --election-type preferred --all-topic-partitions'));
+  expect(await describeBroker(cluster, id)).toMatchObject({ fenced: false, leaderCount: expect.toSatisfy(Boolean) });
+  await cluster.follow(stepsOf('Shut out a broker', SECURITY), []);
+  const isOut = async (): Promise<boolean> => {
+    const { fenced, leaderCount } = await describeBroker(cluster, id);
+    return fenced && leaderCount === 0;
+  };
+  await until(isOut, 'the broker to be fenced');
+  expect((await cluster.tryShell(id, quorate('brokers list'))).stderr).toContain('CLUSTER_AUTHORIZATION_FAILED');
+  await cluster.shell(id, 'systemctl stop --no-block quorate; systemctl kill --signal=KILL quorate');
+  await untilMoreAreRead(cluster);
+  await cluster.shell(1, quorate(`cluster remove-node ${id} --yes`));
+  await cluster.shell(1, quorate('cluster health --wait 60'));
+  await expectSound(cluster, [4, 5, 6]);
 }
 
 async function expectAllReadOnce(cluster: ManualCluster): Promise<void> {

@@ -16,9 +16,12 @@ export const SECRET = 'xyzzy';
 export const quorate = (args: string): string => `KAFKA_HOME=/opt/kafka quorate ${args} -c ${FILE}`;
 
 /** One of Kafka's tools, as the application that {@link addFirstClient} has set up. */
-export function application(tool: string): string {
+export const application = (tool: string): string => kafkaTool(tool, 'app');
+
+/** One of Kafka's tools, with the settings in `USER.properties`. */
+export function kafkaTool(tool: string, user: string): string {
   const java = 'java -Xmx128m -XX:TieredStopAtLevel=1 -cp "/opt/kafka/libs/*"';
-  return `${java} org.apache.kafka.tools.${tool} --command-config app.properties`;
+  return `${java} org.apache.kafka.tools.${tool} --command-config ${user}.properties`;
 }
 
 /** The application gets the settings that the page prints. */

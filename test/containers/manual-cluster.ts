@@ -12,6 +12,8 @@ import { ARCHIVE, MACHINE_IMAGE, VERSION } from './images.ts';
 import { WITH_PODMAN } from './podman.ts';
 
 const COMMAND_TIMEOUT_MS = 600_000;
+/** The reader's own machine, which has the CA's key. */
+export const OWN_MACHINE: NodeId = 12;
 
 export interface Step {
   /** The sentence above the commands. */
@@ -27,8 +29,8 @@ export interface Node {
   readonly zone: string | null;
 }
 
-export function stepsOf(heading: string): readonly Step[] {
-  const sections = readFileSync('docs/production.md', 'utf8').split('\n## ');
+export function stepsOf(heading: string, page = 'docs/production.md'): readonly Step[] {
+  const sections = readFileSync(page, 'utf8').split(/\n##+ /);
   const section = sections.find((each) => each.startsWith(heading)) ?? '';
   return [...section.matchAll(/^(.+)\n\n((?: {4}.*\n)+)/gm)].map(([, where = '', block = '']) => ({
     where,
@@ -52,9 +54,17 @@ export class ManualCluster {
     return cluster;
   }
 
+  /** Also boots {@link OWN_MACHINE}. It may log in to all others by SSH, and none of them to any machine. */
+  static async bootWithOwnMachine(ids: readonly NodeId[] = NODE_IDS): Promise<ManualCluster> {
+    const cluster = await ManualCluster.boot([...ids, OWN_MACHINE]);
+    await Promise.all([...ids, 'clients' as const].map((id) => cluster.shell(id, 'rm .ssh/id_*')));
+    return cluster;
+  }
+
   private constructor(ids: readonly NodeId[]) {
     this.hosts = new Hosts(ids);
     for (const id of ids) this.hosts.addName(`kafka-${id}`, id);
+    this.hosts.addName('prometheus', 'clients');
     const flags = ['--systemd=always', '--cap-add=SYS_ADMIN', `--volume=${ARCHIVE}:/root/${basename(ARCHIVE)}:ro`];
     for (const id of [...ids, 'clients'] as const)
       this.#machines.set(id, this.hosts.start(id, { hostname: `kafka-${id}`, image: MACHINE_IMAGE, flags, args: [] }));
@@ -63,10 +73,19 @@ export class ManualCluster {
   /** Types each command where its sentence says. "Each node" means each of `nodes`. */
   async follow(steps: readonly Step[], nodes: readonly Node[]): Promise<void> {
     for (const { where, commands } of steps) {
+      const targets = nodes.filter(({ role }) => {
+        if (where.startsWith('On each controller')) return role !== 'broker';
+        return role === 'broker' || !where.startsWith('On each broker');
+      });
       for (const command of commands) {
-        if (where.startsWith('On each node')) await Promise.all(nodes.map((node) => this.#typeOn(node, command)));
-        else if (where.startsWith('On `kafka-1`')) await this.#typeOnFirst(command);
-        else await this.#typeForPrometheus(command);
+        if (where.startsWith('On each '))
+          await Promise.all(targets.map((node) => this.#type(node.id, filledIn(command, node))));
+        else if (/^On your own machine.* for each node\./.test(where))
+          for (const node of nodes) await this.#type(OWN_MACHINE, filledIn(command, node));
+        else if (where.startsWith('On your own machine')) await this.#type(OWN_MACHINE, command);
+        else if (where.startsWith('On `kafka-1`')) await this.#type(1, command);
+        else if (where.startsWith('On the machine of Prometheus')) await this.#typeForPrometheus(command);
+        else throw new Error(`the manual does not say where to run "${command}"`);
       }
     }
   }
@@ -95,19 +114,11 @@ export class ManualCluster {
     return (await this.tryShell('clients', `promtool query instant http://127.0.0.1:9090 '${query}'`)).stdout;
   }
 
-  async #typeOn({ id, role, zone }: Node, written: string): Promise<void> {
+  async #type(id: NodeId, written: string): Promise<void> {
     const command = written
-      .replace('--role ROLE', `--role ${role}`)
-      .replace('--rack ZONE ', zone === null ? '' : `--rack ${zone} `)
-      .replaceAll('ROLE', role === 'both' ? 'controller' : role)
-      .replace(/\bID\b/g, String(id))
       .replaceAll('VERSION-linux-x64', `${VERSION}-linux-${process.arch}`)
       .replace('CLUSTER_ID', this.#clusterId);
-    await this.shell(id, command);
-  }
-
-  async #typeOnFirst(command: string): Promise<void> {
-    const output = await this.shell(1, command);
+    const output = await this.shell(id, command);
     if (command.endsWith('random-uuid')) this.#clusterId = output.trim();
   }
 
@@ -115,4 +126,17 @@ export class ManualCluster {
   async #typeForPrometheus(command: string): Promise<void> {
     await this.shell('clients', command.startsWith('prometheus ') ? `${command} >prometheus.log 2>&1 &` : command);
   }
+}
+
+function filledIn(command: string, { id, role, zone }: Node): string {
+  return command
+    .replace('--role ROLE', `--role ${role}`)
+    .replace('--rack ZONE ', zone === null ? '' : `--rack ${zone} `)
+    .replaceAll('ROLE', role === 'both' ? 'controller' : role)
+    .replace(/\bID\b/g, String(id));
+}
+
+/** The same steps with other commands. null leaves one out. */
+export function edited(steps: readonly Step[], edit: (command: string) => string | null): readonly Step[] {
+  return steps.map(({ where, commands }) => ({ where, commands: commands.flatMap((command) => edit(command) ?? []) }));
 }

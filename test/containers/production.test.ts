@@ -12,18 +12,15 @@ import {
   SECRET,
   untilScraped,
 } from './live-cluster.ts';
-import { ManualCluster, type Node, stepsOf } from './manual-cluster.ts';
+import { edited, ManualCluster, type Node, OWN_MACHINE, stepsOf } from './manual-cluster.ts';
 
 const NODES: readonly Node[] = NODE_IDS.map((id) => ({ id, role: 'both', zone: null }));
 
 const append = (file: string, ...lines: readonly string[]): string => `printf '%s\\n' '${lines.join("' '")}' >>${file}`;
 
 test('the manual leads to three sound nodes, and doctor finds mistakes in them', { timeout: 900_000 }, async () => {
-  const steps = stepsOf('From fresh machines').map(({ where, commands }) => ({
-    where,
-    commands: commands.filter((command) => !command.includes('certs issue broker')),
-  }));
-  const cluster = await ManualCluster.boot();
+  const steps = edited(stepsOf('From fresh machines'), (line) => (line.startsWith('for id in 4 5 6') ? null : line));
+  const cluster = await ManualCluster.bootWithOwnMachine();
   await cluster.follow(steps, NODES);
   await useAsClient(cluster);
   await expectSound(cluster, NODE_IDS);
@@ -120,7 +117,7 @@ async function expectMistakesFound(cluster: ManualCluster): Promise<void> {
 async function expectNoSecrets(cluster: ManualCluster): Promise<void> {
   expect(await cluster.tryShell(1, quorate('doctor --cluster --archive secured.tar.gz'))).toMatchObject({ code: 10 });
   const lines = (await cluster.shell(1, 'tar -xzOf secured.tar.gz')).split('\n');
-  const keys = (await cluster.shell(1, 'cat certs/*.key')).split('\n').filter(({ length }) => length > 20);
+  const keys = (await cluster.shell(OWN_MACHINE, 'cat certs/*.key')).split('\n').filter(({ length }) => length > 20);
   expect(lines.filter((line) => [SECRET, ...keys].some((secret) => line.includes(secret)))).toEqual([]);
   expect(lines.filter((line) => line.includes('-Dreporter.password=(hidden)'))).toHaveLength(1);
   expect(await cluster.shell(3, `journalctl -u quorate -g ${SECRET}`)).toContain(`${SECRET}-java`);

@@ -16,6 +16,7 @@ import type { Outcome } from '../../../e2e/program.ts';
 import { pause, until } from '../../../e2e/until.ts';
 import { nodePem } from '../../../net/tls/renewal-cases.ts';
 import type { LoadProcess } from '../load/load-process.ts';
+import { sentWithoutSsh } from '../production/manual-files.ts';
 import { ProductionNodes } from '../production/production-nodes.ts';
 
 const LIFE_MS = 1000 * Number(process.env.CERTIFICATE_SECONDS ?? 120);
@@ -145,9 +146,9 @@ function outputOf({ code, stdout, stderr }: Outcome): string {
 /** Runs the first command about renewals in the manual that contains this text. */
 async function follow(part: string, ids: readonly number[] = nodes.ids): Promise<void> {
   const [, section = ''] = readFileSync('docs/security.md', 'utf8').split('## Renew certificates');
-  const command = section.match(/(?<=^ {4}).+|ssh [^`\n]+/gm)?.find((line) => line.includes(part));
+  const command = section.match(/(?<=^ {4}).+|cat [^`\n]+/gm)?.find((line) => line.includes(part));
   if (command === undefined) throw new Error(`docs/security.md has no command with "${part}"`);
-  const line = command.replace('ssh kafka-1', 'cd ../../node-1/root &&').replace(/\bID\b/g, '@ID@');
+  const line = command.includes('| ssh ') ? sentWithoutSsh(command) : command;
   for (const id of ids) outputOf(await nodes.shell(id, line));
 }
 

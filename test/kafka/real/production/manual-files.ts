@@ -36,6 +36,12 @@ export function manualCommand(part: string): string {
   return command;
 }
 
+/** Rewrites a command that sends files, for a shell on their node. Node 1 stands for the operator's machine. */
+export function sentWithoutSsh(command: string): string {
+  const local = command.replace('ssh root@kafka-ID', 'sh -c').replaceAll('ROLE-ID', 'controller-@ID@');
+  return `cd ../../node-1/root && ${local}`;
+}
+
 /** Reads lines of the form NAME=value, with or without quotes around the value. */
 export function variablesIn(text: string): Record<string, string> {
   return Object.fromEntries([...text.matchAll(/^(\w+)=(["']?)(.*)\2$/gm)].map(([, name, , value]) => [name, value]));

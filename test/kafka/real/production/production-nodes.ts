@@ -13,7 +13,15 @@ import { runCommand } from '../../../machines/command.ts';
 import { CombinedNodes } from '../combined-nodes.ts';
 import { LOAD_PARTITIONS, LoadProcess } from '../load/load-process.ts';
 import { installPrograms, withoutDns } from './install-programs.ts';
-import { FILE_NAMES, type FileName, fileText, manualCommand, unitValues, variablesIn } from './manual-files.ts';
+import {
+  FILE_NAMES,
+  type FileName,
+  fileText,
+  manualCommand,
+  sentWithoutSsh,
+  unitValues,
+  variablesIn,
+} from './manual-files.ts';
 
 const NETWORK = '127.0.77';
 const NOBODY = 65534;
@@ -210,12 +218,10 @@ export class ProductionNodes extends CombinedNodes {
     if (IS_ROOT) runCommand(['sh', '-c', 'chmod 555 "$0"/node-*/var "$0"/node-*/var/*', this.dir]);
     await this.#succeed(1, manualCommand('certs init'));
     const clusterId = (await this.#succeed(1, manualCommand('random-uuid'))).trim();
-    const script = ['>/etc/quorate/node.pem', '>/etc/quorate/ca.crt', 'storage format']
-      .map(manualCommand)
+    const sending = ['>/etc/quorate/node.pem', '>/etc/quorate/ca.crt'].map(manualCommand).map(sentWithoutSsh);
+    const script = [...sending, manualCommand('storage format')]
       .join(' && ')
-      .replaceAll('ssh kafka-1', 'cd ../../node-1/root &&')
       .replace('runuser -u quorate -- ', '')
-      .replaceAll('ROLE-ID', 'controller-@ID@')
       .replace(/--release-version \S+ /, '')
       .replace('CLUSTER_ID', clusterId);
     await Promise.all(this.ids.map((id) => this.#succeed(id, script)));
