@@ -8,6 +8,7 @@ import type { ClusterFacts, TopicSummary } from '../../../src/node/checks/cluste
 import { examineCluster, notesOn } from '../../../src/node/checks/cluster/examine-cluster.ts';
 import { nodeDescriber } from '../../../src/node/supervisor/description/describe-node.ts';
 import { type CheckHealthReply, declarationOf } from '../../../src/schema/commands/commands.ts';
+import type { ListenerVerdict } from '../../../src/schema/commands/listener-checks.ts';
 import type { OutdatedNode } from '../../../src/schema/commands/node-run.ts';
 import type { NodeDescription } from '../../../src/schema/node-description.ts';
 import { FakeAdmin } from '../../cli/fake-admin.ts';
@@ -211,4 +212,43 @@ test('checks the machines of nodes with only a broker, and names the brokers wit
     expect.stringMatching(/^releases .*9\.9\.9 \(node 4\)/),
   ]);
   expect(notesOn(changed)).toEqual([expect.stringContaining('of broker 5;')]);
+});
+
+/** Nodes 1 to 3 have a controller, and node 4 has only a broker. `names`: the common names of their certificates. */
+async function superUserAdvice(line: string, names: readonly (string | null)[]): Promise<readonly string[]> {
+  const facts = await factsWith({ line });
+  const listeners = names.map((name, at): ListenerVerdict => {
+    const certificate = { subject: `CN=${name}`, serialNumber: '01', expiryTimestampMs: 2 ** 42, authority: null };
+    return {
+      ...{ nodeId: at + 1, role: IDS.includes(at + 1) ? 'CONTROLLER' : 'BROKER', name: 'ANY', address: 'a:1' },
+      ...{ state: 'WORKING', hasWorked: true, detail: null, failingForMs: 0, isIdentified: true },
+      certificate: name === null ? null : certificate,
+    };
+  });
+  const findings = examineCluster({ ...facts, health: { ...facts.health, listeners } });
+  return findings.flatMap(({ check, message }) => (check === 'super-users' ? message : []));
+}
+
+const NAMES = ['controller-1', 'controller-2', 'controller-3', 'broker-4'];
+const SHARED_RULE = 'ssl.principal.mapping.rules=RULE:^CN=broker-[0-9]+$/CN=broker/,DEFAULT';
+
+test.each([
+  ['the super user User:CN=broker', `super.users=User:CN=broker\n${SHARED_RULE}`, NAMES.slice(0, 3)],
+  ['super.users has the broker User:CN=broker-4,', 'super.users=User:CN=controller-2;User:CN=broker-4', NAMES],
+  [
+    'super.users has the broker User:b4,',
+    'super.users=User:b4\nssl.principal.mapping.rules=RULE:CN=(.).*-(.)/$1$2/',
+    NAMES,
+  ],
+])('says how to take brokers out of super.users if it finds "%s"', async (text, line, names) => {
+  expect(await superUserAdvice(line, names)).toEqual([expect.stringMatching(`^node 2: .*${text}.*acls add --broker`)]);
+});
+
+test.each([
+  ['has its own ACLs', '', NAMES],
+  ['shares a user that is no super user', SHARED_RULE, NAMES],
+  ['shares its name with the controllers', 'super.users=User:CN=node', NAMES.map(() => 'node')],
+  ['may share it with a controller that was not seen', 'super.users=User:CN=broker-4', [null, ...NAMES.slice(1)]],
+])('does not call a broker a super user if it %s', async (_, line, names) => {
+  expect(await superUserAdvice(line, names)).toEqual([]);
 });

@@ -13,6 +13,7 @@ import { loginFindings } from './login-findings.ts';
 import { machineFindings } from './machine-findings.ts';
 import { protectionFindings } from './protection-findings.ts';
 import { replicaFindings } from './replica-findings.ts';
+import { superUserFindings } from './super-user-findings.ts';
 
 const MIN_VOTERS = 3;
 const ADD_NODE = 'docs/change-the-quorum.md, "Add a node"';
@@ -31,6 +32,7 @@ export function examineCluster(facts: ClusterFacts): readonly Finding[] {
     ...unsupervisedFindings(facts),
     ...replicaFindings(facts),
     ...loginFindings(facts),
+    ...superUserFindings(facts),
     ...protectionFindings(facts),
     ...machineFindings(facts),
     ...differingFiles(facts),
