@@ -88,6 +88,9 @@ export class KafkaLeader {
       return failure('CLUSTER_AUTHORIZATION_FAILED', `Kafka's leader refuses to describe its quorum: ${todo}`);
     }
     if (partition === undefined || code !== ERROR_NUMBERS.NONE) return notLeading(leader, errorCodeOf(code));
+    const ends = [...partition.currentVoters, ...partition.observers].map(({ logEndOffset }) => logEndOffset);
+    if (partition.leaderEpoch < 0 || ![partition.highWatermark, ...ends].every(Number.isSafeInteger))
+      return notLeading(leader, 'it names an impossible epoch or offset');
     const replicaOf = (replica: Replica): ReplicaDescription => ({
       id: replica.replicaId,
       directoryId: replica.replicaDirectoryId === ZERO_UUID ? null : replica.replicaDirectoryId,

@@ -24,6 +24,8 @@ export class FakeKafka implements FollowedQuorum, KafkaLink {
   hasMetadata = true;
   /** What the leader answers to DescribeQuorum. */
   describeError: number = ERROR_NUMBERS.NONE;
+  /** The epoch in that response. */
+  describedEpoch: number = EPOCH;
   /** Records that the leader has committed, and the follower has not got. */
   unread = 0;
   /** Voters and brokers that last fetched a minute ago. */
@@ -93,7 +95,7 @@ export class FakeKafka implements FollowedQuorum, KafkaLink {
     };
     const partition = {
       ...{ partitionIndex: 0, errorCode: 0, errorMessage: '' },
-      ...{ leaderId: 1, leaderEpoch: EPOCH, highWatermark: logEndOffset },
+      ...{ leaderId: 1, leaderEpoch: this.describedEpoch, highWatermark: logEndOffset },
       currentVoters: VOTERS.map(({ id }) => replica(id)),
       observers: BROKER_IDS.map(replica),
     };

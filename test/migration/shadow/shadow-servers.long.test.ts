@@ -64,6 +64,16 @@ Brokers:    3 registered, 0 fenced
     expect(new Set(kafka.requests)).toEqual(new Set(['DescribeQuorum']));
   });
 
+  test.each([
+    ['epoch', { describedEpoch: -1 }],
+    ['offset', { unread: 2 ** 63 }],
+  ])('says that the leader has described its quorum with an impossible %s, and goes on', async (_what, wrong) => {
+    const { address } = await servedShadow(Object.assign(new FakeKafka(), wrong));
+    const { out, err } = await quorate(address, 'cluster health --timeout 0.5');
+    expect(out + err).toContain('it names an impossible epoch or offset');
+    expect((await quorate(address, 'topics list --consistency local')).out).toBe('orders\n');
+  });
+
   test("counts the partitions under the minimum in the brokers' files", async () => {
     const name = 'min.insync.replicas';
     // This broker has not applied the removal of the value for all brokers yet.

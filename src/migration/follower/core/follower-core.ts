@@ -227,6 +227,10 @@ export class FollowerCore {
     const partition = body.responses[0]?.partitions[0];
     if (!this.#acceptLeader(sent, body, partition) || partition === undefined) return;
     const { divergingEpoch, snapshotId, highWatermark } = partition;
+    if (!Number.isSafeInteger(highWatermark)) {
+      this.#retry(sent, `the leader at ${addressKey(sent.to)} names an impossible high watermark`, true);
+      return;
+    }
     let problem: string | null;
     if (divergingEpoch.epoch >= 0) problem = this.#truncate(divergingEpoch.epoch, divergingEpoch.endOffset);
     else if (snapshotId.epoch >= 0 && snapshotId.endOffset >= 0 && Number.isSafeInteger(snapshotId.endOffset))
