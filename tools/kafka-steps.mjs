@@ -13,8 +13,15 @@ export const KAFKA_SMOKE = [
   smokeStep('authorization/comparison/beside-kafka', "-t 'a few sets'"),
 ];
 
-/** It needs the compiled tests, and no cluster. @type {import('./run-steps.mjs').Step} */
-export const TLS_SETUPS = ['Kafka: TLS set-ups', `${program('kafka/tls-setups/main')} --setups 100 --controllers 20`];
+/**
+ * Among these controllers are lists of addresses, and further listeners with their own mapping rules or with the login
+ * of an example. The step needs the compiled tests, and no cluster.
+ * @type {import('./run-steps.mjs').Step}
+ */
+export const TLS_SETUPS = [
+  'Kafka: TLS set-ups',
+  `${program('kafka/tls-setups/main')} --setups 100 && ${program('kafka/tls-setups/main')} --controllers 20 --seed 56`,
+];
 
 /**
  * The same cases in each run. In the other set-ups of this suite, a node's timers decide what a case does, or too few

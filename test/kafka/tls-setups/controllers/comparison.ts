@@ -13,6 +13,9 @@ import { LOGIN_REFUSED, Session } from './session.ts';
 import { StoredStores } from './stored-stores.ts';
 import type { Stores } from './stores.ts';
 
+/** A line of a refusal begins with the key, or with its place in the file and then the key. */
+const REFUSED_KEY = /^(?:\S+:\d+:\d+ (?=\S+:)|(?=[a-z]+\.[a-z]))([\w.-]+)/;
+
 export interface Bench {
   readonly jvm: KafkaEnds;
   readonly stores: Stores;
@@ -25,7 +28,6 @@ export interface Bench {
 export interface Refusal {
   readonly source: 'in the file' | 'stored';
   readonly key: string;
-  readonly message: string;
 }
 
 export interface Findings {
@@ -97,7 +99,7 @@ class Comparison {
       this.findings.story.push(`Kafka does not start: ${ofKafka}`);
     } else if (ofQuorate !== null) {
       this.findings.end = 'refused';
-      this.#noteRefusal('in the file', Object.keys(this.#file.settings), ofQuorate);
+      this.#noteRefusal('in the file', refusedKeysIn(ofQuorate), ofQuorate);
     }
     return this.findings.end === 'compared';
   }
@@ -174,14 +176,10 @@ class Comparison {
     }
   }
 
-  /** A message may name further keys as a way out, so the first one in each line counts. */
   #noteRefusal(source: Refusal['source'], keys: readonly string[], message: string): void {
-    const lines = message.split('\n').filter((line) => !line.startsWith('warning'));
-    const named = lines.flatMap((line) => line.split(/[^\w.-]+/).find((word) => keys.includes(word)) ?? []);
-    if (named.length === 0 && source === 'in the file') throw new Error(`Quorate fails, and names no key: ${message}`);
-    for (const key of new Set(named.length > 0 ? named : keys)) {
+    for (const key of new Set(keys)) {
       const general = key.replace(/^listener\.name\.\w+/, 'listener.name.NAME');
-      this.findings.refusals.push({ source, key: general, message });
+      this.findings.refusals.push({ source, key: general });
     }
     this.findings.story.push(`Quorate refuses: ${message.trim()}`);
   }
@@ -192,4 +190,12 @@ class Comparison {
     await Promise.allSettled(both);
     return Promise.all(both);
   }
+}
+
+/** Throws if the output names no key, because Quorate has then failed in another way. */
+function refusedKeysIn(output: string): readonly string[] {
+  const lines = output.split('\n').filter((line) => !line.startsWith('warning'));
+  const keys = lines.flatMap((line) => REFUSED_KEY.exec(line)?.[1] ?? []);
+  if (keys.length === 0) throw new Error(`Quorate fails, and names no key: ${output}`);
+  return keys;
 }
