@@ -66,7 +66,9 @@ function expectDifference(title: string, casesOn: (state: AccessState) => readon
 }
 
 test('the manual has a row for each difference, and no other', () => {
-  const rows = readFileSync('docs/access-differences.md', 'utf8').match(/(?<=^\| ).*?(?= \|)/gm) ?? [];
+  const sections = readFileSync('docs/access-differences.md', 'utf8').split('\n## ');
+  const section = sections.find((text) => text.startsWith("Where Quorate differs from Kafka's controllers"));
+  const rows = section?.match(/(?<=^\| ).*?(?= \|)/gm) ?? [];
   expect(rows.slice(1).sort()).toEqual(DIFFERENCES.map(({ title }) => title).sort());
 });
 
