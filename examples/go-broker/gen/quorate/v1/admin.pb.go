@@ -218,6 +218,8 @@ type DescribeClusterResponse struct {
 	NearLimits *LimitUses `protobuf:"bytes,19,opt,name=near_limits,json=nearLimits,proto3" json:"near_limits,omitempty"`
 	// Which of its Java plug-ins fail, and why. Left out if none does.
 	PluginProblem *string `protobuf:"bytes,20,opt,name=plugin_problem,json=pluginProblem,proto3,oneof" json:"plugin_problem,omitempty"`
+	// A line for each setting by which Kafka's controller would keep more clients out. Left out if there is none.
+	UnobeyedSettings *DescribeClusterResponse_UnobeyedSettings `protobuf:"bytes,21,opt,name=unobeyed_settings,json=unobeyedSettings,proto3" json:"unobeyed_settings,omitempty"`
 	// Why its requests to the leader fail, as a predicate. Left out if they do not.
 	PeerProblem *string `protobuf:"bytes,30,opt,name=peer_problem,json=peerProblem,proto3,oneof" json:"peer_problem,omitempty"`
 	// Why it is held back: it neither votes nor copies the log until an operator acts.
@@ -400,6 +402,13 @@ func (x *DescribeClusterResponse) GetPluginProblem() string {
 	return ""
 }
 
+func (x *DescribeClusterResponse) GetUnobeyedSettings() *DescribeClusterResponse_UnobeyedSettings {
+	if x != nil {
+		return x.UnobeyedSettings
+	}
+	return nil
+}
+
 func (x *DescribeClusterResponse) GetPeerProblem() string {
 	if x != nil && x.PeerProblem != nil {
 		return *x.PeerProblem
@@ -500,6 +509,50 @@ func (x *DescribeClusterResponse_Bound) GetRefused() uint64 {
 	return 0
 }
 
+type DescribeClusterResponse_UnobeyedSettings struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Items         []string               `protobuf:"bytes,1,rep,name=items,proto3" json:"items,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DescribeClusterResponse_UnobeyedSettings) Reset() {
+	*x = DescribeClusterResponse_UnobeyedSettings{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[5]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DescribeClusterResponse_UnobeyedSettings) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DescribeClusterResponse_UnobeyedSettings) ProtoMessage() {}
+
+func (x *DescribeClusterResponse_UnobeyedSettings) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[5]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DescribeClusterResponse_UnobeyedSettings.ProtoReflect.Descriptor instead.
+func (*DescribeClusterResponse_UnobeyedSettings) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{3, 1}
+}
+
+func (x *DescribeClusterResponse_UnobeyedSettings) GetItems() []string {
+	if x != nil {
+		return x.Items
+	}
+	return nil
+}
+
 // The witness has committed records that a leader lacks.
 type DescribeClusterResponse_LostRecords struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -520,7 +573,7 @@ type DescribeClusterResponse_LostRecords struct {
 
 func (x *DescribeClusterResponse_LostRecords) Reset() {
 	*x = DescribeClusterResponse_LostRecords{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[5]
+	mi := &file_quorate_v1_admin_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -532,7 +585,7 @@ func (x *DescribeClusterResponse_LostRecords) String() string {
 func (*DescribeClusterResponse_LostRecords) ProtoMessage() {}
 
 func (x *DescribeClusterResponse_LostRecords) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[5]
+	mi := &file_quorate_v1_admin_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -545,7 +598,7 @@ func (x *DescribeClusterResponse_LostRecords) ProtoReflect() protoreflect.Messag
 
 // Deprecated: Use DescribeClusterResponse_LostRecords.ProtoReflect.Descriptor instead.
 func (*DescribeClusterResponse_LostRecords) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{3, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{3, 2}
 }
 
 func (x *DescribeClusterResponse_LostRecords) GetWitness() string {
@@ -599,7 +652,7 @@ type DescribeClusterResponse_MissingFiles struct {
 
 func (x *DescribeClusterResponse_MissingFiles) Reset() {
 	*x = DescribeClusterResponse_MissingFiles{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[6]
+	mi := &file_quorate_v1_admin_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -611,7 +664,7 @@ func (x *DescribeClusterResponse_MissingFiles) String() string {
 func (*DescribeClusterResponse_MissingFiles) ProtoMessage() {}
 
 func (x *DescribeClusterResponse_MissingFiles) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[6]
+	mi := &file_quorate_v1_admin_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -624,7 +677,7 @@ func (x *DescribeClusterResponse_MissingFiles) ProtoReflect() protoreflect.Messa
 
 // Deprecated: Use DescribeClusterResponse_MissingFiles.ProtoReflect.Descriptor instead.
 func (*DescribeClusterResponse_MissingFiles) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{3, 2}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{3, 3}
 }
 
 func (x *DescribeClusterResponse_MissingFiles) GetPaths() []string {
@@ -643,7 +696,7 @@ type DescribeClusterResponse_OtherHistories struct {
 
 func (x *DescribeClusterResponse_OtherHistories) Reset() {
 	*x = DescribeClusterResponse_OtherHistories{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[7]
+	mi := &file_quorate_v1_admin_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -655,7 +708,7 @@ func (x *DescribeClusterResponse_OtherHistories) String() string {
 func (*DescribeClusterResponse_OtherHistories) ProtoMessage() {}
 
 func (x *DescribeClusterResponse_OtherHistories) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[7]
+	mi := &file_quorate_v1_admin_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -668,7 +721,7 @@ func (x *DescribeClusterResponse_OtherHistories) ProtoReflect() protoreflect.Mes
 
 // Deprecated: Use DescribeClusterResponse_OtherHistories.ProtoReflect.Descriptor instead.
 func (*DescribeClusterResponse_OtherHistories) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{3, 3}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{3, 4}
 }
 
 func (x *DescribeClusterResponse_OtherHistories) GetBrokers() []*DescribeClusterResponse_OtherHistory {
@@ -695,7 +748,7 @@ type DescribeClusterResponse_OtherHistory struct {
 
 func (x *DescribeClusterResponse_OtherHistory) Reset() {
 	*x = DescribeClusterResponse_OtherHistory{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[8]
+	mi := &file_quorate_v1_admin_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -707,7 +760,7 @@ func (x *DescribeClusterResponse_OtherHistory) String() string {
 func (*DescribeClusterResponse_OtherHistory) ProtoMessage() {}
 
 func (x *DescribeClusterResponse_OtherHistory) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[8]
+	mi := &file_quorate_v1_admin_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -720,7 +773,7 @@ func (x *DescribeClusterResponse_OtherHistory) ProtoReflect() protoreflect.Messa
 
 // Deprecated: Use DescribeClusterResponse_OtherHistory.ProtoReflect.Descriptor instead.
 func (*DescribeClusterResponse_OtherHistory) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{3, 4}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{3, 5}
 }
 
 func (x *DescribeClusterResponse_OtherHistory) GetBrokerId() int32 {
@@ -764,7 +817,7 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\tLimitUses\x12(\n" +
 	"\x04uses\x18\x01 \x03(\v2\x14.quorate.v1.LimitUseR\x04uses\"N\n" +
 	"\x16DescribeClusterRequest\x124\n" +
-	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\xfb\r\n" +
+	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\x88\x0f\n" +
 	"\x17DescribeClusterResponse\x12\x1d\n" +
 	"\n" +
 	"cluster_id\x18\x01 \x01(\tR\tclusterId\x12\x17\n" +
@@ -790,7 +843,8 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x0ebroker_problem\x18\x12 \x01(\tH\x03R\rbrokerProblem\x88\x01\x01\x126\n" +
 	"\vnear_limits\x18\x13 \x01(\v2\x15.quorate.v1.LimitUsesR\n" +
 	"nearLimits\x12*\n" +
-	"\x0eplugin_problem\x18\x14 \x01(\tH\x04R\rpluginProblem\x88\x01\x01\x12&\n" +
+	"\x0eplugin_problem\x18\x14 \x01(\tH\x04R\rpluginProblem\x88\x01\x01\x12a\n" +
+	"\x11unobeyed_settings\x18\x15 \x01(\v24.quorate.v1.DescribeClusterResponse.UnobeyedSettingsR\x10unobeyedSettings\x12&\n" +
 	"\fpeer_problem\x18\x1e \x01(\tH\x05R\vpeerProblem\x88\x01\x01\x12R\n" +
 	"\flost_records\x18( \x01(\v2/.quorate.v1.DescribeClusterResponse.LostRecordsR\vlostRecords\x12U\n" +
 	"\rmissing_files\x18) \x01(\v20.quorate.v1.DescribeClusterResponse.MissingFilesR\fmissingFiles\x12[\n" +
@@ -799,7 +853,9 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x15\n" +
 	"\x06in_use\x18\x02 \x01(\x04R\x05inUse\x12\x14\n" +
 	"\x05limit\x18\x03 \x01(\x04R\x05limit\x12\x18\n" +
-	"\arefused\x18\x04 \x01(\x04R\arefused\x1a\xbb\x01\n" +
+	"\arefused\x18\x04 \x01(\x04R\arefused\x1a(\n" +
+	"\x10UnobeyedSettings\x12\x14\n" +
+	"\x05items\x18\x01 \x03(\tR\x05items\x1a\xbb\x01\n" +
 	"\vLostRecords\x12\x18\n" +
 	"\awitness\x18\x01 \x01(\tR\awitness\x12\x1d\n" +
 	"\n" +
@@ -845,37 +901,39 @@ func file_quorate_v1_admin_proto_rawDescGZIP() []byte {
 	return file_quorate_v1_admin_proto_rawDescData
 }
 
-var file_quorate_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 9)
+var file_quorate_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 10)
 var file_quorate_v1_admin_proto_goTypes = []any{
-	(*LimitUse)(nil),                               // 0: quorate.v1.LimitUse
-	(*LimitUses)(nil),                              // 1: quorate.v1.LimitUses
-	(*DescribeClusterRequest)(nil),                 // 2: quorate.v1.DescribeClusterRequest
-	(*DescribeClusterResponse)(nil),                // 3: quorate.v1.DescribeClusterResponse
-	(*DescribeClusterResponse_Bound)(nil),          // 4: quorate.v1.DescribeClusterResponse.Bound
-	(*DescribeClusterResponse_LostRecords)(nil),    // 5: quorate.v1.DescribeClusterResponse.LostRecords
-	(*DescribeClusterResponse_MissingFiles)(nil),   // 6: quorate.v1.DescribeClusterResponse.MissingFiles
-	(*DescribeClusterResponse_OtherHistories)(nil), // 7: quorate.v1.DescribeClusterResponse.OtherHistories
-	(*DescribeClusterResponse_OtherHistory)(nil),   // 8: quorate.v1.DescribeClusterResponse.OtherHistory
-	(*RequestContext)(nil),                         // 9: quorate.v1.RequestContext
-	(*LeaderAddress)(nil),                          // 10: quorate.v1.LeaderAddress
+	(*LimitUse)(nil),                                 // 0: quorate.v1.LimitUse
+	(*LimitUses)(nil),                                // 1: quorate.v1.LimitUses
+	(*DescribeClusterRequest)(nil),                   // 2: quorate.v1.DescribeClusterRequest
+	(*DescribeClusterResponse)(nil),                  // 3: quorate.v1.DescribeClusterResponse
+	(*DescribeClusterResponse_Bound)(nil),            // 4: quorate.v1.DescribeClusterResponse.Bound
+	(*DescribeClusterResponse_UnobeyedSettings)(nil), // 5: quorate.v1.DescribeClusterResponse.UnobeyedSettings
+	(*DescribeClusterResponse_LostRecords)(nil),      // 6: quorate.v1.DescribeClusterResponse.LostRecords
+	(*DescribeClusterResponse_MissingFiles)(nil),     // 7: quorate.v1.DescribeClusterResponse.MissingFiles
+	(*DescribeClusterResponse_OtherHistories)(nil),   // 8: quorate.v1.DescribeClusterResponse.OtherHistories
+	(*DescribeClusterResponse_OtherHistory)(nil),     // 9: quorate.v1.DescribeClusterResponse.OtherHistory
+	(*RequestContext)(nil),                           // 10: quorate.v1.RequestContext
+	(*LeaderAddress)(nil),                            // 11: quorate.v1.LeaderAddress
 }
 var file_quorate_v1_admin_proto_depIdxs = []int32{
 	0,  // 0: quorate.v1.LimitUses.uses:type_name -> quorate.v1.LimitUse
-	9,  // 1: quorate.v1.DescribeClusterRequest.context:type_name -> quorate.v1.RequestContext
-	10, // 2: quorate.v1.DescribeClusterResponse.leader:type_name -> quorate.v1.LeaderAddress
+	10, // 1: quorate.v1.DescribeClusterRequest.context:type_name -> quorate.v1.RequestContext
+	11, // 2: quorate.v1.DescribeClusterResponse.leader:type_name -> quorate.v1.LeaderAddress
 	4,  // 3: quorate.v1.DescribeClusterResponse.bounds:type_name -> quorate.v1.DescribeClusterResponse.Bound
 	1,  // 4: quorate.v1.DescribeClusterResponse.near_limits:type_name -> quorate.v1.LimitUses
-	5,  // 5: quorate.v1.DescribeClusterResponse.lost_records:type_name -> quorate.v1.DescribeClusterResponse.LostRecords
-	6,  // 6: quorate.v1.DescribeClusterResponse.missing_files:type_name -> quorate.v1.DescribeClusterResponse.MissingFiles
-	7,  // 7: quorate.v1.DescribeClusterResponse.other_histories:type_name -> quorate.v1.DescribeClusterResponse.OtherHistories
-	8,  // 8: quorate.v1.DescribeClusterResponse.OtherHistories.brokers:type_name -> quorate.v1.DescribeClusterResponse.OtherHistory
-	2,  // 9: quorate.v1.AdminService.DescribeCluster:input_type -> quorate.v1.DescribeClusterRequest
-	3,  // 10: quorate.v1.AdminService.DescribeCluster:output_type -> quorate.v1.DescribeClusterResponse
-	10, // [10:11] is the sub-list for method output_type
-	9,  // [9:10] is the sub-list for method input_type
-	9,  // [9:9] is the sub-list for extension type_name
-	9,  // [9:9] is the sub-list for extension extendee
-	0,  // [0:9] is the sub-list for field type_name
+	5,  // 5: quorate.v1.DescribeClusterResponse.unobeyed_settings:type_name -> quorate.v1.DescribeClusterResponse.UnobeyedSettings
+	6,  // 6: quorate.v1.DescribeClusterResponse.lost_records:type_name -> quorate.v1.DescribeClusterResponse.LostRecords
+	7,  // 7: quorate.v1.DescribeClusterResponse.missing_files:type_name -> quorate.v1.DescribeClusterResponse.MissingFiles
+	8,  // 8: quorate.v1.DescribeClusterResponse.other_histories:type_name -> quorate.v1.DescribeClusterResponse.OtherHistories
+	9,  // 9: quorate.v1.DescribeClusterResponse.OtherHistories.brokers:type_name -> quorate.v1.DescribeClusterResponse.OtherHistory
+	2,  // 10: quorate.v1.AdminService.DescribeCluster:input_type -> quorate.v1.DescribeClusterRequest
+	3,  // 11: quorate.v1.AdminService.DescribeCluster:output_type -> quorate.v1.DescribeClusterResponse
+	11, // [11:12] is the sub-list for method output_type
+	10, // [10:11] is the sub-list for method input_type
+	10, // [10:10] is the sub-list for extension type_name
+	10, // [10:10] is the sub-list for extension extendee
+	0,  // [0:10] is the sub-list for field type_name
 }
 
 func init() { file_quorate_v1_admin_proto_init() }
@@ -891,7 +949,7 @@ func file_quorate_v1_admin_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_quorate_v1_admin_proto_rawDesc), len(file_quorate_v1_admin_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   9,
+			NumMessages:   10,
 			NumExtensions: 0,
 			NumServices:   1,
 		},
