@@ -25,7 +25,7 @@ export const LOG_EVENTS = {
   'broker-awaited':
     'A new active controller has had no heartbeat from a broker for a session, but does not fence it yet, and why.',
   'broker-cut-off':
-    'The active controller hands over to another one, which reaches brokers that are cut off from this one.',
+    'A broker does not reach the active controller, although other nodes reach the broker. Its session decides.',
   'broker-decommissioned': 'A broker was marked as decommissioned. It gets no new replicas.',
   'broker-demoted': 'A broker was demoted. It leads only partitions that no other replica can lead.',
   'broker-directory-failed':
@@ -132,6 +132,8 @@ export const LOG_EVENTS = {
   'kafka-clients-let-in': 'The node no longer locks out the clients of its broker.',
   'kafka-clients-not-disconnected':
     'The node could not disconnect the clients of its sick broker, so they wait for their timeouts.',
+  'kafka-connections-reset':
+    "The node resets its broker's connections to these `addresses`, which belong to a silent controller or to a replaced broker.",
   'kafka-controller-left-over':
     "A node still runs Kafka's controller, although Quorate has taken over. Logged once for each node.",
   'kafka-listening': 'A port only for Kafka brokers accepts connections at this address.',
@@ -179,7 +181,7 @@ export const LOG_EVENTS = {
   'no-space':
     'The disk is full. The controller rejects writes and hands over leadership until there is space. At the start, it waits for space.',
   'node-cut-off':
-    'The node reaches neither an active controller nor most other brokers. It sends its clients away for a fixed time.',
+    'The node has lost the active controller, and its broker is fenced or isolated. It sends the clients away for a fixed time.',
   'node-report-failed':
     'This node cannot report what its probes show, because its login, its rights or its cluster id are wrong. The controllers then notice fewer failures of its broker.',
   'node-restarting': 'The node stops for a rolling restart, and then starts again: what has changed on its machine.',

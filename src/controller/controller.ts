@@ -27,6 +27,8 @@ import {
   type HealingStatus,
   isRead,
   type ReadCommand,
+  type ReportNodeCommand,
+  type ReportNodeReply,
   type Sickness,
   type WriteCommand,
 } from '../schema/commands/commands.ts';
@@ -72,6 +74,7 @@ import { throttleMoveJob } from './operations/moves/throttle-move-job.ts';
 import { reportNode } from './operations/reports/report-node.ts';
 import type { StopCheck, StopRequest } from './operations/restart/restart-turn.ts';
 import { cancelRestart, startRestart } from './operations/restart/start-restart.ts';
+import { standbyReply } from './operations/sickness/standby-reply.ts';
 import type { SpaceResult } from './operations/space/space-reports.ts';
 import type { ControllerOptions } from './options.ts';
 import { failed, type Now, type Outcome, replyOnly, type TickOutcome } from './outcome.ts';
@@ -297,6 +300,12 @@ export class ControllerCore {
     const decision = term.decision(now, nextOffset, author);
     const outcome = decide(decision, command);
     return isWatched(command) ? command.valueChanges.watch(decision, command, outcome) : outcome;
+  }
+
+  /** The reply of a standby controller to a node's report; null: the node must ask the active one. */
+  replyAsStandby(report: ReportNodeCommand): ReportNodeReply | null {
+    const { state, options } = this.#lasting;
+    return standbyReply(state, options.clusterId, report);
   }
 
   /** Answers a query from the current state in one step, on any controller. */

@@ -3,24 +3,20 @@ import type { BrokerRegistration } from '../metadata/brokers.ts';
 import type { Grace } from './brokers/failover-grace.ts';
 import type { DiskRequest } from './operations/moves/disk-reports.ts';
 import type { StopRequest } from './operations/restart/restart-turn.ts';
-import type { BetterLeader } from './operations/sickness/better-leader.ts';
 import type { SicknessNotice } from './operations/sickness/sickness-notices.ts';
 import type { LogEndRequest } from './partitions/log-end-reports.ts';
 
 // The shell gets the types of the operations' effects, and of their results, only from here.
 export type { DiskResult } from './operations/moves/disk-reports.ts';
 export type { StopCheck } from './operations/restart/restart-turn.ts';
-export { HandOverLimit } from './operations/sickness/better-leader.ts';
 export type { SpaceResult } from './operations/space/space-reports.ts';
-export type { BetterLeader, DiskRequest, SicknessNotice, StopRequest };
+export type { DiskRequest, SicknessNotice, StopRequest };
 
 export type ControllerEffect =
   /** Healing has a new reason to wait. */
   | { readonly kind: 'logHealingWait'; readonly reason: string }
   | { readonly kind: 'logGrace'; readonly grace: Grace }
   | { readonly kind: 'logSickness'; readonly notice: SicknessNotice }
-  /** It is repeated for as long as the other controller is the better one. */
-  | { readonly kind: 'transferLeadership'; readonly to: BetterLeader }
   /** The result goes to `noteLogEnds`. */
   | { readonly kind: 'requestLogEnds'; readonly request: LogEndRequest }
   /** The result goes to `noteDisks`. */

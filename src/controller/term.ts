@@ -16,7 +16,6 @@ import { ListenerReports } from './operations/listeners/listener-reports.ts';
 import { DiskReports } from './operations/moves/disk-reports.ts';
 import { MachineReports } from './operations/reports/machine-reports.ts';
 import { NodeRuns } from './operations/restart/node-runs.ts';
-import { type BetterLeader, findBetterLeader } from './operations/sickness/better-leader.ts';
 import { SickBrokers } from './operations/sickness/sick-brokers.ts';
 import { SicknessNotices } from './operations/sickness/sickness-notices.ts';
 import { SpaceReports } from './operations/space/space-reports.ts';
@@ -57,7 +56,6 @@ export class Term {
   readonly #decisionTemplate: Decision;
   readonly #sicknessNotices = new SicknessNotices();
   #hasTicked = false;
-  #seenExaminations = 0;
 
   constructor(lasting: LastingContext, now: Now) {
     const nowMs = now.monotonicMs;
@@ -85,8 +83,6 @@ export class Term {
     const { logEnds, disks, space } = this.context;
     const effects = this.#hasTicked ? [...this.#takeEffectsOfTicks()] : [];
     this.#hasTicked = false;
-    const to = this.#takeBetterLeader(nowMs);
-    if (to !== null) effects.push({ kind: 'transferLeadership', to });
     for (const request of logEnds.takeRequests()) effects.push({ kind: 'requestLogEnds', request });
     for (const request of disks.takeRequests(nowMs)) effects.push({ kind: 'requestDisks', request });
     // This needs no timer, because the heartbeats of the brokers start turns.
@@ -105,13 +101,5 @@ export class Term {
     // The rest reads the state, which an open transaction has changed only in part.
     if (context.state.openTransactionOffset !== null) return;
     for (const notice of this.#sicknessNotices.take(context)) yield { kind: 'logSickness', notice };
-  }
-
-  /** Looks once after each examination of the nodes' reports. */
-  #takeBetterLeader(nowMs: number): BetterLeader | null {
-    const { state, sickness } = this.context;
-    if (sickness.examinations === this.#seenExaminations || state.openTransactionOffset !== null) return null;
-    this.#seenExaminations = sickness.examinations;
-    return findBetterLeader(this.context, nowMs);
   }
 }

@@ -28,3 +28,12 @@ export function allDisksHungMs(disks: readonly DiskSighting[]): number {
     .map((disk) => (isStallOfDisk(disk) ? disk.waitingMs : 0));
   return stallsMs.length === 0 ? 0 : Math.min(...stallsMs);
 }
+
+/**
+ * Whether a broker is on the smaller side of a network partition. Its node then sends its clients away, and only then
+ * does the controller fence it before its session has ended. Both count the `others` that this node probes, and those
+ * of them that are `beyond` the partition.
+ */
+export function isIsolated(beyond: number, others: number): boolean {
+  return beyond > others - beyond + 1;
+}

@@ -29,10 +29,10 @@ const TLS_REJECTION = /^ERR_SSL_.*(ALERT|WRONG_VERSION)|^EPROTO$/;
 const REQUESTS = { valid: requestOf(VALID_VERSION), unknown: requestOf(UNKNOWN_VERSION) };
 
 /**
- * `unreachable`: no connection was made. `closed`: the other side ended it. `rejected`: something runs there, but it
- * speaks another protocol, or its TLS does not accept this client.
+ * `unreachable`: no connection was made. `refused`: the same, but the other machine has responded. `closed`: the other
+ * side ended it. `rejected`: something runs there, but it speaks another protocol, or its TLS does not accept this client.
  */
-export type PingEnding = 'unreachable' | 'closed' | 'rejected';
+export type PingEnding = 'unreachable' | 'refused' | 'closed' | 'rejected';
 
 export interface PingEvents {
   /** The other machine has accepted the connection. Nothing is sent before the first `ping`. */
@@ -94,7 +94,7 @@ export class PingConnection {
 
   async #open({ listener, ip }: PingTarget): Promise<void> {
     const dialled = await dial({ host: ip, port: listener.port }, DIAL_TIMEOUT_MS, this.#closing.signal);
-    if (dialled.kind !== 'open') return this.#end('unreachable');
+    if (dialled.kind !== 'open') return this.#end(dialled.kind);
     if (this.#closing.signal.aborted) return void dialled.socket.destroy();
     this.#adopt(dialled.socket.setNoDelay(true));
     this.#events.accepted();

@@ -10,7 +10,7 @@ import { type Failure, isFailure } from '../../base/error.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { AclIndex, type ReadonlyAclIndex } from '../../metadata/security/acl-index.ts';
 import type { StateView } from '../../metadata/state-view.ts';
-import type { Command, ReadCommand, Reply } from '../../schema/commands/commands.ts';
+import type { Command, ReadCommand, Reply, ReportNodeCommand } from '../../schema/commands/commands.ts';
 import type { ControllerCore } from '../controller.ts';
 import { failed, type Now, type Outcome } from '../outcome.ts';
 import { inOnePart, isContinued, type QuerySteps, type ReadReply } from '../query-steps.ts';
@@ -19,18 +19,18 @@ import { authorizeCommand } from './authorize-command.ts';
 import { type AccessState, type Client, type Lag, unlogged } from './client.ts';
 
 /** What the shell may use of the controller itself. */
-export type ControllerWithoutHandlers = Omit<ControllerCore, 'execute' | 'ask' | 'read'>;
+export type ControllerWithoutHandlers = Omit<ControllerCore, 'execute' | 'ask' | 'read' | 'replyAsStandby'>;
 
 /** The client null is the node itself, or a client of a listener on which everybody may do everything. */
 export class GuardedController {
-  readonly #controller: Pick<ControllerCore, 'execute' | 'ask' | 'keptNames'>;
+  readonly #controller: Pick<ControllerCore, 'execute' | 'ask' | 'keptNames' | 'replyAsStandby'>;
   readonly #state: Pick<MetadataState, 'acls' | 'topics'>;
   readonly #lag: () => Lag | null;
   readonly #keptNames = (): readonly string[] => this.#controller.keptNames();
 
   /** `state` is that of the controller. */
   constructor(
-    controller: Pick<ControllerCore, 'execute' | 'ask' | 'keptNames'>,
+    controller: Pick<ControllerCore, 'execute' | 'ask' | 'keptNames' | 'replyAsStandby'>,
     state: Pick<MetadataState, 'acls' | 'topics'>,
     lag: () => Lag | null,
   ) {
@@ -69,6 +69,13 @@ export class GuardedController {
     if (isFailure(part)) return inOnePart(part);
     const steps = this.#controller.ask(part.command as ReadCommand, now, frozen);
     return isWhole(part) ? steps : completed(steps, part.completion());
+  }
+
+  /** null: this standby controller has nothing to tell the node, or the client may not report for it. */
+  replyAsStandby(client: Client | null, report: ReportNodeCommand): Reply | null {
+    const reply = this.#controller.replyAsStandby(report);
+    if (reply === null || client === null) return reply;
+    return isFailure(authorizeCommand(client, this.accessState(), report)) ? null : reply;
   }
 
   /** Whether the client could run anything of a command now. This is no verdict: it only saves work for the others. */

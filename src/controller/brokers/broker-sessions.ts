@@ -50,6 +50,8 @@ export interface BrokerSession {
   shutdownEndOffset: number | null;
   /** Why it was last fenced. */
   fencing: FencingDecision | null;
+  /** When this controller last fenced it without its asking. */
+  fencedMs: number;
   /** Do not fence it before this time, so that a rejected write is not repeated endlessly. */
   notBeforeMs: number;
   /** A new active controller waits until then for the first heartbeat; 0: only for a session. */
@@ -166,6 +168,7 @@ export class BrokerSessions {
     const session = this.#sessions.get(brokerId);
     if (session === undefined) return;
     session.fencing = fencing;
+    session.fencedMs = nowMs;
     session.notBeforeMs = nowMs + RETRY_MS;
   }
 
@@ -195,6 +198,7 @@ function newSession(nowMs: number): BrokerSession {
     begunOver: null,
     shutdownEndOffset: null,
     fencing: null,
+    fencedMs: Number.NEGATIVE_INFINITY,
     notBeforeMs: 0,
     graceUntilMs: 0,
   };

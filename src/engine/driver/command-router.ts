@@ -79,7 +79,10 @@ export class CommandRouter {
       this.#reads.submit({ command, client, done, parts });
       wake();
     } else if (role() !== 'leader') {
-      if (!raft.hasLeader && this.#held.hold(submitted)) wake();
+      const isReport = command.kind === 'ReportNode' && role() === 'follower';
+      const reply = isReport ? machine().guarded.replyAsStandby(client, command) : null;
+      if (reply !== null) done({ kind: 'reply', reply });
+      else if (!raft.hasLeader && this.#held.hold(submitted)) wake();
       else done(failed(notController(leader()), leader()));
     } else {
       machine().active.submit({ command, client, done, parts });

@@ -1,24 +1,13 @@
 /** Carries out the effects of the active controller, and passes their results back. */
 import { assertNever } from '../../base/assert.ts';
 import type { ControllerWithoutHandlers } from '../../controller/access/guarded-controller.ts';
-import {
-  type BetterLeader,
-  type ControllerEffect,
-  HandOverLimit,
-  type SicknessNotice,
-  type StopRequest,
-} from '../../controller/effects.ts';
-import type { Raft } from '../../raft/raft.ts';
+import type { ControllerEffect, SicknessNotice, StopRequest } from '../../controller/effects.ts';
 import type { DriverContext } from './context.ts';
 
-interface Dependencies
-  extends Pick<DriverContext, 'clock' | 'guard' | 'replicaLogs' | 'report' | 'runEffects' | 'wake'> {
-  readonly raft: Pick<Raft, 'transferLeadership'>;
-}
+type Dependencies = Pick<DriverContext, 'clock' | 'guard' | 'replicaLogs' | 'report' | 'wake'>;
 
 export class ControllerEffects {
   readonly #context: Dependencies;
-  readonly #handOvers = new HandOverLimit();
   #stopRequest: StopRequest | null = null;
 
   constructor(context: Dependencies) {
@@ -47,9 +36,6 @@ export class ControllerEffects {
         return;
       case 'logSickness':
         this.#logSickness(effect.notice);
-        return;
-      case 'transferLeadership':
-        this.#transferLeadership(effect.to);
         return;
       case 'requestLogEnds':
         replicaLogs?.requestLogEnds(effect.request, (results) =>
@@ -82,23 +68,11 @@ export class ControllerEffects {
     });
   }
 
-  #logSickness({ brokerId, sickness }: SicknessNotice): void {
+  #logSickness({ brokerId, sickness, isCutOff }: SicknessNotice): void {
     const { report } = this.#context;
+    if (isCutOff) report('warn', 'broker-cut-off', { brokerId });
     if (sickness === null) report('info', 'broker-well', { brokerId });
     else if (sickness.stage === 'RECOVERING') report('info', 'broker-recovering', { brokerId, done: sickness.done });
     else report('warn', 'broker-sick', { brokerId, ...sickness });
-  }
-
-  #transferLeadership({ nodeId, cutOffIds }: BetterLeader): void {
-    const { clock, raft, report, runEffects } = this.#context;
-    const nowMs = clock.monotonicMs();
-    this.#handOvers.noteNeed(nowMs);
-    if (!this.#handOvers.permits(nowMs)) return;
-    // A voter that is behind for a moment is asked again at the next effect.
-    if (raft.transferLeadership(nodeId, false, nowMs).kind === 'transfer') {
-      this.#handOvers.noteHandOver(nowMs);
-      report('warn', 'broker-cut-off', { brokerId: cutOffIds[0], brokerIds: cutOffIds, nextLeaderId: nodeId });
-    }
-    runEffects();
   }
 }

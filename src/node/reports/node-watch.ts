@@ -36,6 +36,7 @@ import type { LimitWatch } from '../watch/limits/limit-watch.ts';
 import type { ListenerChecks } from '../watch/listeners/listener-checks.ts';
 import { OverloadMeter } from '../watch/overload-meter.ts';
 import { isInDoubt, isStillStalled, unreadyStall } from '../watch/own-stall.ts';
+import { realNetwork } from '../watch/probe-network.ts';
 import { ProcessorLoad } from '../watch/processor-load.ts';
 import { type BrokerConnections, removalMeansOf } from '../watch/removal-means.ts';
 import { RemovalOrders } from '../watch/removal-orders.ts';
@@ -126,7 +127,12 @@ export class NodeWatch {
     const { nodeId, broker, listenerName, secureContext, controllers, log } = options;
     const clock = this.#clock;
     this.#options = options;
-    this.#context = { clock, log, secureContext, noteSuccess: (meter) => this.#noteSuccess(meter) };
+    this.#context = {
+      clock,
+      log,
+      network: realNetwork(secureContext),
+      noteSuccess: (meter) => this.#noteSuccess(meter),
+    };
     const choice = { name: listenerName, ownBrokerId: broker && nodeId };
     this.#brokers = new BrokerProbes(choice, this.#context);
     this.#clientPorts = new BrokerProbes(choice, this.#context, 'clients');
@@ -135,6 +141,7 @@ export class NodeWatch {
     this.#reporter = new Reporter({
       ...{ controllers, log, nowMs: () => clock.nowMs(), compose: () => this.#compose() },
       leave: (silent) => this.#leaveControllers(silent),
+      noteFencing: (reply, asked) => this.#removal?.cutOff.noteFencing(reply, asked),
     });
     this.#delayLog = new DelayLog(log);
     this.#strays = new StrayScan(broker?.dirs ?? [], log, (topicId) => this.#keeper?.isDeleted(topicId) === true);

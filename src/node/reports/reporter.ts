@@ -63,8 +63,15 @@ export interface ReporterOptions {
   nowMs(): number;
   /** Ends the connections of the node's broker to these controllers (invariant 5). */
   leave(silent: readonly string[]): void;
-  /** The report for this moment, and what to do with the reply to it. */
-  compose(): { readonly report: ReportNodeCommand; onReply(reply: ReportNodeReply): void };
+  /** Gets the reply of a standby controller, and the report that has asked for it. */
+  noteFencing(reply: ReportNodeReply, asked: ReportNodeCommand): void;
+  compose(): Composed;
+}
+
+/** The report for this moment, and what to do with the active controller's reply to it. */
+interface Composed {
+  readonly report: ReportNodeCommand;
+  onReply(reply: ReportNodeReply): void;
 }
 
 interface PaceTimes {
@@ -170,7 +177,7 @@ export class Reporter {
     if (controller.isWaiting || nowMs() < controller.notBeforeMs) return;
     controller.isWaiting = true;
     controller.sentMs = nowMs();
-    let composed: ReturnType<typeof compose> | null = null;
+    let composed: Composed | null = null;
     const composeNow = (): ReportNodeCommand => {
       this.#hasNews = false;
       composed = compose();
@@ -179,20 +186,24 @@ export class Reporter {
     controller.link.send(composeNow, (result: CommandResult) => {
       controller.isWaiting = false;
       if (result.kind === 'failed') this.#noteFailure(address, controller, result.failure, result.leader);
-      else if (result.reply.kind === 'ReportNode') {
-        this.#noteReply(address, controller, result.reply);
-        composed?.onReply(result.reply);
-        if (this.#hasNews) this.reportNow();
-      }
+      else if (result.reply.kind === 'ReportNode' && composed !== null)
+        this.#takeReply(address, controller, result.reply, composed);
     });
   }
 
-  #noteReply(address: string, controller: Controller, { intervalMs }: ReportNodeReply): void {
+  #takeReply(address: string, controller: Controller, reply: ReportNodeReply, { report, onReply }: Composed): void {
     controller.backoffMs = 0;
+    if (reply.fencing !== undefined) {
+      if (address === this.#active) this.#active = null;
+      this.#options.noteFencing(reply, report);
+      return;
+    }
     this.#active = address;
     this.#searchedSinceMs = null;
-    this.#intervalMs = intervalMs;
+    this.#intervalMs = reply.intervalMs;
     this.#hasLoggedRejection = false;
+    onReply(reply);
+    if (this.#hasNews) this.reportNow();
   }
 
   #noteFailure(address: string, controller: Controller, why: Failure, leader: LeaderAddress | null): void {

@@ -14,15 +14,14 @@
  * 7. After a slow response, a fresh connection gets more time. Otherwise a slow link would look like a lost machine,
  *    and the many attempts would slow it further.
  */
-import type { SecureContext } from 'node:tls';
-import { brokerAddressesOf } from '../../brokers/broker-addresses.ts';
-import { PingConnection, type PingEnding } from '../../brokers/probe/ping-connection.ts';
+import type { PingEnding } from '../../brokers/probe/ping-connection.ts';
 import { hasTls } from '../../brokers/probe/probe-port.ts';
 import { addressText } from '../../config/address.ts';
 import type { BrokerListener } from '../../metadata/records.ts';
 import type { BrokerSighting } from '../../schema/commands/node-reports.ts';
 import { DelayMeter, PROBE_GAP_MS, SLOW_PROBE_MS } from './delay-meter.ts';
 import type { ProbeContext } from './probe-context.ts';
+import type { ProbeConnection, ProbeNetwork } from './probe-network.ts';
 
 /**
  * A second connection is opened after `PROBE_GAP_MS`, and replaced as often while it is not accepted. After a slow
@@ -58,12 +57,11 @@ export interface ProbedBroker {
 }
 
 export interface BrokerProbeContext extends ProbeContext {
-  /** The certificate to show to a listener with TLS; null: none. */
-  secureContext(): SecureContext | null;
+  readonly network: ProbeNetwork;
 }
 
 interface Attempt {
-  readonly connection: PingConnection;
+  readonly connection: ProbeConnection;
   /** When the request that waits was sent; null: none waits. */
   sentMs: number | null;
   /** It has begun a TLS handshake, and has had no response yet. */
@@ -83,6 +81,8 @@ export class BrokerProbe {
   #isKnown: boolean;
   #hasResponded = false;
   #isUnreachable = false;
+  /** Whether the last connection was refused. It counts only while the broker is unreachable. */
+  #isRefused = false;
   /** When the broker last responded, or else when this probe began. */
   #heardMs: number;
   #dueMs = 0;
@@ -111,11 +111,16 @@ export class BrokerProbe {
     const { brokerId, brokerEpoch } = this.broker;
     const delay = this.#meter.delay(nowMs);
     const sighting = { brokerId, brokerEpoch, address: this.address, hasResponded: this.#hasResponded, ...delay };
-    return this.#isUnreachable || this.#isDialOverdue(nowMs) ? { ...sighting, isUnreachable: true } : sighting;
+    if (this.#isDialOverdue(nowMs)) return { ...sighting, isUnreachable: true };
+    if (!this.#isUnreachable) return sighting;
+    return { ...sighting, isUnreachable: true, ...(this.#isRefused && { isRefused: true }) };
   }
 
   tick(nowMs: number): void {
-    this.#isUnreachable ||= this.#isDialOverdue(nowMs);
+    if (this.#isDialOverdue(nowMs)) {
+      this.#isUnreachable = true;
+      this.#isRefused = false;
+    }
     if (nowMs < this.#dueMs) return;
     const [first] = this.#attempts;
     const newest = this.#attempts.at(-1);
@@ -152,12 +157,11 @@ export class BrokerProbe {
   }
 
   #connect(nowMs: number): void {
-    if (nowMs >= this.#lookUpDueMs) void this.#lookUp();
+    if (nowMs >= this.#lookUpDueMs) this.#lookUp();
     const [ip] = this.#ips;
     if (ip === undefined) return;
     this.#meter.noteStart(nowMs);
-    const target = { listener: this.broker.listener, ip, secureContext: this.#context.secureContext() };
-    const connection = new PingConnection(target, {
+    const connection = this.#context.network.connect(this.broker.listener, ip, {
       accepted: () => this.#noteAccepted(attempt),
       responded: (throttleMs) => this.#noteResponse(attempt, ip, throttleMs),
       ended: (how) => this.#noteEnd(attempt, how),
@@ -183,9 +187,12 @@ export class BrokerProbe {
     attempt.connection.ping();
   }
 
-  async #lookUp(): Promise<void> {
+  #lookUp(): void {
     this.#lookUpDueMs = Number.POSITIVE_INFINITY;
-    const found = await brokerAddressesOf(this.broker.listener.host);
+    this.#context.network.lookUp(this.broker.listener.host, (found) => this.#noteAddresses(found));
+  }
+
+  #noteAddresses(found: readonly string[]): void {
     const kept = this.#ips.filter((ip) => found.includes(ip));
     if (found.length > 0) this.#ips = [...new Set([...kept, ...found])];
     const nowMs = this.#context.clock.nowMs();
@@ -212,13 +219,14 @@ export class BrokerProbe {
 
   #noteEnd(attempt: Attempt, how: PingEnding): void {
     this.#isUnreachable ||= attempt === this.#attempts.at(-1) && !attempt.connection.isConnected;
+    this.#isRefused = how === 'refused';
     this.#drop(attempt);
     const nowMs = this.#context.clock.nowMs();
     this.#closesSinceMs = how === 'closed' ? (this.#closesSinceMs ?? nowMs) : null;
     const mayBeLockedOut = this.#closesSinceMs !== null && nowMs - this.#closesSinceMs < LOCK_OUT_MS;
     if (how === 'rejected') this.#noteRejection(nowMs);
     else if (!this.#isKnown) this.#dueMs = nowMs + this.#backoffMs(nowMs, 'neverResponded');
-    else this.#dueMs = nowMs + this.#backoffMs(nowMs, mayBeLockedOut ? 'unreachable' : how);
+    else this.#dueMs = nowMs + this.#backoffMs(nowMs, how === 'closed' && !mayBeLockedOut ? 'closed' : 'unreachable');
   }
 
   #noteRejection(nowMs: number): void {

@@ -1,43 +1,99 @@
 /**
- * Decides when a node that is cut off sends its broker's clients away. The other side replaces that broker, which
- * cannot learn so. It would hold its clients, and acknowledge messages with acks=1 that are lost.
+ * Decides when a node that has lost the active controller sends its broker's clients away. The other side replaces that
+ * broker, which cannot learn so. It would hold its clients, and acknowledge messages with acks=1 that are lost.
  *
  * Invariants:
- * 1. The node has reached neither an active controller nor most of the brokers that it probes. So nothing happens while
+ * 1. A standby controller has said that the broker is replaced, or the broker is isolated. So nothing happens while
  *    only the controllers are down.
- * 2. A broker counts as missing only if it has responded before, and new connections to it fail now.
- * 3. It happens once, until an active controller has replied again. The node may only have outlived most of the others.
- * 4. The last reply of an active controller has permitted it.
- * 5. While the node is overloaded, it waits several times as long. The other machines may only have paused.
+ * 2. Another broker is beyond the partition only if it has responded before, and new connections to it time out. A
+ *    refusal shows that the network works.
+ * 3. It happens once after each reply of an active controller, and only if that reply has permitted it.
  */
-import type { ReportNodeCommand, ReportNodeReply } from '../../schema/commands/node-reports.ts';
-import { OVERLOAD_FACTOR } from '../../schema/stalls.ts';
+import type { BrokerSighting, ReportNodeCommand, ReportNodeReply } from '../../schema/commands/node-reports.ts';
+import { isIsolated, OVERLOAD_FACTOR } from '../../schema/stalls.ts';
 
 /** By then, the clients that reach the other side have moved there. */
 export const CUT_OFF_LOCK_OUT_MS = 10_000;
 
+export type CutOffCause = 'fenced' | 'isolated';
+
+/** What the last reply of an active controller has said. */
+interface Contact {
+  readonly repliedMs: number;
+  readonly afterMs: number;
+  readonly unfencedAtOffset: number | undefined;
+  readonly watchedIds: readonly number[];
+}
+
+/** `waiting`: the lock-out may begin. `sendingAway`: it has begun. `done`: only the next reply changes anything. */
+type Phase =
+  | { readonly kind: 'waiting'; readonly contact: Contact }
+  | { readonly kind: 'sendingAway'; readonly contact: Contact; readonly untilMs: number }
+  | { readonly kind: 'done' };
+
+export interface CutOffMeans {
+  sendClientsAway(cause: CutOffCause): void;
+  letClientsIn(): void;
+  nowMs(): number;
+}
+
 export class CutOff {
-  /** null: invariants 3 and 4. */
-  #last: { readonly afterMs: number; readonly repliedMs: number; readonly watchedIds: readonly number[] } | null = null;
+  readonly #means: CutOffMeans;
+  #phase: Phase = { kind: 'done' };
 
-  noteReply({ cutOffAfterMs: afterMs, watched }: ReportNodeReply, repliedMs: number): void {
+  constructor(means: CutOffMeans) {
+    this.#means = means;
+  }
+
+  /** The question to the standby controllers, for the next report; undefined: there is none. */
+  get unfencedAtOffset(): number | undefined {
+    if (this.#phase.kind === 'done') return undefined;
+    const { repliedMs, afterMs, unfencedAtOffset } = this.#phase.contact;
+    return this.#means.nowMs() - repliedMs >= afterMs ? unfencedAtOffset : undefined;
+  }
+
+  noteReply({ cutOffAfterMs: afterMs, unfencedAtOffset, watched }: ReportNodeReply): void {
+    const repliedMs = this.#means.nowMs();
     const watchedIds = watched.map(({ brokerId }) => brokerId);
-    this.#last = afterMs === undefined ? null : { afterMs, repliedMs, watchedIds };
+    if (afterMs === undefined) this.#phase = { kind: 'done' };
+    else this.#phase = { kind: 'waiting', contact: { repliedMs, afterMs, unfencedAtOffset, watchedIds } };
   }
 
-  /** Returns true once. */
-  hasJustBegun({ nodeId, brokers, isOverloaded }: ReportNodeCommand, nowMs: number): boolean {
-    if (this.#last === null) return false;
-    const { repliedMs, watchedIds } = this.#last;
-    const afterMs = this.#last.afterMs * (isOverloaded ? OVERLOAD_FACTOR : 1); // invariant 5
-    if (nowMs - repliedMs < afterMs) return false;
-    const otherIds = watchedIds.filter((id) => id !== nodeId);
-    const missing = brokers.filter(
-      ({ brokerId, hasResponded, isUnreachable, waitingMs }) =>
-        otherIds.includes(brokerId) && hasResponded && isUnreachable === true && waitingMs >= afterMs, // invariant 2
-    );
-    if (2 * missing.length <= otherIds.length) return false; // invariant 1
-    this.#last = null;
-    return true;
+  /** Takes the reply of a standby controller. It is outdated if an active one has replied since the question. */
+  noteFencing({ fencing }: ReportNodeReply, asked: ReportNodeCommand): void {
+    const phase = this.#phase;
+    if (phase.kind === 'done' || asked.unfencedAtOffset !== this.unfencedAtOffset) return;
+    if (fencing === 'ALL_FENCED') {
+      this.#phase = { kind: 'done' };
+      if (phase.kind === 'sendingAway') this.#means.letClientsIn();
+    } else if (phase.kind === 'waiting') this.#sendAway(phase.contact, 'fenced');
   }
+
+  /** Call this at each tick. */
+  step(report: ReportNodeCommand): void {
+    const phase = this.#phase;
+    const nowMs = this.#means.nowMs();
+    if (phase.kind === 'sendingAway' && nowMs >= phase.untilMs) this.#phase = { kind: 'done' };
+    if (phase.kind === 'waiting' && findsItselfIsolated(phase.contact, report, nowMs))
+      this.#sendAway(phase.contact, 'isolated');
+  }
+
+  #sendAway(contact: Contact, cause: CutOffCause): void {
+    this.#phase = { kind: 'sendingAway', contact, untilMs: this.#means.nowMs() + CUT_OFF_LOCK_OUT_MS };
+    this.#means.sendClientsAway(cause);
+  }
+}
+
+/** While the node is overloaded, it waits several times as long. The other machines may only have paused. */
+function findsItselfIsolated(contact: Contact, report: ReportNodeCommand, nowMs: number): boolean {
+  const afterMs = contact.afterMs * (report.isOverloaded ? OVERLOAD_FACTOR : 1);
+  if (nowMs - contact.repliedMs < afterMs) return false;
+  const otherIds = contact.watchedIds.filter((id) => id !== report.nodeId);
+  const beyond = report.brokers.filter((one) => otherIds.includes(one.brokerId) && hasTimedOut(one, afterMs));
+  return isIsolated(beyond.length, otherIds.length);
+}
+
+/** Invariant 2. */
+function hasTimedOut({ hasResponded, isUnreachable, isRefused, waitingMs }: BrokerSighting, forMs: number): boolean {
+  return hasResponded && isUnreachable === true && isRefused !== true && waitingMs >= forMs;
 }

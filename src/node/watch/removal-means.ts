@@ -64,7 +64,7 @@ export function removalMeansOf(parts: RemovalParts): RemovalMeans {
       const others = parts.watched().filter(({ brokerId }) => !lost.some((one) => one.brokerId === brokerId));
       broker.disconnectFrom(addressesOf(lost), addressesOf(others));
     },
-    noteCutOff: () => parts.log('warn', 'node-cut-off', { lockOutMs: CUT_OFF_LOCK_OUT_MS }),
+    noteCutOff: (cause) => parts.log('warn', 'node-cut-off', { cause, lockOutMs: CUT_OFF_LOCK_OUT_MS }),
     reportNow,
     nowMs,
   };

@@ -18,7 +18,7 @@ import type {
   WatchedBroker,
 } from '../../schema/commands/node-reports.ts';
 import type { ComparedLog, ComparedLogEnd, LogTail } from '../../schema/commands/reports/log-comparison.ts';
-import { CUT_OFF_LOCK_OUT_MS, CutOff } from './cut-off.ts';
+import { CUT_OFF_LOCK_OUT_MS, CutOff, type CutOffCause } from './cut-off.ts';
 import { LockOut, type LockOutMeans } from './lock-out.ts';
 import { areDisksHung } from './own-stall.ts';
 
@@ -29,7 +29,7 @@ export interface RemovalMeans extends LockOutMeans {
   readEnds(logs: readonly ComparedLog[], done: (ends: readonly ComparedLogEnd[]) => void): void;
   saveTails(tails: readonly LogTail[], done: (areAllSaved: boolean) => void): void;
   disconnectFrom(brokers: readonly WatchedBroker[]): void;
-  noteCutOff(): void;
+  noteCutOff(cause: CutOffCause): void;
 }
 
 interface Job<Result> {
@@ -39,8 +39,8 @@ interface Job<Result> {
 
 export class RemovalOrders {
   readonly lockOut: LockOut;
+  readonly cutOff: CutOff;
   readonly #means: RemovalMeans;
-  readonly #cutOff = new CutOff();
   #reading: Job<readonly ComparedLogEnd[]> | null = null;
   #saving: Job<boolean> | null = null;
   #disconnectDueMs = 0;
@@ -49,6 +49,11 @@ export class RemovalOrders {
   constructor(means: RemovalMeans) {
     this.#means = means;
     this.lockOut = new LockOut(means);
+    this.cutOff = new CutOff({
+      sendClientsAway: (cause) => this.#sendClientsAway(cause),
+      letClientsIn: () => this.lockOut.end(),
+      nowMs: () => means.nowMs(),
+    });
   }
 
   /** Whether the settings of the last active controller let the node end connections without an order. */
@@ -70,6 +75,7 @@ export class RemovalOrders {
       clientPorts: report.clientPorts?.map(corrected),
       canLockOut: this.#means.canLockOut,
       lockOutId: id ?? undefined,
+      unfencedAtOffset: this.cutOff.unfencedAtOffset,
       logEnds: reading?.result && { orderId: reading.orderId, ends: reading.result },
       savedOrderId: saving?.result === true ? saving.orderId : undefined, // invariant 4
     };
@@ -79,7 +85,7 @@ export class RemovalOrders {
     const means = this.#means;
     const { readEnds, saveTails, disconnectFrom } = reply;
     this.#mayAct = reply.cutOffAfterMs !== undefined;
-    this.#cutOff.noteReply(reply, means.nowMs());
+    this.cutOff.noteReply(reply);
     this.lockOut.noteReply(reply, report.lockOutId);
     this.step(report);
     this.#reading = this.#keepOrStart(this.#reading, readEnds, (order, done) => this.#read(order, done));
@@ -91,12 +97,15 @@ export class RemovalOrders {
 
   /** Call this at each tick. */
   step(report: ReportNodeCommand): void {
-    const means = this.#means;
-    if (means.canLockOut && this.#cutOff.hasJustBegun(report, means.nowMs())) {
-      means.noteCutOff();
-      this.lockOut.beginFor(CUT_OFF_LOCK_OUT_MS);
-    }
+    this.cutOff.step(report);
     if (this.lockOut.isRunning) this.lockOut.step(areDisksHung(report));
+  }
+
+  #sendClientsAway(cause: CutOffCause): void {
+    if (!this.#means.canLockOut) return;
+    this.#means.noteCutOff(cause);
+    this.lockOut.beginFor(CUT_OFF_LOCK_OUT_MS);
+    this.lockOut.step(false);
   }
 
   /** Invariant 3. */

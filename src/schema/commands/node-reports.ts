@@ -81,6 +81,8 @@ export interface BrokerSighting extends Delay {
   readonly hasResponded: boolean;
   /** True: new connections fail too. The machine of a busy or paused broker accepts them. */
   readonly isUnreachable?: boolean | undefined;
+  /** True: they fail because the other machine refuses them, so the network works. */
+  readonly isRefused?: boolean | undefined;
 }
 
 /** Replaces the node's last report. The active controller keeps it in memory, and writes nothing. */
@@ -130,6 +132,11 @@ export interface ReportNodeCommand {
   readonly logEnds?: ReadEndsResult | undefined;
   /** The id of the {@link SaveTailsOrder} that the node has carried out. Left out: it does not have all those tails. */
   readonly savedOrderId?: number | undefined;
+  /**
+   * From the last reply, if the node has lost the active controller since. It asks a standby controller whether its
+   * broker has been fenced after that offset.
+   */
+  readonly unfencedAtOffset?: number | undefined;
   /** Left out: the node keeps no deleted topics. */
   readonly kept?: KeptReport | undefined;
 }
@@ -167,6 +174,9 @@ export interface DisconnectOrder {
   readonly isRepeated: boolean;
 }
 
+/** REPLACED: the broker is fenced, and others serve. ALL_FENCED: none serves, so clients have nowhere else to go. */
+export type Fencing = 'REPLACED' | 'ALL_FENCED';
+
 /** The reply to {@link ReportNodeCommand}. */
 export interface ReportNodeReply {
   readonly kind: 'ReportNode';
@@ -188,6 +198,10 @@ export interface ReportNodeReply {
   readonly letIn?: LetInOrder | undefined;
   /** A node that is cut off for this long must send its broker's clients away, once. Left out: it must not. */
   readonly cutOffAfterMs?: number | undefined;
+  /** The node's broker is unfenced in the metadata below this offset. Left out: it is fenced. */
+  readonly unfencedAtOffset?: number | undefined;
+  /** Only a standby controller sends this, to a node that has asked. All other fields then mean nothing. */
+  readonly fencing?: Fencing | undefined;
   /** The node must report `logEnds`. */
   readonly readEnds?: ReadEndsOrder | undefined;
   /** The node must save these tails before its broker truncates them, and report `savedOrderId`. */
@@ -225,6 +239,7 @@ const brokerSighting = message<BrokerSighting>({
   waitingMs: [5, uint64],
   slowForMs: [6, uint64],
   isUnreachable: [7, absentAs(undefined, bool)],
+  isRefused: [8, absentAs(undefined, bool)],
 });
 
 const watchedBroker = message<WatchedBroker>({
@@ -269,6 +284,7 @@ export const reportNode = change<ReportNodeCommand, ReportNodeReply>('ReportNode
     lockOutId: [14, absentAs(undefined, uint64)],
     logEnds: [16, absentAs(undefined, readEndsResult)],
     savedOrderId: [17, absentAs(undefined, uint64)],
+    unfencedAtOffset: [56, absentAs(undefined, uint64)],
     kept: [40, absentAs(undefined, keptReport)],
   },
   reply: {
@@ -289,6 +305,8 @@ export const reportNode = change<ReportNodeCommand, ReportNodeReply>('ReportNode
     saveTails: [13, absentAs(undefined, saveTailsOrder)],
     disconnectFrom: [14, absentAs(undefined, wrappedList(watchedBroker))],
     cutOffAfterMs: [15, absentAs(undefined, uint64)],
+    unfencedAtOffset: [16, absentAs(undefined, uint64)],
+    fencing: [17, absentAs(undefined, enumOf<Fencing>({ REPLACED: 1, ALL_FENCED: 2 }, { noun: 'fencing' }))],
     kept: [40, absentAs(undefined, keptOrders)],
   },
   role: 'broker',

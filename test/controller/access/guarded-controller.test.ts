@@ -37,7 +37,8 @@ function guardedWith(
   const fields = { partitions: 2, replicationFactor: 1, configs: [{ name: 'retention.ms', value: '86400000' }] };
   createTopics(world, [topic('orders', fields), topic('salaries', fields)]);
   const real = { execute: controller.execute.bind(controller), ask: controller.ask.bind(controller) };
-  return new GuardedController({ ...real, keptNames: () => [], ...handlers }, world.state, () => null);
+  const unused = { keptNames: () => [], replyAsStandby: () => null };
+  return new GuardedController({ ...real, ...unused, ...handlers }, world.state, () => null);
 }
 
 function run(guarded: GuardedController, command: Command, who: Client | null = ALICE): Reply | Failure {

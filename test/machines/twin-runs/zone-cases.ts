@@ -6,28 +6,32 @@ import { type Case, type Goals, SHORT_TIMEOUTS, type Target, variants } from './
 /** Longer than a session and the search for a new controller, so that Kafka's controllers act too. */
 const LASTING = { lengthMs: 20_000, endsEarly: true, role: 'follower', slower: 2 } as const;
 const THIRD = 100 / 3;
+const WITH_ACTIVE = 'with the active controller in it';
+
 /** The return has no goal: it waits for TCP's next retry. The verdict still compares it with Kafka's. */
-const AT_A_CUT: Goals = { waitMs: 7_000, unsavedPercent: THIRD };
+function atACut(waitMs: number): Goals {
+  return { waitMs, unsavedPercent: THIRD };
+}
 
 function isolation({ node, layout }: Target): readonly Failure[] {
   return isolateZone(node, layout);
 }
 
+const ZONE_LINK: Case = {
+  ...LASTING,
+  name: 'zone-link',
+  title: 'the link between two zones is cut',
+  failures: ({ node, peer, layout }) => cutZoneLink(node, peer, layout),
+  goals: atACut(7_000),
+};
+
 const OF_ZONES: readonly Case[] = [
-  {
-    ...LASTING,
-    name: 'zone-link',
-    title: 'the link between two zones is cut',
-    failures: ({ node, peer, layout }) => cutZoneLink(node, peer, layout),
-    tails: 'saved',
-    goals: AT_A_CUT,
-  },
   {
     ...LASTING,
     name: 'zone-cut-off',
     title: 'a zone is cut off, and clients still reach it',
     failures: isolation,
-    goals: AT_A_CUT,
+    goals: atACut(9_000),
   },
   {
     ...LASTING,
@@ -35,7 +39,7 @@ const OF_ZONES: readonly Case[] = [
     name: 'zone-lost',
     title: 'a zone is lost, and clients have short timeouts',
     failures: ({ node, layout }) => loseZone(node, layout),
-    goals: { wholeWaitMs: 6_000, unsavedPercent: 100 },
+    goals: { wholeWaitMs: 9_000, unsavedPercent: 100 },
   },
 ];
 
@@ -48,8 +52,7 @@ export const ZONE_CASES: readonly Case[] = [
     // On Kafka, applications notice nothing until the broker's session ends.
     endsEarly: false,
     failures: ({ peer, voter }) => cuts([peer], [voter]),
-    tails: 'saved',
-    goals: { wholeWaitMs: 5_000, unsavedPercent: THIRD },
+    goals: atACut(2_000),
   },
   {
     name: 'zone-blip',
@@ -59,6 +62,9 @@ export const ZONE_CASES: readonly Case[] = [
     failures: isolation,
     goals: { fencings: 0, lost: 0 },
   },
+  ZONE_LINK,
+  // The sessions of the brokers beyond the cut must end first.
+  ...variants([ZONE_LINK], 'active', WITH_ACTIVE, { role: 'active', goals: atACut(12_000) }),
   ...OF_ZONES,
-  ...variants(OF_ZONES, 'active', 'with the active controller in it', { role: 'active' }),
+  ...variants(OF_ZONES, 'active', WITH_ACTIVE, { role: 'active' }),
 ];

@@ -94,6 +94,18 @@ test('names its cluster in each report', async () => {
   expect(new Set(controllers.reports.map(({ clusterId }) => clusterId))).toEqual(new Set(['the-cluster']));
 });
 
+test('asks the standby controllers when the active one is silent, and locks clients out if its broker is replaced', async () => {
+  const { controllers, node, events, reply, tick } = await watching();
+  await tick();
+  await reply({ cutOffAfterMs: 1_000, unfencedAtOffset: 40 });
+  vi.advanceTimersByTime(3_000);
+  expect(controllers.reports.at(-1)?.unfencedAtOffset).toBe(40);
+  expect(node.isLockedOut).toBe(false);
+  controllers.reply('b', { fencing: 'REPLACED' });
+  expect(node.isLockedOut).toBe(true);
+  expect(events).toContain('node-cut-off');
+});
+
 test('ends its broker when it is ordered to, and still sees the stall', async () => {
   const { broker, node, reply, tick } = await watching();
   await reply({ end: END });

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { hasNews, type Pace, paceOf } from '../../../src/node/reports/report-pace.ts';
 import { Reporter } from '../../../src/node/reports/reporter.ts';
 import type { BrokerSighting, ReportNodeCommand } from '../../../src/schema/commands/node-reports.ts';
@@ -14,13 +14,16 @@ function reporting() {
   const controllers = new FakeControllers();
   const events: string[] = [];
   const left: string[] = [];
+  const noteFencing = vi.fn();
+  const onReply = vi.fn();
   let nowMs = 0;
   const reporter = new Reporter({
     controllers,
     log: (_level, event) => events.push(event),
     nowMs: () => nowMs,
     leave: (silent) => left.push(silent.map((address) => address.charAt(0)).join('')),
-    compose: () => ({ report: REPORT, onReply: () => {} }),
+    noteFencing,
+    compose: () => ({ report: REPORT, onReply }),
   });
   const step = (afterMs: number, pace: Pace = 'calm', isNews = false): string => {
     nowMs += afterMs;
@@ -30,7 +33,8 @@ function reporting() {
   expect(step(0)).toBe('abc');
   controllers.fail('bc', 'NOT_CONTROLLER');
   controllers.reply('a');
-  return { controllers, events, left, step };
+  onReply.mockClear();
+  return { controllers, events, left, noteFencing, onReply, step };
 }
 
 test('reports only to the active controller: at its interval, and at each step while there is a delay', () => {
@@ -68,6 +72,24 @@ test("ends the broker's connections to a silent controller only while it knows t
   for (let tick = 0; tick < 30; tick++) if (step(200) === 'c') controllers.reply('c');
   // The report to it is given up after four seconds.
   expect(left).toEqual(new Array(17).fill('a'));
+});
+
+test("passes on a standby controller's reply, follows none of its fields, and goes on searching", () => {
+  const { controllers, left, noteFencing, onReply, step } = reporting();
+  for (let tick = 0; tick < 3; tick++) step(200, 'urgent');
+  controllers.reply('b', { fencing: 'REPLACED' });
+  controllers.fail('c', 'NOT_CONTROLLER');
+  expect(noteFencing).toHaveBeenCalledExactlyOnceWith(expect.objectContaining({ fencing: 'REPLACED' }), REPORT);
+  expect(onReply).not.toHaveBeenCalled();
+  expect(step(200, 'urgent')).toBe('bc');
+  expect(left).toEqual([]);
+});
+
+test('searches when the controller that it took for the active one replies as a standby', () => {
+  const { controllers, step } = reporting();
+  expect(step(1_000)).toBe('a');
+  controllers.reply('a', { fencing: 'REPLACED' });
+  expect(step(200)).toBe('abc');
 });
 
 test('without a delay it gives a busy controller time, and later replaces the connection', () => {

@@ -122,6 +122,7 @@ test.each([
   expect(seen()[0]?.isUnreachable).toBeUndefined();
   tick(1);
   expect(seen()[0]?.isUnreachable).toBe(true);
+  expect(seen()[0]?.isRefused).toBeUndefined();
 });
 
 test('a refused port is a wait, also for the next registration, until the broker listens again', async () => {
@@ -140,6 +141,23 @@ test('a refused port is a wait, also for the next registration, until the broker
   await settle(() => seen()[0]?.hasResponded === true, 'the new registration');
   register(9, { ...listener, host: 'localhost' });
   expect(seen()).toEqual([]);
+});
+
+test('says that a closed port refuses connections, until the broker listens again', async () => {
+  const broker = new PingedBroker();
+  const server = createServer(broker.accept);
+  const { listener, tick, succeed, seen } = await probing(server);
+  await succeed();
+  server.close();
+  broker.closeConnections();
+  await until(() => {
+    tick(10);
+    return seen()[0]?.isRefused === true;
+  }, 'a refused connection');
+  expect(seen()[0]?.isUnreachable).toBe(true);
+  await once(server.listen(listener.port, listener.host), 'listening');
+  await succeed();
+  expect(seen()[0]?.isRefused).toBeUndefined();
 });
 
 test('leaves out an address that has never responded, and tries it more and more rarely', async () => {

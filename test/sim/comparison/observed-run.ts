@@ -12,6 +12,9 @@ const HAND_OVERS_MS = [5_600, 5_950, 6_300, 6_650, 7_000, 7_350, 7_700];
 /** A run goes on after the last mend until the cluster is whole, but at least and at most for this long. */
 const AFTER_MEND_MS = { min: 12_000, max: 150_000 };
 
+/** A node notices that it is isolated at most this much later than the controller. */
+const SEND_AWAY_MS = 1_500;
+
 /** A time in which a partition took no write with acks=all. */
 export interface Wait {
   readonly fromMs: number;
@@ -20,7 +23,7 @@ export interface Wait {
   readonly balancerMs: number;
 }
 
-export interface ObservedRun extends Pick<Observations, 'waits' | 'removals' | 'leaderless'> {
+export interface ObservedRun extends Pick<Observations, 'waits' | 'removals' | 'leaderless' | 'heldEarlyIds'> {
   readonly world: SicknessWorld;
   /** The active controller and all partitions, just before the first fault may begin. */
   readonly start: string;
@@ -35,6 +38,10 @@ class Observations {
   readonly removals: Map<number, number> = new Map();
   /** The partitions that had no leader at some time. */
   readonly leaderless: Set<string> = new Set();
+  /** The brokers that were fenced early, did not know it, and kept their clients for more than a moment. */
+  readonly heldEarlyIds: Set<number> = new Set();
+  /** By broker: the last moment at which that was not so. */
+  readonly #notHeldMs = new Map<number, number>();
   readonly #present = new Map<string, Wait>();
   readonly #removed = new Set<number>();
   readonly #clients = new HeldClients();
@@ -59,8 +66,16 @@ class Observations {
       if (isRemoved && !this.#removed.has(id)) this.removals.set(id, (this.removals.get(id) ?? 0) + 1);
       if (isRemoved) this.#removed.add(id);
       else this.#removed.delete(id);
+      if (!fenced || !holdsClientsEarly(world, id)) this.#notHeldMs.set(id, nowMs);
+      else if (nowMs - (this.#notHeldMs.get(id) ?? nowMs) > SEND_AWAY_MS) this.heldEarlyIds.add(id);
     }
   }
+}
+
+function holdsClientsEarly({ brokers, invariants }: SicknessWorld, id: number): boolean {
+  const broker = brokers.get(id);
+  const isUnaware = broker?.responds === true && broker.view.brokers.get(id)?.fenced === false;
+  return isUnaware && !broker.isLockedOut && !invariants.hasSessionEnded(id);
 }
 
 export function observeRun(plan: ComparisonPlan, mode: 'on' | 'off', print: (line: string) => void): ObservedRun {
@@ -89,8 +104,9 @@ export function observeRun(plan: ComparisonPlan, mode: 'on' | 'off', print: (lin
       });
     if (nowMs < mendedMs + AFTER_MEND_MS.min) continue;
     const leftOver = whatIsWrong(world) ?? sick;
-    if (leftOver === null || nowMs >= mendedMs + AFTER_MEND_MS.max)
-      return { world, start, waits: seen.waits, removals: seen.removals, leaderless: seen.leaderless, leftOver };
+    if (leftOver !== null && nowMs < mendedMs + AFTER_MEND_MS.max) continue;
+    const { waits, removals, leaderless, heldEarlyIds } = seen;
+    return { world, start, waits, removals, leaderless, heldEarlyIds, leftOver };
   }
 }
 

@@ -18,7 +18,7 @@ const FAIL_OVER_MS = 2_000;
 /** One incident can show as two symptoms, and the controller tries three times for each. */
 const REMOVALS_PER_INCIDENT = 6;
 
-interface LongerWait extends Wait {
+export interface LongerWait extends Wait {
   readonly name: string;
   /** Beyond the longest wait without the watch. */
   readonly extraMs: number;

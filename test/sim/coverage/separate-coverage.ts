@@ -5,7 +5,7 @@ import { NODE_INCIDENTS, ZONE_INCIDENTS } from '../comparison/plan.ts';
 import { FAULTS as KEPT_FAULTS } from '../kept/plan.ts';
 import { FAULTS } from '../restart/plan.ts';
 import { LOADS, SICKNESSES } from '../sickness/plan.ts';
-import { INCIDENTS } from '../zones/plan.ts';
+import { HIDDEN_FAULTS, INCIDENTS } from '../zones/plan.ts';
 
 /** How often so many seeds together must reach each case. */
 export interface SeparateCoverage {
@@ -30,6 +30,7 @@ export const SEPARATE_COVERAGE: Readonly<Record<SeparateProfile, SeparateCoverag
       'check.W10': 2,
       'check.W12': 2,
       'check.W15': 30,
+      'check.W20': 1,
       'invariant.M38: a partition loses its leader': 3,
       'marker.dropped': 2,
       'marker.retriedAtFencedLeader': 30,
@@ -42,7 +43,13 @@ export const SEPARATE_COVERAGE: Readonly<Record<SeparateProfile, SeparateCoverag
     seeds: 100,
     counts: Object.fromEntries([...NODE_INCIDENTS, ...ZONE_INCIDENTS].map((kind) => [`incident.${kind}`, 3])),
   },
-  zones: { seeds: 100, counts: Object.fromEntries(INCIDENTS.map((kind) => [`incident.${kind}`, 1])) },
+  zones: {
+    seeds: 100,
+    counts: Object.fromEntries([
+      ...INCIDENTS.map((kind) => [`incident.${kind}`, 1]),
+      ...HIDDEN_FAULTS.map((kind) => [`hidden.${kind}`, 3]),
+    ]),
+  },
   restart: {
     seeds: 100,
     counts: {

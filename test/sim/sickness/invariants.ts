@@ -13,9 +13,10 @@ import { Violation } from '../oracles/oracle.ts';
 import { describePartition, type PartitionView, type View } from './committed.ts';
 import type { KafkaBroker } from './kafka-broker.ts';
 import type { Loss } from './messages.ts';
-import { FIRST_FAULT_MS, rackOf, SESSION_MS, throttlesWrites } from './plan.ts';
+import { type Fault, FIRST_FAULT_MS, rackOf, SESSION_MS, throttlesWrites } from './plan.ts';
 import { mustWork, serviceOf } from './service.ts';
 import type { SicknessWorld } from './sickness-world.ts';
+import { separates } from './truth.ts';
 
 const INVARIANTS = {
   W1: 'no partition that works goes offline or below its minimum because a broker is sick',
@@ -36,6 +37,8 @@ const INVARIANTS = {
   W16: 'a single fault tears no transaction, unless it takes the only replica away for a session',
   W17: "no broker loses its session because the controllers' disks or their leader's link are slow, or that leader changes",
   W18: 'what the controllers and nodes have done to a broker ends by itself when the cause is gone',
+  W19: 'a node ends no connection that works, unless the broker at its other end is fenced or sidelined',
+  W20: 'at a broken link, the watch changes only partitions that take no write, and no leadership crosses the link',
 } as const;
 
 /** What the controllers know of the truth may be this old. */
@@ -46,6 +49,8 @@ const PROBE_MS = 1_000;
 const CHANGE_MS = 500;
 /** Until partitions work again: 3 s to detect a fault, 1.5 s for logs that cannot be read, and a fail-over. */
 const CURE_MS = 6_000;
+/** The same where a broker has lost the active controller, so that its session must end first. */
+const CURE_AFTER_SESSION_MS = 12_000;
 /** If a hung device lets some writes through, its hang counts only after two slow probes, of up to a second each. */
 const THROTTLED_MS = 2_000;
 const LET_IN_MS = 3_000;
@@ -121,8 +126,7 @@ export class Invariants {
       if (plan.story === 'oneSick') this.#checkFencedLeader(partition);
       const [fault] = plan.faults;
       if (plan.story !== 'oneSick' || fault === undefined || !mustWork(partition, fault)) continue;
-      const cureMs = CURE_MS + (fault.kind === 'hungXfs' && throttlesWrites(plan) ? THROTTLED_MS : 0);
-      if (nowMs < fault.atMs + cureMs || nowMs > fault.atMs + fault.durationMs) continue;
+      if (nowMs < fault.atMs + this.#cureMsOf(fault) || nowMs > fault.atMs + fault.durationMs) continue;
       this.#world.counters.add('check.W7');
       if (nowMs - (this.#promptMs.get(partition.name) ?? 0) > CHANGE_MS)
         this.fail('W7', `${describePartition(partition)} is not prompt`);
@@ -147,7 +151,8 @@ export class Invariants {
       const loss = this.#world.messages.truncate(next);
       if (this.#hasOtherCause(old, next, before)) continue;
       if (old.producers === 'lossless' && old.leader !== next.leader) this.fail('W10', change);
-      if (loss !== null) this.#checkLoss(old, loss, change);
+      if (this.#isAtBrokenLink(old)) this.#checkCure(old, next, change);
+      else if (loss !== null) this.#checkLoss(old, loss, change);
       this.#noteAction(change);
       const worked = this.#hasWorked(old) || this.#nowMs - (this.#interruptedMs.get(name) ?? 0) < STALE_MS;
       if (worked) this.#world.counters.add('check.W1');
@@ -173,17 +178,32 @@ export class Invariants {
     this.#noteAction(`node ${id} locks clients out`);
   }
 
+  /** The node is about to end its broker's connections to another broker. */
+  checkReset(nodeId: number, brokerId: number): void {
+    const { truth, committed, brokers } = this.#world;
+    if (committed.view.brokers.get(brokerId)?.fenced === true || this.sidelinedIds.includes(brokerId)) return;
+    if (brokers.get(brokerId)?.responds !== true) return;
+    const isNetworkFault = ({ kind }: Fault): boolean => kind !== 'frozenBroker' && kind !== 'noNewConnections';
+    if (!truth.recent(AFTERMATH_MS).some(isNetworkFault)) this.fail('W19', `node ${nodeId} to broker ${brokerId}`);
+  }
+
   noteCutOff(id: number): void {
     this.#cutOffMs.set(id, this.#nowMs);
     this.#world.trace(`node ${id} is cut off`);
     this.#world.counters.add('cutOff');
   }
 
+  wasCutOff(id: number): boolean {
+    return this.#cutOffMs.has(id);
+  }
+
   checkLetIn({ id, view }: KafkaBroker): void {
-    const { committed, plan, trace } = this.#world;
+    const { committed, plan, trace, truth, active } = this.#world;
     trace(`node ${id} lets clients in`);
     // With several faults, the node may have lost all controllers.
     if (plan.story === 'chaos') return;
+    // A lock-out that the node has begun by itself lasts for a fixed time.
+    if (this.wasCutOff(id) && !truth.areLinked(id, active?.id ?? id)) return;
     for (const partition of committed.view.partitions.values())
       if (view.partitions.get(partition.name)?.leader === id && partition.leader >= 0 && partition.leader !== id)
         this.fail('W13', `broker ${id} still leads ${describePartition(partition)}`);
@@ -250,6 +270,29 @@ export class Invariants {
     if (!isSaved) this.fail('W12', what);
   }
 
+  #cureMsOf({ kind, node, peer }: Fault): number {
+    const { plan, active } = this.#world;
+    if (kind === 'cutLink' && [node, peer].includes(active?.id ?? 0)) return CURE_AFTER_SESSION_MS;
+    return CURE_MS + (kind === 'hungXfs' && throttlesWrites(plan) ? THROTTLED_MS : 0);
+  }
+
+  /** Whether links are the only fault, and all replicas in sync reach the active controller. */
+  #isAtBrokenLink({ isr }: PartitionView): boolean {
+    const { truth, active } = this.#world;
+    const faults = truth.recent(AFTERMATH_MS);
+    const isBetweenBrokers = (fault: Fault): boolean =>
+      (fault.kind === 'cutLink' || fault.kind === 'cutSides') &&
+      isr.every((id) => !separates(fault, id, active?.id ?? 0));
+    return faults.length > 0 && faults.every(isBetweenBrokers) && new Set(faults.map(({ atMs }) => atMs)).size === 1;
+  }
+
+  #checkCure(old: PartitionView, next: PartitionView, change: string): void {
+    const { truth, counters } = this.#world;
+    counters.add('check.W20');
+    if (this.#hasWorked(old) && truth.recent(0).length > 0) this.fail('W20', `${change}, although it has worked`);
+    if (!truth.areLinked(old.leader, next.leader)) this.fail('W20', change);
+  }
+
   /** With several faults, a blocked port or a lost machine can look like a cut link. */
   #dropsCutOff(old: PartitionView, next: PartitionView): boolean {
     const { plan, committed } = this.#world;
@@ -266,7 +309,7 @@ export class Invariants {
   }
 
   #noteHeard(id: number, arrivedMs: number): void {
-    if (this.#hasSessionEnded(id)) this.#returnedMs.set(id, this.#nowMs);
+    if (this.hasSessionEnded(id)) this.#returnedMs.set(id, this.#nowMs);
     this.#heardMs.set(id, arrivedMs);
   }
 
@@ -297,10 +340,10 @@ export class Invariants {
     const broker = this.#world.brokers.get(id);
     if (broker?.isStopping === true || broker?.epoch !== view.brokers.get(id)?.brokerEpoch) return true;
     if (this.#nowMs - (broker?.lookedCrashedMs ?? 0) < SESSION_MS) return true;
-    return this.#hasSessionEnded(id) || this.#nowMs - (this.#returnedMs.get(id) ?? -CHANGE_MS) < CHANGE_MS;
+    return this.hasSessionEnded(id) || this.#nowMs - (this.#returnedMs.get(id) ?? -CHANGE_MS) < CHANGE_MS;
   }
 
-  #hasSessionEnded(id: number): boolean {
+  hasSessionEnded(id: number): boolean {
     return this.#nowMs - (this.#heardMs.get(id) ?? 0) >= SESSION_MS - 1;
   }
 

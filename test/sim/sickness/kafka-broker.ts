@@ -39,6 +39,7 @@ export class KafkaBroker {
   metadataEndOffset = 0;
   /** Whether its node resets all connections to it, also those of followers. */
   isLockedOut = false;
+  lockOuts = 0;
   /** Kafka handles requests from the first time that it is unfenced. */
   hasOpened = false;
   /** When a controller last saw the signs of a crash. */
@@ -108,6 +109,7 @@ export class KafkaBroker {
       // A stopping broker no longer fetches a partition whose ISR it has left.
       (!follower.isStopping || known.isr.includes(followerId)) &&
       this.#world.truth.reachesPort(followerId, this.id) &&
+      this.#world.connections.exists(followerId, this.id) &&
       this.#world.balancers.forwards(this.id, 'replicas')
     );
   }
@@ -115,6 +117,8 @@ export class KafkaBroker {
   lockOut(): void {
     this.#world.invariants.noteLockOut(this);
     this.isLockedOut = true;
+    this.lockOuts++;
+    this.#world.connections.resetAllTo(this.id);
     this.#world.messages.discardRequests(this.id);
   }
 
@@ -138,6 +142,7 @@ export class KafkaBroker {
   /** Ends the process. Unless its machine is cut off, the controllers that watch its listener see that. */
   kill(): void {
     this.process.die();
+    this.#world.connections.resetAllTo(this.id);
     this.resetConnections((controllerId) => this.#world.truth.reachesPort(controllerId, this.id));
   }
 

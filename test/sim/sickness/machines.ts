@@ -113,6 +113,8 @@ export class Machines {
       case 'slowFollowers':
       case 'busyDisk':
         return null;
+      case 'noNewConnections':
+        return () => world.connections.noteRepair(node);
       case 'longCollections':
         this.#collectGarbage();
         return null;

@@ -52,6 +52,8 @@ export type FaultKind =
   | 'cutSides'
   /** A firewall keeps the controllers without a broker from the ports of all brokers. */
   | 'blockedProbes'
+  /** A firewall drops new connections to the broker's ports, and the old ones work. */
+  | 'noNewConnections'
   /** In order, as by SIGTERM. */
   | 'stoppedNode'
   /** Of all nodes. */

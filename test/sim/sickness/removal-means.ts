@@ -49,7 +49,11 @@ export function simulatedMeans(
         if (isSaved) for (const tail of tails) messages.save(nodeId, tail);
         done(isSaved);
       }),
-    disconnectFrom: () => counters.add('disconnectFrom'),
+    disconnectFrom(brokers) {
+      counters.add('disconnectFrom');
+      for (const { brokerId } of brokers) world.invariants.checkReset(nodeId, brokerId);
+      for (const { brokerId } of brokers) world.connections.reset(nodeId, brokerId);
+    },
     noteCutOff: () => world.invariants.noteCutOff(nodeId),
   };
 }

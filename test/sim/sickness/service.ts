@@ -1,11 +1,13 @@
 /** What a producer with acks=all gets from a partition, according to the truth. */
+import { CLIENTS } from './broker-connections.ts';
 import type { PartitionView } from './committed.ts';
 import type { Fault } from './plan.ts';
 import type { SicknessWorld } from './sickness-world.ts';
 
 export type Service = 'prompt' | 'slow' | 'none';
 
-export function isOpenToClients({ truth, balancers }: SicknessWorld, brokerId: number): boolean {
+export function isOpenToClients({ truth, balancers, connections }: SicknessWorld, brokerId: number): boolean {
+  if (!connections.exists(CLIENTS, brokerId)) return false;
   return !truth.has(brokerId, 'blockedClientPort') && balancers.forwards(brokerId, 'clients');
 }
 

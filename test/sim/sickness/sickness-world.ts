@@ -15,6 +15,7 @@ import type { SimNode } from '../world/node.ts';
 import type { SimProcess } from '../world/process.ts';
 import { uniform } from '../world/random-streams.ts';
 import { SmallWorld } from '../world/small-world.ts';
+import { BrokerConnections } from './broker-connections.ts';
 import { Committed } from './committed.ts';
 import { Invariants } from './invariants.ts';
 import type { KafkaBroker } from './kafka-broker.ts';
@@ -30,6 +31,7 @@ import type { WatchedRun } from './watch.ts';
 export class SicknessWorld extends SmallWorld {
   readonly plan: Plan;
   readonly truth: Truth;
+  readonly connections: BrokerConnections;
   readonly controllers: ReadonlyMap<number, SimNode>;
   /** The brokers whose process exists. */
   readonly brokers = new Map<number, KafkaBroker>();
@@ -51,6 +53,7 @@ export class SicknessWorld extends SmallWorld {
     this.beginRun = beginRun;
     this.trace = (line) => print(`${(timeline.nowMs / 1000).toFixed(3).padStart(8)} ${line}`);
     this.truth = new Truth(timeline, plan.faults);
+    this.connections = new BrokerConnections(this.truth);
     this.committed = new Committed(plan.topics, (before, after) => this.invariants.checkChange(before, after));
     const replicaLogs = (process: SimProcess): ReplicaLogs => simulatedReplicaLogs(this, process);
     this.controllers = new Map(

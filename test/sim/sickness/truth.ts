@@ -45,7 +45,7 @@ export class Truth {
 
   areLinked(one: number, other: number): boolean {
     if (one === other) return true;
-    const isCut = this.#present.some((fault) => cuts(fault, one, other) || cuts(fault, other, one));
+    const isCut = this.#present.some((fault) => separates(fault, one, other));
     return !isCut && !this.isOffNetwork(one) && !this.isOffNetwork(other);
   }
 
@@ -85,6 +85,10 @@ export class Truth {
     }
     return longestMs;
   }
+}
+
+export function separates(fault: Fault, one: number, other: number): boolean {
+  return cuts(fault, one, other) || cuts(fault, other, one);
 }
 
 function cuts({ kind, node, peer, sides }: Fault, one: number, other: number): boolean {

@@ -1,4 +1,4 @@
-/** Everything that a seed decides: separate controllers, brokers in zones, and one incident. */
+/** Everything that a seed decides: separate controllers, brokers in zones, one incident, and maybe a hidden fault. */
 import { type Random, SeededRandom } from '../../../src/base/random.ts';
 import type { ComparisonPlan } from '../comparison/plan.ts';
 import {
@@ -15,19 +15,36 @@ import { between, chance, pick, shuffled } from '../world/random-streams.ts';
 /** `anyCut` cuts each link between two zones by chance. `cutBroker` cuts one broker off from the active controller. */
 const FAILURES = ['cutZones', 'isolatedZone', 'lostZone', 'anyCut', 'cutBroker'] as const;
 /** After these, applications on Kafka go on as before. */
-export const HARMLESS = ['shortCut', 'stoppedControllers', 'restartedControllers', 'blockedProbes'] as const;
+export const HARMLESS = [
+  'shortCut',
+  'shortPause',
+  'stoppedControllers',
+  'restartedControllers',
+  'blockedProbes',
+] as const;
 export const INCIDENTS = [...FAILURES, ...HARMLESS, 'flappingLink'] as const;
 export type IncidentKind = (typeof INCIDENTS)[number];
+
+/** On Kafka, these do no harm by themselves. They begin before the incident, and end long after it. */
+export const HIDDEN_FAULTS = ['noNewConnections', 'closedStandby', 'maintenance'] as const;
+export type HiddenFault = (typeof HIDDEN_FAULTS)[number];
+/** `twoSites` has a further zone with only a voter, which breaks the tie. */
+type Layout = 'equal' | 'unequal' | 'twoSites';
 
 const FIRST_BROKER_ID = 11;
 /** A run with 200 brokers takes about a hundred times as long as one with six. */
 const SIZES = { usual: [3, 4, 5, 6, 6, 6, 7, 8, 9, 12], large: 30, largeEvery: 20, huge: 200, hugeEvery: 250 };
 const SHORT_CUT_MS = 2_000;
+const HIDDEN_MS = { before: 6_000, after: 40_000 };
 const FLAPPING_MS = 600_000;
 
 export interface ZonesPlan extends ComparisonPlan {
   readonly kind: IncidentKind;
   readonly separateVoters: readonly number[];
+  readonly hidden: HiddenFault | null;
+  readonly layout: Layout;
+  /** False: any brokers have the replicas of a partition. */
+  readonly isSpread: boolean;
 }
 
 export function drawPlan(seed: number): ZonesPlan {
@@ -37,43 +54,84 @@ export function drawPlan(seed: number): ZonesPlan {
   const nodes = Array.from({ length: size }, (_, at) => FIRST_BROKER_ID + at);
   const separateVoters = chance(random, 0.3) ? [1, 2, 3, 4, 5] : [1, 2, 3];
   const racks = isLarge ? 'zones' : pick(random, ['zones', 'zones', 'zones', 'zones', 'none', 'own'] as const);
-  const site = { ...drawSite(nodes, separateVoters, random), hasOwnRacks: racks === 'own' };
-  const kind = seed % 50 === 7 ? 'flappingLink' : pick(random, isLarge || chance(random, 0.8) ? FAILURES : HARMLESS);
-  const hasKafkasScript = !isLarge && chance(random, 0.15);
+  const layout = isLarge ? 'equal' : pick<Layout>(random, ['equal', 'equal', 'equal', 'unequal', 'twoSites']);
+  const isSpread = isLarge || chance(random, 0.7);
+  const zones = drawZones(layout, nodes, separateVoters, random);
+  const site = { ...drawSite(zones, isSpread, separateVoters, random), hasOwnRacks: racks === 'own' };
+  const hidden = !isLarge && seed % 50 !== 7 && chance(random, 0.3) ? pick(random, HIDDEN_FAULTS) : null;
+  const isFailure = isLarge || chance(random, hidden === null ? 0.8 : 0.5);
+  const kind = seed % 50 === 7 ? 'flappingLink' : pick<IncidentKind>(random, isFailure ? FAILURES : HARMLESS);
+  const leadMs = hidden === null ? 0 : HIDDEN_MS.before;
+  const faults = drawFaults(kind, site, separateVoters, random).map((one) => ({ ...one, atMs: one.atMs + leadMs }));
+  const shareWithScript = isLarge ? 0 : pick(random, [0, 0, 0, 0, 0, 0, 0, 0, 0.5, 1]);
+  const hasSingleReplicas = !isLarge && chance(random, 0.2);
   return {
-    ...{ seed, story: 'chaos', kind, nodes, separateVoters, site, endAfterMs: 0, firewalledNodes: [], busyTopics: [] },
-    racks: racks === 'none' ? 0 : site.zones.length,
+    seed,
+    story: 'chaos',
+    kind,
+    hidden,
+    layout,
+    isSpread,
+    nodes,
+    separateVoters,
+    site,
+    endAfterMs: 0,
+    firewalledNodes: [],
+    busyTopics: [],
+    racks: racks === 'none' ? 0 : zones.filter((zone) => brokersIn(zone).length > 0).length,
     hasElr: chance(random, 0.5),
-    silentNodes: hasKafkasScript ? nodes : [],
-    topics: withTransactions([topicOf('acks1', SHAPES[0])]),
-    incidents: [{ kind, faults: drawFaults(kind, site, separateVoters, random) }],
+    silentNodes: nodes.filter(() => chance(random, shareWithScript)),
+    topics: withTransactions([
+      topicOf('acks1', SHAPES[0]),
+      ...(hasSingleReplicas ? [topicOf('acks1', SHAPES[5])] : []),
+    ]),
+    incidents: [{ kind, faults: hidden === null ? faults : [drawHidden(hidden, faults, site, random), ...faults] }],
   };
 }
 
-export function describePlan({ kind, nodes, separateVoters, site, racks, silentNodes }: ZonesPlan): string {
+export function describePlan(plan: ZonesPlan): string {
+  const { kind, hidden, layout, nodes, separateVoters, site, racks, silentNodes } = plan;
   const facts = [kind, `${nodes.length} brokers`, `${site.zones.length} zones`, `${separateVoters.length} voters`];
+  if (hidden !== null) facts.push(`beside ${hidden}`);
+  if (layout !== 'equal') facts.push(layout);
+  if (!plan.isSpread) facts.push('any placement');
   if (racks === 0 || site.hasOwnRacks === true) facts.push(racks === 0 ? 'no racks' : 'a rack for each broker');
-  return [...facts, ...(silentNodes.length > 0 ? ["Kafka's script"] : [])].join(', ');
+  if (silentNodes.length > 0) facts.push(`${silentNodes.length} with Kafka's script`);
+  return facts.join(', ');
 }
 
 export function brokersIn(zone: readonly number[]): readonly number[] {
   return zone.filter((id) => id >= FIRST_BROKER_ID);
 }
 
-function drawSite(brokers: readonly number[], voters: readonly number[], random: Random): Site {
-  const count = Math.min(brokers.length, pick(random, [2, 3, 3, 3, 3, 3, 4, 5]));
+function drawZones(
+  layout: Layout,
+  brokers: readonly number[],
+  voters: readonly number[],
+  random: Random,
+): Site['zones'] {
+  const count = layout === 'twoSites' ? 2 : Math.min(brokers.length, pick(random, [2, 3, 3, 3, 3, 3, 4, 5]));
   // Some operators number the brokers zone by zone.
   const areInBlocks = chance(random, 0.5);
-  const zoneAt = (at: number): number => (areInBlocks ? Math.floor((at * count) / brokers.length) : at % count);
-  const zones = Array.from({ length: count }, (_, zone) => [
-    ...voters.filter((_id, at) => at % count === zone),
-    ...brokers.filter((_id, at) => zoneAt(at) === zone),
+  const zoneAt = (at: number): number => {
+    if (layout === 'unequal') return at < count ? at : pick(random, [0, 0, 1]);
+    return areInBlocks ? Math.floor((at * count) / brokers.length) : at % count;
+  };
+  const zoneIndexes = brokers.map((_id, at) => zoneAt(at));
+  const withVoters = layout === 'twoSites' ? count + 1 : count;
+  return Array.from({ length: withVoters }, (_, zone) => [
+    ...voters.filter((_id, at) => at % withVoters === zone),
+    ...brokers.filter((_id, at) => zoneIndexes[at] === zone),
   ]);
-  // Each broker leads one partition of a topic. Its followers are in other zones, as far as there are any.
-  const replicas = zones.flatMap((zone) =>
-    brokersIn(zone).map((leader) => {
-      const afar = zones.filter((other) => other !== zone).map((other) => pick(random, brokersIn(other)));
-      return [...new Set([leader, ...shuffled(random, afar), ...shuffled(random, brokers)])].slice(0, 3);
+}
+
+/** Each broker leads one partition of a topic. `isSpread`: its followers are in other zones, as far as there are any. */
+function drawSite(zones: Site['zones'], isSpread: boolean, voters: readonly number[], random: Random): Site {
+  const racks = zones.map(brokersIn).filter((rack) => rack.length > 0);
+  const replicas = racks.flatMap((rack) =>
+    rack.map((leader) => {
+      const afar = isSpread ? racks.filter((other) => other !== rack).map((other) => pick(random, other)) : [];
+      return [...new Set([leader, ...shuffled(random, afar), ...shuffled(random, racks.flat())])].slice(0, 3);
     }),
   );
   return {
@@ -92,7 +150,8 @@ function drawFaults(kind: IncidentKind, site: Site, voters: readonly number[], r
   };
   const zones = shuffled(random, site.zones);
   const [zone = [], second = []] = zones;
-  const cutOne = cut([pick(random, brokersIn(zone))], [site.firstActive]);
+  const broker = pick(random, brokersIn(zones.flat()));
+  const cutOne = cut([broker], [site.firstActive]);
   const isolation = cut(zone, zones.slice(1).flat());
   switch (kind) {
     case 'cutZones':
@@ -109,6 +168,8 @@ function drawFaults(kind: IncidentKind, site: Site, voters: readonly number[], r
       return [cutOne];
     case 'shortCut':
       return [{ ...pick(random, [cutOne, isolation, cut(zone, second)]), durationMs: SHORT_CUT_MS }];
+    case 'shortPause':
+      return [{ ...fault('frozenBroker', broker), durationMs: SHORT_CUT_MS }];
     case 'stoppedControllers':
       return voters.map((node) => fault(pick(random, ['crashedNode', 'lostMachine'] as const), node));
     case 'restartedControllers':
@@ -120,6 +181,18 @@ function drawFaults(kind: IncidentKind, site: Site, voters: readonly number[], r
       return flapping(chance(random, 0.5) ? cutOne : cut(home, zone === home ? second : zone), random);
     }
   }
+}
+
+function drawHidden(kind: HiddenFault, incident: readonly Fault[], site: Site, random: Random): Fault {
+  const atMs = FIRST_FAULT_MS;
+  const endMs = Math.max(...incident.map((fault) => fault.atMs + fault.durationMs)) + HIDDEN_MS.after;
+  const hosts = site.zones.flat();
+  const paused = incident.find((fault) => fault.kind === 'frozenBroker')?.node;
+  const node = (kind === 'noNewConnections' ? paused : undefined) ?? pick(random, brokersIn(hosts));
+  const common = { node, peer: 0, atMs, durationMs: endMs - atMs };
+  if (kind !== 'closedStandby') return { ...common, kind: kind === 'maintenance' ? 'stoppedNode' : kind };
+  const standbys = hosts.filter((id) => id < FIRST_BROKER_ID && id !== site.firstActive);
+  return { ...common, kind: 'cutSides', sides: [[node], [pick(random, standbys)]] };
 }
 
 function flapping(fault: Fault, random: Random): readonly Fault[] {

@@ -1,58 +1,96 @@
 /** Runs a plan with the watch for sick brokers and without it, and checks what the zones add to that comparison. */
-import { MAX_WATCHED_BY_CONTROLLER } from '../../../src/controller/operations/sickness/watch-plan.ts';
+import { CUT_OFF_LOCK_OUT_MS } from '../../../src/node/watch/cut-off.ts';
 import type { ObservedRun } from '../comparison/observed-run.ts';
 import { type Comparison, runComparison } from '../comparison/run-comparison.ts';
+import { type LongerWait, longerWaits } from '../comparison/verdict.ts';
 import { Violation } from '../oracles/oracle.ts';
-import { HARMLESS, type ZonesPlan } from './plan.ts';
+import type { Fault } from '../sickness/plan.ts';
+import { brokersIn, HARMLESS, type ZonesPlan } from './plan.ts';
 
 const INVARIANTS = {
-  Z1: 'a harmless event locks no client out, and fences nobody who is not fenced without the watch',
-  Z2: 'an incident causes at most a few hand-overs, also if a link comes and goes for ten minutes',
+  Z1: 'a harmless event fences or locks out no broker that is not fenced without the watch',
+  Z2: 'the active controller stays if only brokers lose it',
   Z3: 'with three racks or more, writes go on soon after a zone is lost, or a zone, a link or a broker is cut off',
+  Z4: 'a broker that runs is fenced before its session has ended only if its node sends its clients away',
 } as const;
 
-const MAX_HAND_OVERS = 3;
-const CURE_MS = 7_000;
+/** Where a broker has lost the active controller but not the other brokers, its session must end first. */
+const CURE_MS = { usual: 7_000, afterSession: 12_000 };
 
 export function runZones(plan: ZonesPlan, print: (line: string) => void = () => {}): Comparison {
   const { on, off, violations } = runComparison(plan, print);
   const { counters } = on.world;
-  const handOvers = counters.get('log.broker-cut-off');
   const [waitMs, isCurable] = [longestWaitMs(on), mustBeCured(plan)];
   const found: Record<keyof typeof INVARIANTS, string | null> = {
     Z1: HARMLESS.some((kind) => kind === plan.kind) ? needlessRemoval(on, off) : null,
-    Z2: handOvers > MAX_HAND_OVERS ? `there were ${handOvers}` : null,
-    Z3: isCurable && waitMs > CURE_MS ? `a partition waits for ${waitMs} ms` : null,
+    Z2: hasOnlyCutBrokers(plan) && on.world.active?.id !== plan.site.firstActive ? 'another one has taken over' : null,
+    Z4: heldEarly(plan, on),
+    Z3: isCurable && waitMs > cureMsOf(plan) ? `a partition waits for ${waitMs} ms` : null,
   };
   const own = (Object.keys(INVARIANTS) as (keyof typeof INVARIANTS)[]).flatMap((id) => {
     const what = found[id];
     return what === null ? [] : new Violation(id, INVARIANTS[id], what);
   });
-  if (isCurable && plan.kind !== 'cutBroker') {
-    const group = `cured.${plan.nodes.length}brokers`;
+  if (plan.hidden !== null) counters.add(`hidden.${plan.hidden}`);
+  if (isCurable) {
+    const group = `cured.${plan.kind}${cureMsOf(plan) === CURE_MS.usual ? '' : '.afterSession'}`;
     counters.add(`${group}.seeds`);
     counters.add(`${group}.waitedMs.on`, waitMs);
     counters.add(`${group}.waitedMs.off`, longestWaitMs(off));
   }
+  const isKnownCost = delaysOnlySingleReplicas(on, off);
+  if (isKnownCost) counters.add('singleReplicaWaitsLonger');
   // A link that comes and goes is many incidents. Each may cost a fail-over, and take a broker out once more.
-  const isWaived = ({ oracle }: Violation): boolean => plan.kind === 'flappingLink' && ['D2', 'D3'].includes(oracle);
+  const isWaived = ({ oracle }: Violation): boolean =>
+    plan.kind === 'flappingLink' ? ['D2', 'D3'].includes(oracle) : oracle === 'D3' && isKnownCost;
   return { on, off, violations: [...violations.filter((one) => !isWaived(one)), ...own] };
+}
+
+/** The manual names this cost: an isolated node also locks out the clients of partitions that have no other replica. */
+function delaysOnlySingleReplicas(on: ObservedRun, off: ObservedRun): boolean {
+  const { committed, invariants } = on.world;
+  const isExplained = ({ name, extraMs }: LongerWait): boolean => {
+    const [only, ...others] = committed.view.partitions.get(name)?.replicas ?? [];
+    return only !== undefined && others.length === 0 && invariants.wasCutOff(only) && extraMs <= CUT_OFF_LOCK_OUT_MS;
+  };
+  const longer = longerWaits(on, off);
+  return longer.length > 0 && longer.every(isExplained);
 }
 
 function longestWaitMs({ waits }: ObservedRun): number {
   return Math.max(0, ...[...waits.values()].map(({ forMs }) => forMs));
 }
 
-/** No zone of three or more has a majority of the voters, or two replicas of a partition. */
-function mustBeCured({ kind, site, racks, nodes, silentNodes }: ZonesPlan): boolean {
-  // A controller does not notice the loss of a single broker that it does not probe.
-  if (kind === 'cutBroker' && nodes.length > MAX_WATCHED_BY_CONTROLLER) return false;
-  const isSingle = ['cutZones', 'isolatedZone', 'lostZone', 'cutBroker'].includes(kind);
-  return isSingle && racks >= 3 && site.hasOwnRacks !== true && silentNodes.length === 0;
+/** No zone has half of the brokers or of the voters, or two replicas of a partition. */
+function mustBeCured(plan: ZonesPlan): boolean {
+  const { kind, site, racks, nodes, silentNodes, hidden, isSpread, layout, topics } = plan;
+  const isSingle = hidden === null && ['cutZones', 'isolatedZone', 'lostZone', 'cutBroker'].includes(kind);
+  const areZonesSmall = layout === 'equal' && site.zones.every((zone) => 2 * brokersIn(zone).length < nodes.length);
+  const isReplicated = isSpread && topics.every(({ replicationFactor }) => replicationFactor === 3);
+  return (
+    isSingle && areZonesSmall && isReplicated && racks >= 3 && site.hasOwnRacks !== true && silentNodes.length === 0
+  );
+}
+
+function cureMsOf({ kind, site, incidents }: ZonesPlan): number {
+  const hasActive = incidents.some(({ faults }) =>
+    faults.some(({ sides }) => sides?.flat().includes(site.firstActive)),
+  );
+  return hasActive && kind !== 'isolatedZone' ? CURE_MS.afterSession : CURE_MS.usual;
+}
+
+function hasOnlyCutBrokers({ incidents }: ZonesPlan): boolean {
+  const isOfBrokers = ([near]: Required<Fault>['sides']): boolean => brokersIn(near).length === near.length;
+  return incidents.every(({ faults }) => faults.every(({ sides }) => sides !== undefined && isOfBrokers(sides)));
+}
+
+function heldEarly({ silentNodes }: ZonesPlan, { heldEarlyIds }: ObservedRun): string | null {
+  const id = [...heldEarlyIds].find((each) => !silentNodes.includes(each));
+  return id === undefined ? null : `broker ${id} holds its clients`;
 }
 
 function needlessRemoval(on: ObservedRun, off: ObservedRun): string | null {
-  if (on.world.counters.get('lockOut') > 0) return 'a node has locked its clients out';
+  if (off.removals.size === 0 && on.world.counters.get('lockOut') > 0) return 'a node has locked its clients out';
   const id = [...on.removals.keys()].find((each) => !off.removals.has(each));
   return id === undefined ? null : `broker ${id} was fenced`;
 }

@@ -8,7 +8,7 @@ import type { Decision } from '../context.ts';
 import { keptOrders } from '../kept/kept-commands.ts';
 import { ListenerPlan } from '../listeners/listener-plan.ts';
 import { watchOrders } from '../sickness/watch-orders.ts';
-import { hurriedIntervalMs, MIN_REPORT_INTERVAL_MS, reportIntervalMs } from '../sickness/watch-plan.ts';
+import { hurriedIntervalMs, reportIntervalMs } from '../sickness/watch-plan.ts';
 
 export function reportNode(decision: Decision, report: ReportNodeCommand): Outcome {
   const { state, options, now } = decision;
@@ -39,6 +39,5 @@ export function reportNode(decision: Decision, report: ReportNodeCommand): Outco
 function intervalMsFor({ state, sickness, now }: Decision, { nodeId, hasBroker }: ReportNodeCommand): number {
   if (hasBroker && sickness.expectsOrders(now.monotonicMs)) return hurriedIntervalMs(state.brokers);
   const hasTurn = runningRestart(state)?.nodes.some((node) => node.nodeId === nodeId && node.stage === 'CURRENT');
-  if (hasTurn) return 0;
-  return hasBroker ? reportIntervalMs(state.brokers) : MIN_REPORT_INTERVAL_MS;
+  return hasTurn ? 0 : reportIntervalMs(state.brokers);
 }

@@ -17,8 +17,8 @@ export interface Dependents {
   readonly lossless: Partitions;
   /** It leads them, and no replica in sync is on a well broker. */
   readonly withoutSuccessor: Partitions;
-  /** Their leaders stay, and may drop a follower at the other end of a broken link. */
-  readonly dropping: Partitions;
+  /** They wait because of its broken link, and a change would end that. */
+  readonly curable: Partitions;
   /** The leaderships that may move, up to a limit. */
   readonly leaderships: Leadership[];
   /** What those moves would cut off. */
@@ -39,7 +39,7 @@ export function noDependents(wasFenced: boolean, leads: number): Dependents {
     complete: noPartitions(),
     lossless: noPartitions(),
     withoutSuccessor: noPartitions(),
-    dropping: noPartitions(),
+    curable: noPartitions(),
     leaderships: [],
     tails: [],
     wasFenced,

@@ -9,7 +9,7 @@
  * 4. If only two nodes are left, nothing shows which end of their slow link is at fault.
  * 5. An overload explains neither a port that no node can connect to, nor a link whose connections fail both ways.
  * 6. A broker at a broken link that cannot reach the controller keeps its leaderships, as on Kafka. It would not learn
- *    of a move, and would go on acknowledging messages. `better-leader.ts` finds a controller that it reaches.
+ *    of a move, and would go on acknowledging messages.
  */
 import type { BrokerSighting } from '../../../schema/commands/commands.ts';
 import { NOTABLE } from './severity.ts';

@@ -23,16 +23,20 @@ import { isHang } from './symptoms.ts';
 /** From the change on (invariant 6). */
 export const LATE_LOCK_OUT_MS = { from: 250, to: 600 };
 
-/** `compare` begins with the lock-out, if there is one. `wait`: for a node. `rest`: nothing more can be done now. */
-export type Step = 'compare' | 'saveTails' | 'fence' | 'move' | 'wait' | 'rest';
+/**
+ * `compare` begins with the lock-out, if there is one. `cure`: see `broken-link.ts`. `wait`: for a node. `rest`: nothing
+ * more can be done now.
+ */
+export type Step = 'compare' | 'saveTails' | 'fence' | 'move' | 'cure' | 'wait' | 'rest';
 
 export function nextStep(decision: Decision, sick: SickCase, found: Dependents): Step {
   if (isLastChangeUnderWay(decision, sick)) return 'wait';
   if (!wouldActingHelp(sick, found)) return 'rest';
+  if (sick.finding.symptom === 'LINK_BROKEN') return found.curable.count > 0 ? 'cure' : 'rest';
   const preparation = nextPreparation(decision, sick, found);
   if (preparation !== null) return preparation;
   if (shouldFence(sick, found)) return 'fence';
-  return found.leaderships.length + found.dropping.count > 0 ? 'move' : 'rest';
+  return found.leaderships.length > 0 ? 'move' : 'rest';
 }
 
 export function attemptOf(sick: SickCase, found: Dependents): Attempt {

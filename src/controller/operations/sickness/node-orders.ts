@@ -9,9 +9,11 @@
  * 3. The other brokers' connections are ended only when their requests have another broker to go to.
  * 4. No order reaches a node that is cut off, so each reply says in advance what the node must do then.
  */
+import type { BrokerRegistration } from '../../../metadata/brokers.ts';
 import type { LetInOrder, ReportNodeReply } from '../../../schema/commands/commands.ts';
 import { LASTING_MS } from '../../../schema/stalls.ts';
 import type { Decision } from '../context.ts';
+import { CutLinks } from './cut-links.ts';
 import { LATE_LOCK_OUT_MS } from './next-step.ts';
 import type { Removal } from './removal.ts';
 import { HANG_FACTOR } from './severity.ts';
@@ -24,7 +26,7 @@ const DISCONNECT_FOR_MS = 5_000;
 
 export type NodeOrders = Pick<
   ReportNodeReply,
-  'end' | 'lockOutEpoch' | 'letIn' | 'cutOffAfterMs' | 'readEnds' | 'saveTails' | 'disconnectFrom'
+  'end' | 'lockOutEpoch' | 'letIn' | 'cutOffAfterMs' | 'unfencedAtOffset' | 'readEnds' | 'saveTails' | 'disconnectFrom'
 >;
 
 /** For a node with a broker. */
@@ -32,18 +34,19 @@ export function nodeOrders(decision: Decision, { nodeId, lockOutId }: WatchRepor
   const { state, options, sickness } = decision;
   const own = sickness.caseOf(nodeId);
   const cases = sickness.sidelinedIds.flatMap((brokerId) => sickness.caseOf(brokerId) ?? []);
-  const disconnectFrom = cases
-    .flatMap((sick) => stuckPeersOf(decision, sick, nodeId))
-    .flatMap((brokerId) => state.brokers.get(brokerId) ?? [])
-    .map(({ brokerId, brokerEpoch, listeners }) => ({ brokerId, brokerEpoch, listeners }));
+  const mayAct = settingRestraintOf(options) === null;
+  const disconnectFrom = (mayAct ? stuckPeersOf(decision, cases, nodeId) : []).map(
+    ({ brokerId, brokerEpoch, listeners }) => ({ brokerId, brokerEpoch, listeners }),
+  );
   const locksOut = own !== null && mustLockOut(decision, own);
   const comparisons = cases.map(({ removal }) => removal.comparison?.ordersFor(nodeId));
-  const mayAct = settingRestraintOf(options) === null;
+  const isUnfenced = state.brokers.get(nodeId)?.fenced === false;
   return {
     end: own?.endOrder ?? null,
     ...(locksOut && { lockOutEpoch: own.brokerEpoch }),
     ...(!locksOut && lockOutId !== undefined && { letIn: letInOrder(decision, nodeId, own) }),
     ...(mayAct && { cutOffAfterMs: Math.round(HANG_FACTOR * options.sickBrokers.stallMs) }), // invariant 4
+    ...(mayAct && isUnfenced && { unfencedAtOffset: decision.nextOffset }),
     ...comparisons.find((orders) => orders?.readEnds !== undefined || orders?.saveTails !== undefined),
     ...(disconnectFrom.length > 0 && { disconnectFrom }),
   };
@@ -71,12 +74,24 @@ function letInOrder({ sessions, options, nextOffset }: Decision, brokerId: numbe
   return { offset: hasApplied ? 0 : offset, timeoutMs: options.brokerSessionTimeoutMs };
 }
 
-/** Invariant 3. A lock-out ends the connections that still reach the sick broker's machine. */
-function stuckPeersOf({ now }: Decision, sick: SickCase, nodeId: number): readonly number[] {
-  const { brokerId, finding, removal, mandate } = sick;
-  const isLinkBroken = finding.symptom === 'LINK_BROKEN';
-  if (brokerId === nodeId) return [];
-  const isStuck = finding.blocked === 'REPLICAS' && (!isLinkBroken || finding.peers.includes(nodeId));
-  const hasJustMoved = mandate !== 'NOTHING' && now.monotonicMs - removal.changedMs < DISCONNECT_FOR_MS;
-  return isStuck && hasJustMoved ? [brokerId] : [];
+/** Invariant 3. The brokers at which requests of this node's broker would wait for their timeout. */
+function stuckPeersOf(decision: Decision, cases: readonly SickCase[], nodeId: number): readonly BrokerRegistration[] {
+  const { state, sessions, sickness, now } = decision;
+  const isRecent = (atMs: number): boolean => now.monotonicMs - atMs < DISCONNECT_FOR_MS;
+  const moved = cases.filter(
+    ({ mandate, finding, removal }) =>
+      mandate !== 'NOTHING' && finding.blocked === 'REPLICAS' && isRecent(removal.changedMs),
+  );
+  const isAtLink = ({ finding }: SickCase): boolean => finding.symptom === 'LINK_BROKEN';
+  const unreachableIds = moved.filter((sick) => !isAtLink(sick)).map(({ brokerId }) => brokerId);
+  const links = moved.some(isAtLink) ? new CutLinks(sickness.reports.current(now.monotonicMs), state.brokers) : null;
+  const hasJustExpired = ({ brokerId, fenced }: BrokerRegistration): boolean => {
+    const session = fenced ? sessions.get(brokerId) : undefined;
+    return session?.fencing?.cause === 'session-expired' && isRecent(session.fencedMs);
+  };
+  return state.brokers.all().filter((broker) => {
+    const { brokerId } = broker;
+    if (brokerId === nodeId) return false;
+    return unreachableIds.includes(brokerId) || links?.isCut(nodeId, brokerId) === true || hasJustExpired(broker);
+  });
 }

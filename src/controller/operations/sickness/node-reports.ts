@@ -25,7 +25,6 @@ interface Entry {
 export class NodeReports {
   readonly #entries = new Map<number, Entry>();
   readonly #last = new Map<number, { readonly report: WatchReport; readonly atMs: number }>();
-  readonly #withFailures = new Set<number>();
   #lastOrderId = 0;
 
   /** A node reports a result with the id of its order. An earlier controller's orders have other ids too. */
@@ -40,20 +39,6 @@ export class NodeReports {
     const validMs = hasDelay(report) ? RECOVERY_SPREAD_MS : VALID_INTERVALS * intervalMs;
     this.#entries.set(report.nodeId, { report, untilMs: nowMs + validMs });
     this.#last.set(report.nodeId, { report, atMs: nowMs });
-    if (report.brokers.some(({ isUnreachable }) => isUnreachable === true)) this.#withFailures.add(report.nodeId);
-    else this.#withFailures.delete(report.nodeId);
-  }
-
-  /** The nodes whose last report names a broker that they cannot connect to. */
-  get nodesWithFailures(): readonly number[] {
-    return [...this.#withFailures];
-  }
-
-  /** null: the node has no report, or it has expired. */
-  ofNode(nodeId: number, nowMs: number): { readonly report: WatchReport; readonly ageMs: number } | null {
-    const last = this.#last.get(nodeId);
-    const isCurrent = (this.#entries.get(nodeId)?.untilMs ?? nowMs) > nowMs;
-    return isCurrent && last !== undefined ? { report: last.report, ageMs: nowMs - last.atMs } : null;
   }
 
   /** The reports that have not expired. */
@@ -64,12 +49,6 @@ export class NodeReports {
   canReadEnds(nodeId: number): boolean {
     const report = this.#entries.get(nodeId)?.report;
     return report?.hasBroker === true && report.canLockOut !== undefined;
-  }
-
-  /** Whether the node's new connections to the broker's port for replicas fail. */
-  cannotConnect(nodeId: number, brokerId: number): boolean {
-    const sightings = this.#entries.get(nodeId)?.report.brokers ?? [];
-    return sightings.some((sighting) => sighting.brokerId === brokerId && sighting.isUnreachable === true);
   }
 
   canLockOut(nodeId: number): boolean {
@@ -89,11 +68,7 @@ export class NodeReports {
   }
 
   dropExpired(nowMs: number): void {
-    for (const [nodeId, { untilMs }] of this.#entries) {
-      if (untilMs > nowMs) continue;
-      this.#entries.delete(nodeId);
-      this.#withFailures.delete(nodeId);
-    }
+    for (const [nodeId, { untilMs }] of this.#entries) if (untilMs <= nowMs) this.#entries.delete(nodeId);
     for (const [nodeId, { atMs }] of this.#last) if (nowMs - atMs >= KEEP_MS) this.#last.delete(nodeId);
   }
 }

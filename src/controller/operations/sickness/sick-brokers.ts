@@ -10,10 +10,12 @@
  * 5. While no node sees a delay and no broker is sick, nothing is due.
  * 6. When a fault of too many brokers ends, the last one to recover is not blamed for it.
  * 7. A lock-out makes the probes of other nodes fail. Meanwhile they neither start nor end a symptom.
+ * 8. A lost broker may only be cut off. So it is sidelined only if its node would then send its clients away.
  */
 
 import type { BrokerRegistration } from '../../../metadata/brokers.ts';
 import type { Sickness } from '../../../schema/commands/commands.ts';
+import { isIsolated } from '../../../schema/stalls.ts';
 import type { BrokerReturns } from '../../brokers/broker-returns.ts';
 import { maySidelineAll } from '../../brokers/common-faults.ts';
 import type { SicknessView } from '../../operations-view.ts';
@@ -35,7 +37,7 @@ import { Relapses } from './relapses.ts';
 import { endAfterMs, type Restraint, SickCase, settingRestraintOf, type Treatment } from './sick-case.ts';
 import { storyOf } from './story.ts';
 import { type Finding, isHang, isOnLinks, isSlow, MANDATES, RECOVERY_SPREAD_MS } from './symptoms.ts';
-import { reportIntervalMs } from './watch-plan.ts';
+import { reportIntervalMs, watchedBy } from './watch-plan.ts';
 import type { WatchReport } from './watch-report.ts';
 
 /** The shortest time between two examinations, and the longest while a broker is sick. */
@@ -59,7 +61,7 @@ export class SickBrokers implements SicknessView {
   /** Until then, a fault of too many brokers may not be over. */
   #commonFaultUntilMs = 0;
   #notBeforeMs: number;
-  #examinations = 0;
+  #hasExamined = false;
   #dueMs = NEVER;
 
   constructor(context: Context, nowMs: number) {
@@ -72,11 +74,6 @@ export class SickBrokers implements SicknessView {
   /** When to call {@link examine}. */
   get dueMs(): number {
     return this.#dueMs;
-  }
-
-  /** How often {@link examine} has run. A report can start it too. */
-  get examinations(): number {
-    return this.#examinations;
   }
 
   get cases(): ReadonlyMap<number, SickCase> {
@@ -112,7 +109,7 @@ export class SickBrokers implements SicknessView {
   /** Whether a heartbeat must not unfence the broker. */
   isHeldFenced(brokerId: number): boolean {
     // An earlier controller has fenced it, and this one does not know yet whether it still hangs.
-    if (this.#examinations === 0 && this.reports.isLockedOut(brokerId)) return true;
+    if (!this.#hasExamined && this.reports.isLockedOut(brokerId)) return true;
     return this.caseOf(brokerId)?.mustStayFenced === true;
   }
 
@@ -170,7 +167,7 @@ export class SickBrokers implements SicknessView {
   /** Weighs all reports and signs, and updates the cases. */
   examine(now: Now): void {
     const nowMs = now.monotonicMs;
-    this.#examinations++;
+    this.#hasExamined = true;
     this.#dropEndedCases(nowMs);
     this.reports.dropExpired(nowMs);
     const reports = this.reports.current(nowMs);
@@ -202,8 +199,22 @@ export class SickBrokers implements SicknessView {
       .flatMap((finding) => this.#despiteLockOut(finding, nowMs) ?? [])
       .map((finding): Finding => (this.#hasLasted(finding, nowMs) ? { ...finding, mandate: 'MOVES' } : finding));
     const weightOf = ({ isCertain, mandate }: Finding): number => (isCertain ? MANDATES.indexOf(mandate) : -1);
-    const all = [...this.#signs.findings(reports, nowMs), ...probed].sort((a, b) => weightOf(a) - weightOf(b));
+    const all = [...this.#signs.findings(reports, nowMs), ...this.#sparingLargeSide(probed)];
+    all.sort((a, b) => weightOf(a) - weightOf(b));
     return new Map(all.map((finding) => [finding.brokerId, finding]));
+  }
+
+  /** Invariant 8. */
+  #sparingLargeSide(findings: readonly Finding[]): readonly Finding[] {
+    const lostIds = new Set(findings.flatMap(({ brokerId, symptom }) => (symptom === 'LOST' ? brokerId : [])));
+    return findings.map((finding): Finding => {
+      if (finding.symptom !== 'LOST') return finding;
+      const others = watchedBy(this.#context.state.brokers, { nodeId: finding.brokerId, hasBroker: true }).filter(
+        ({ brokerId, fenced }) => brokerId !== finding.brokerId && (!fenced || this.#cases.has(brokerId)),
+      );
+      const beyond = others.filter(({ brokerId }) => !lostIds.has(brokerId));
+      return isIsolated(beyond.length, others.length) ? finding : { ...finding, mandate: 'NOTHING' };
+    });
   }
 
   /** Invariant 7. */
@@ -288,8 +299,10 @@ export class SickBrokers implements SicknessView {
     const bySetting = settingRestraintOf(this.#context.options);
     if (bySetting !== null) return bySetting;
     if (isSlow(finding)) return 'ONLY_SLOW'; // invariant 4
-    if (finding.mandate === 'NOTHING') return finding.symptom === 'LINK_BROKEN' ? 'CUT_OFF' : 'SHOWS_LIFE';
+    if (finding.mandate === 'NOTHING' && finding.symptom !== 'LOST')
+      return finding.symptom === 'LINK_BROKEN' ? 'CUT_OFF' : 'SHOWS_LIFE';
     if (others.isAlone) return 'ONLY_BROKER';
+    if (finding.mandate === 'NOTHING') return 'NOT_ISOLATED';
     return others.areTooMany ? 'TOO_MANY' : null;
   }
 

@@ -3,8 +3,8 @@
  *
  * Invariants:
  * 1. Leaderships move only while the last examination has confirmed the symptom.
- * 2. A broker stays fenced while it has its symptom, unless it is only slow, or still serves and a partition needs it,
- *    or the controller has given up on that symptom (`step-back.ts`).
+ * 2. A broker stays fenced while it has its symptom, unless it is only slow or at a broken link, or still serves and a
+ *    partition needs it, or the controller has given up on that symptom (`step-back.ts`).
  * 3. A node is told to end its broker only if that has hung for long, is fenced, and is in no ISR or ELR. The count
  *    that shows this began after the fencing.
  * 4. A broker that has been well for 30 s is not kept fenced, however long it must still wait for its leaderships.
@@ -37,6 +37,7 @@ export type Restraint =
   | 'NO_FAST_FENCING'
   | 'SHOWS_LIFE'
   | 'CUT_OFF'
+  | 'NOT_ISOLATED'
   | 'ONLY_SLOW'
   | 'TOO_MANY'
   | 'ONLY_BROKER';
@@ -149,7 +150,8 @@ export class SickCase {
   /** Invariant 2. Unless it has only paused, it must stay well first. Leaders wait for it once it is unfenced. */
   get mustStayFenced(): boolean {
     if (!this.isSidelined || this.stepBackReason !== null || this.#hasLongBeenWell) return false;
-    if (isSlow(this.#finding) || (isPause(this.#finding) && !this.#isPaused)) return false;
+    if (isSlow(this.#finding) || this.#finding.symptom === 'LINK_BROKEN' || (isPause(this.#finding) && !this.#isPaused))
+      return false;
     const found = this.#dependents;
     return this.#finding.isDown || found === null || found.needing.count + found.lossless.count === 0;
   }

@@ -19,6 +19,7 @@ import type { Steps } from '../../outcome.ts';
 import { HEAD_START_MS } from '../../partitions/busy-topics.ts';
 import { lastBatch } from '../../partitions/row-scan.ts';
 import type { Decision } from '../context.ts';
+import { BrokenLink } from './broken-link.ts';
 import { nextStep } from './next-step.ts';
 import type { SickCase } from './sick-case.ts';
 import { SickReplicas } from './sick-replicas.ts';
@@ -50,13 +51,12 @@ export function* removalSteps(
     if (first.size > 0 && !first.has(row) && (move === null || replicas.isOrdinary(row, move))) return; // invariant 2
     let change: PartitionChangeRecord | null;
     if (move !== null) change = replicas.changeForMove(row, move, endsFenced);
-    else change = endsFenced ? replicas.changeForFollower(row) : replicas.dropAt(row);
+    else change = endsFenced ? replicas.changeForFollower(row) : null;
     if (change !== null) builder.addChange(change);
   };
   removal.changedMs = now.monotonicMs;
   removal.changeOffset = decision.nextOffset;
   yield* visitReplicas(decision, brokerId, builder, decide);
-  if (step === 'move' && found.dropping.count > 0) sick.stepBack.noteMeasure('drop', sick.finding);
   if (step === 'fence') {
     sick.stepBack.noteMeasure('fencing', sick.finding);
     const reason = `${SYMPTOM_TEXTS[sick.finding.symptom]}; it was fenced at ${timeText(now.wallMs)}`;
@@ -64,6 +64,21 @@ export function* removalSteps(
     departures.add(brokerId, now.monotonicMs + HEAD_START_MS, first.size > 0 ? 'headStart' : 'check');
     builder.add(registrationChange(broker, { fenced: true }));
   }
+  yield* lastBatch(builder);
+}
+
+/** Changes the partitions that wait because of the broker's broken link. */
+export function* cureSteps(decision: Decision, sick: SickCase): Steps {
+  const { partitions } = decision.state;
+  const link = new BrokenLink(decision, sick.brokerId, new SickReplicas(decision, sick));
+  const builder = new BatchBuilder(decision.options);
+  sick.stepBack.noteMeasure('cure', sick.finding);
+  yield* visitReplicas(decision, sick.brokerId, builder, (row) => {
+    const change = link.cureAt(row);
+    if (change === null) return;
+    if (change.leader !== partitions.leaderOf(row)) sick.removal.changedMs = decision.now.monotonicMs;
+    builder.addChange(change);
+  });
   yield* lastBatch(builder);
 }
 

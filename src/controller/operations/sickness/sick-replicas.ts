@@ -6,10 +6,8 @@
  * 2. A partition without such a replica does not change, and neither does one of a lossless topic. The broker goes on
  *    leading it, also if it is fenced (`../../brokers/fenced-leaders.ts`).
  * 3. Without a fencing, the broker leaves an ISR only if the replicas on well brokers reach the minimum.
- * 4. The leader epoch increases only with another leader, or by invariant 5. Kafka's coordinators would load their
+ * 4. The leader epoch increases only with another leader, or at a broken link. Kafka's coordinators would load their
  *    logs again.
- * 5. A leader that stays at one end of a broken link drops the followers that cannot connect to it, if the others reach
- *    the minimum. It would do so itself after replica.lag.time.max.ms. It stops waiting for them only in a new epoch.
  */
 import { must } from '../../../base/assert.ts';
 import { neededInSync } from '../../../metadata/min-isr.ts';
@@ -45,20 +43,25 @@ export class SickReplicas {
 
   /** Whether the partition takes all writes without its sick brokers. */
   canSpareSick(row: number): boolean {
-    return this.#wellReplicasAt(row).length >= this.#neededAt(row);
+    return this.#wellReplicasAt(row).length >= this.neededAt(row);
   }
 
   /** The brokers that could lead instead of this one, the best first. */
   successorsAt(row: number): readonly number[] {
     // A broker that an operator has demoted still leads better than a sick one.
-    const rankOf = (id: number): number => 2 * Number(this.#isCutOff(id)) + Number(this.#acceptable.isDemoted(id));
+    const rankOf = (id: number): number => Number(this.#acceptable.isDemoted(id));
     return this.#wellReplicasAt(row).toSorted((a, b) => rankOf(a) - rankOf(b));
+  }
+
+  /** False: its topic is lossless (invariant 2). */
+  mayMove(row: number): boolean {
+    return !this.#isLossless(row);
   }
 
   /** null: the broker does not lead the partition, or must go on leading it (invariant 2). */
   leadershipAt(row: number): Leadership | null {
     const { partitions } = this.#decision.state;
-    if (partitions.leaderOf(row) !== this.#sick.brokerId || this.#isLossless(row)) return null;
+    if (partitions.leaderOf(row) !== this.#sick.brokerId || !this.mayMove(row)) return null;
     const [best, ...others] = this.successorsAt(row);
     if (best === undefined) return null;
     return { ...this.#logAt(row), leaderEpoch: partitions.leaderEpochOf(row), successors: [best, ...others] };
@@ -70,18 +73,9 @@ export class SickReplicas {
     return chooseSuccessor(leadership, brokerId, (id) => removal.comparison?.endAt(leadership, id, nowMs));
   }
 
-  /** Invariant 5, for a partition whose leader stays. null: it drops nobody. */
-  dropAt(row: number): PartitionChangeRecord | null {
-    const { state, sickness } = this.#decision;
-    const { brokerId, mandate } = this.#sick;
-    const leader = state.partitions.leaderOf(row);
-    if (mandate !== 'MOVES' || (leader !== brokerId && !this.#isCutOff(leader))) return null;
-    const isAtOtherEnd = (id: number): boolean => (leader === brokerId ? this.#isCutOff(id) : id === brokerId);
-    const partition = partitionAt(state, this.#topicAt(row), row);
-    const isr = partition.isr.filter((id) => !isAtOtherEnd(id) || !sickness.reports.cannotConnect(id, leader));
-    if (isr.length === partition.isr.length || isr.length < this.#neededAt(row)) return null;
-    const rules = rulesFor(this.#decision, this.#topicAt(row).name, () => true);
-    const change = buildPartitionChange(partition, { ...goalOf(partition, 'ONLINE'), isr }, rules);
+  /** Invariant 4. A Kafka leader stops waiting for an unfenced follower only in a new epoch. */
+  changeInNewEpoch(row: number, leader: number, isr: readonly number[]): PartitionChangeRecord | null {
+    const change = this.#changeTo(row, leader, isr);
     return change === null ? null : { ...change, leader: change.leader ?? leader };
   }
 
@@ -92,13 +86,20 @@ export class SickReplicas {
 
   /** The change that moves a leadership. `endsFenced`: the broker is fenced after this unit. */
   changeForMove(row: number, { leader }: Move, endsFenced: boolean): PartitionChangeRecord | null {
-    return this.#changeTo(row, leader, endsFenced || this.canSpareSick(row)); // invariant 3
+    const leavesIsr = endsFenced || this.canSpareSick(row); // invariant 3
+    return this.#changeTo(
+      row,
+      leader,
+      leavesIsr ? this.#isrWithoutIt(row) : this.#decision.state.partitions.isrOf(row),
+    );
   }
 
   /** The change that takes the fenced broker out of an ISR in which it follows. */
   changeForFollower(row: number): PartitionChangeRecord | null {
     const leader = this.#decision.state.partitions.leaderOf(row);
-    return leader === this.#sick.brokerId || leader === NO_LEADER ? null : this.#changeTo(row, leader, true);
+    return leader === this.#sick.brokerId || leader === NO_LEADER
+      ? null
+      : this.#changeTo(row, leader, this.#isrWithoutIt(row));
   }
 
   /** A change that increases only the partition epoch. */
@@ -112,22 +113,29 @@ export class SickReplicas {
     return `${topic}-${partition}`;
   }
 
-  #changeTo(row: number, leader: number, leavesIsr: boolean): PartitionChangeRecord | null {
+  topicNameAt(row: number): string {
+    return this.#topicAt(row).name;
+  }
+
+  /** How many replicas must be in sync, whichever leads. */
+  neededAt(row: number): number {
+    const { brokers, partitions } = this.#decision.state;
+    return Math.max(1, neededInSync(brokers, this.#minimums.highestAt(row), partitions.replicaCountOf(row)));
+  }
+
+  #isrWithoutIt(row: number): readonly number[] {
+    return this.#decision.state.partitions.isrOf(row).filter((id) => id !== this.#sick.brokerId);
+  }
+
+  #changeTo(row: number, leader: number, isr: readonly number[]): PartitionChangeRecord | null {
     const topic = this.#topicAt(row);
     const partition = partitionAt(this.#decision.state, topic, row);
-    const isr = partition.isr.filter((id) => !leavesIsr || id !== this.#sick.brokerId);
     // The election takes the one replica that does not count as demoted.
     const rules = {
       ...rulesFor(this.#decision, topic.name, this.#acceptable.accepts),
       isDemoted: (id: number) => id !== leader,
     };
     return buildPartitionChange(partition, { ...goalOf(partition, 'HAND_OVER'), isr }, rules);
-  }
-
-  /** Whether this broker is the other end of a broken link. */
-  #isCutOff(brokerId: number): boolean {
-    const { symptom, peers } = this.#sick.finding;
-    return symptom === 'LINK_BROKEN' && peers.includes(brokerId);
   }
 
   /** The replicas in sync whose brokers show no symptom. */
@@ -138,12 +146,6 @@ export class SickReplicas {
 
   #isWell(brokerId: number): boolean {
     return brokerId !== this.#sick.brokerId && !this.#decision.sickness.showsSymptom(brokerId);
-  }
-
-  /** How many replicas must be in sync, whichever leads. */
-  #neededAt(row: number): number {
-    const { brokers, partitions } = this.#decision.state;
-    return Math.max(1, neededInSync(brokers, this.#minimums.highestAt(row), partitions.replicaCountOf(row)));
   }
 
   #logAt(row: number): Pick<Leadership, 'topic' | 'topicId' | 'partition'> {

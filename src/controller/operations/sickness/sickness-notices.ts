@@ -7,6 +7,8 @@ export interface SicknessNotice {
   readonly brokerId: number;
   /** null: the broker is well again. */
   readonly sickness: Sickness | null;
+  /** True: other nodes reach the broker, but it does not reach this controller. */
+  readonly isCutOff?: true;
 }
 
 export class SicknessNotices {
@@ -24,7 +26,7 @@ export class SicknessNotices {
       const chapter = [finding.symptom, step, isEnded, isFenced, risk?.count, stepBackReason].join();
       if (this.#logged.get(sick) === chapter) continue;
       this.#logged.set(sick, chapter);
-      notices.push({ brokerId, sickness: sickness.of(brokerId) });
+      notices.push({ brokerId, sickness: sickness.of(brokerId), ...(step === 'CUT_OFF' && { isCutOff: true }) });
     }
     return notices;
   }

@@ -17,7 +17,7 @@ import type { Dependents } from './dependents.ts';
 import { LogComparison } from './log-comparison.ts';
 import { attemptOf, nextStep, readsLeader, type Step } from './next-step.ts';
 import type { SickCase } from './sick-case.ts';
-import { removalSteps, unfencingSteps } from './sick-changes.ts';
+import { cureSteps, removalSteps, unfencingSteps } from './sick-changes.ts';
 import type { Measure } from './step-back.ts';
 import { type Survey, survey } from './survey.ts';
 
@@ -103,6 +103,8 @@ export class Sidelining {
       case 'fence':
       case 'move':
         return removalSteps(decision, broker, sick, step);
+      case 'cure':
+        return cureSteps(decision, sick);
       case 'wait':
         return null;
       case 'rest':
@@ -125,9 +127,9 @@ export class Sidelining {
 }
 
 /** The lock-out of a broker that is fenced already belongs to that fencing. */
-function measureOf(step: Step, { wasFenced, dropping }: Dependents): Measure | null {
+function measureOf(step: Step, { wasFenced }: Dependents): Measure | null {
   if (step === 'fence') return 'fencing';
-  if (step === 'move') return dropping.count > 0 ? 'drop' : null;
+  if (step === 'cure') return 'cure';
   return step === 'compare' && !wasFenced ? 'lockOut' : null;
 }
 

@@ -16,7 +16,7 @@ export const MAX_TRIES = 3;
 export const FENCING_TRIAL_MS = 15_000;
 
 /** What the controller does to a broker that Kafka would leave alone. */
-export type Measure = 'lockOut' | 'fencing' | 'drop';
+export type Measure = 'lockOut' | 'fencing' | 'cure';
 
 export type StepBackReason = 'REPEATED' | 'NO_RELIEF' | 'PROMOTED';
 

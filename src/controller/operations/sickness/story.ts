@@ -30,6 +30,8 @@ const RESTRAINTS: Readonly<Record<Restraint, string>> = {
   REPORT_ONLY: 'The controller does not act, because quorate.sickBrokers.reportOnly is true.',
   NO_FAST_FENCING: 'The controller does not act, because quorate.timers.fastFencing is false.',
   CUT_OFF: 'The broker cannot reach the controller, and would not learn of new leaders. So its session decides.',
+  NOT_ISOLATED:
+    'Half of the brokers or more are missing. They may only be cut off, and still serve clients. So their sessions decide.',
   TOO_MANY: 'The controller does not act, because too many brokers have problems at once. Look for a common cause.',
   SHOWS_LIFE:
     'The controller does not act, because the broker may only be busy. Other leaders could lose its last messages.',
@@ -48,6 +50,10 @@ const STEP_BACKS: Readonly<Record<StepBackReason, string>> = {
 
 const AS_ON_KAFKA =
   'As on Kafka, only its session now decides whether it is fenced. It gets leaderships back when the symptom is gone.';
+
+const AT_A_BROKEN_LINK =
+  'The controller has changed the ISR or the leader of each partition that can then take writes with acks=all again. ' +
+  'The broker is not fenced.';
 
 const LESS_LOAD = 'Lower the load, as with a quota, or give the brokers more capacity.';
 
@@ -92,6 +98,7 @@ function repairOf({ state }: Context, finding: Finding): string {
 }
 
 function movesOf({ state }: Context, { brokerId, finding, dependents, removal }: SickCase): readonly string[] {
+  if (finding.symptom === 'LINK_BROKEN') return [AT_A_BROKEN_LINK];
   if (dependents === null) return ['The controller is moving its leaderships to other brokers.'];
   const { lossless, withoutSuccessor, needing } = dependents;
   const kept = [

@@ -4,6 +4,7 @@ import { BatchBuilder } from '../../batch-builder.ts';
 import type { Steps } from '../../outcome.ts';
 import { type RowSearch, visitRows } from '../../partitions/row-scan.ts';
 import type { Decision } from '../context.ts';
+import { BrokenLink } from './broken-link.ts';
 import { addPartition, type Dependents, noDependents } from './dependents.ts';
 import type { SickCase } from './sick-case.ts';
 import { SickReplicas } from './sick-replicas.ts';
@@ -19,6 +20,7 @@ export type Survey = Generator<readonly MetadataRecord[], Dependents, void>;
 export function* survey(decision: Decision, sick: SickCase): Survey {
   const { partitions, brokers } = decision.state;
   const replicas = new SickReplicas(decision, sick);
+  const link = sick.finding.symptom === 'LINK_BROKEN' ? new BrokenLink(decision, sick.brokerId, replicas) : null;
   const found = noDependents(brokers.get(sick.brokerId)?.fenced === true, partitions.leadsOf(sick.brokerId));
   yield* visitReplicas(decision, sick.brokerId, new BatchBuilder(decision.options), (row) => {
     const name = replicas.nameAt(row);
@@ -26,9 +28,12 @@ export function* survey(decision: Decision, sick: SickCase): Survey {
     const isEligible = (partitions.elrMaskOf(row) & partitions.replicaBitOf(row, sick.brokerId)) !== 0;
     if (isNeeded) addPartition(found.needing, name);
     if (isEligible || (isNeeded && partitions.isInIsr(row, sick.brokerId))) addPartition(found.complete, name);
+    if (link !== null) {
+      if (link.cureAt(row) !== null) addPartition(found.curable, name);
+      return;
+    }
     const leadership = replicas.leadershipAt(row);
     if (leadership === null) {
-      if (!found.wasFenced && replicas.dropAt(row) !== null) addPartition(found.dropping, name);
       if (partitions.leaderOf(row) !== sick.brokerId) return;
       addPartition(replicas.successorsAt(row).length > 0 ? found.lossless : found.withoutSuccessor, name);
     } else if (found.leaderships.length < MAX_COMPARED_LOGS) {

@@ -14,9 +14,8 @@ import type { WatchReport } from './watch-report.ts';
 /** The brokers form a ring. A node probes this many on each side of its own. */
 const NEIGHBOURS = 4;
 /** A controller without a broker probes this many brokers. */
-export const MAX_WATCHED_BY_CONTROLLER = 16;
-/** A controller without a broker keeps this pace in any cluster, because a hand-over needs a fresh report of it. */
-export const MIN_REPORT_INTERVAL_MS = 1_000;
+const MAX_WATCHED_BY_CONTROLLER = 16;
+const MIN_REPORT_INTERVAL_MS = 1_000;
 const QUIET_REPORTS_PER_SECOND = 25;
 const HURRY_FACTOR = 20;
 

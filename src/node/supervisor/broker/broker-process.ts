@@ -3,7 +3,7 @@
 import { messageOf } from '../../../base/error.ts';
 import type { Log } from '../../../base/log.ts';
 import { brokerAddressesOf } from '../../../brokers/broker-addresses.ts';
-import type { Address } from '../../../config/address.ts';
+import { type Address, addressText } from '../../../config/address.ts';
 import { onDumpRequest } from '../../../jvm/diagnostic-signals.ts';
 import type { NodeLogger } from '../../../server/runtime/logger.ts';
 import { type MetricsSender, SupervisedProcess, settlesWithin } from '../../children/child-process.ts';
@@ -139,6 +139,7 @@ export class BrokerProcess {
     const [targets, spared] = await Promise.all([lookUp(addresses), lookUp(others)]);
     const found = targets.filter(({ host, port }) => !spared.some((one) => one.host === host && one.port === port));
     if (found.length === 0) return;
+    this.#options.logger.log('info', 'kafka-connections-reset', { addresses: found.map(addressText) });
     const error = await this.#sockets.disconnectFrom(found).then(() => null, messageOf);
     if (error !== null) this.#options.logger.log('debug', 'kafka-socket-call-failed', { error });
   }

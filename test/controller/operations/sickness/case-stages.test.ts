@@ -97,6 +97,7 @@ test.each<[string, Symptom, Partial<Dependents>, boolean]>([
   ['that does both may return', 'UNREACHABLE', { needing: ONE_PARTITION, lossless: ONE_PARTITION }, false],
   ['with a slow disk may return', 'DISK_SLOW', {}, false],
   ['with a slow link may return', 'LINK_SLOW', {}, false],
+  ['at a broken link may return', 'LINK_BROKEN', {}, false],
 ])('a broker %s', (_, symptom, found, staysFenced) => {
   const sick = newCase(symptom);
   rest(sick, found);

@@ -113,7 +113,7 @@ test.each(['port', 'client-port', 'hung-disk'] as const)('%s: never moves a loss
   expect(nodes.fenced).toEqual(kind === 'hung-disk' ? [1] : []);
 });
 
-/** Brokers 2 and 3 cannot be fenced, because each has the only replica of a partition. */
+/** Brokers 2 and 3 each have the only replica of a partition. */
 function cutBetweenNeededBrokers(): ReportingNodes {
   const nodes = new ReportingNodes([[2, 3, 1], [3, 2, 1], [2, 3], [2], [3]]);
   expect(changeSettings(nodes.world, ALL_BROKERS, { [LOSSLESS_TOPICS]: 't*' })).toBeNull();

@@ -33,7 +33,15 @@ test.each<[string, Finding, Partial<Dependents>, Step]>([
   ['fences no serving broker that is needed', finding('UNREACHABLE'), NEEDED, 'rest'],
   ['fences no serving broker that leads a lossless topic', finding('UNREACHABLE'), { lossless: ONE_PARTITION }, 'rest'],
   ['fences no broker that the other brokers may reach', finding('UNREACHABLE', { mayServeBrokers: true }), {}, 'rest'],
-  ['drops followers at a broken link', finding('LINK_BROKEN'), { ...NEEDED, dropping: ONE_PARTITION }, 'move'],
+  ['cures the partitions that wait at a broken link', finding('LINK_BROKEN'), { curable: ONE_PARTITION }, 'cure'],
+  ['fences nobody at a broken link', finding('LINK_BROKEN'), {}, 'rest'],
+  ['locks no client out at a broken link', finding('LINK_BROKEN'), LEADS, 'rest'],
+  [
+    'cures nothing at a broken link while one end may only have paused',
+    finding('LINK_BROKEN', { mandate: 'AFTER_LOCK_OUT' }),
+    { curable: ONE_PARTITION },
+    'rest',
+  ],
   ['compares the logs of a hung leader', finding('FROZEN'), LEADS, 'compare'],
   ["compares the logs of a lost leader's followers", finding('LOST'), LEADS, 'compare'],
   [

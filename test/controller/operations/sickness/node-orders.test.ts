@@ -12,7 +12,7 @@ import {
 import type { WatchReport } from '../../../../src/controller/operations/sickness/watch-report.ts';
 import { startBroker } from '../../requests.ts';
 import { activeWorld } from '../../world.ts';
-import { append, comparisonAt, finding, report, TAIL } from './evidence.ts';
+import { append, comparisonAt, finding, report, TAIL, unreachable } from './evidence.ts';
 import { SickScene } from './scene.ts';
 
 const idsOf = (brokers: readonly { brokerId: number }[] = []): number[] => brokers.map(({ brokerId }) => brokerId);
@@ -22,8 +22,15 @@ const disconnections = (scene: SickScene): number[][] =>
   [1, 2, 3].map((id) => idsOf(nodeOrders(scene.decision, report(id)).disconnectFrom));
 
 test('while all is well, a node only learns what to do when it is cut off, if the controller may act at all', () => {
-  expect(nodeOrders(new SickScene().decision, report(1))).toEqual({ end: null, cutOffAfterMs: 3_000 });
+  const { decision, endOffset } = new SickScene();
+  expect(nodeOrders(decision, report(1))).toEqual({ end: null, cutOffAfterMs: 3_000, unfencedAtOffset: endOffset });
   expect(nodeOrders(new SickScene([], { fastFencing: false }).decision, report(1))).toEqual({ end: null });
+});
+
+test('a node whose broker is fenced gets no offset to ask the standby controllers about', () => {
+  const scene = new SickScene();
+  scene.fence(1);
+  expect(nodeOrders(scene.decision, report(1)).unfencedAtOffset).toBeUndefined();
 });
 
 test.each<[Symptom, boolean]>([
@@ -50,6 +57,7 @@ test('passes on the orders of a comparison, beside another one that has none for
   expect(nodeOrders(scene.decision, report(1, { lockOutId: 1 }))).toEqual({
     end: null,
     cutOffAfterMs: 3_000,
+    unfencedAtOffset: scene.endOffset,
     lockOutEpoch: 0,
     saveTails: { orderId: 8, tails: [TAIL] },
   });
@@ -88,7 +96,6 @@ test('lets clients in when the broker has applied the change, or the whole log i
 
 test.each<[string, Finding, number[][]]>([
   ['all others disconnect from a blocked port', finding('UNREACHABLE', { peers: [2] }), [[], [1], [1]]],
-  ['the other end disconnects from a broken link', finding('LINK_BROKEN'), [[], [1], []]],
   ['nobody disconnects from a hung broker', finding('FROZEN'), [[], [], []]],
   ['nobody disconnects without a mandate', finding('UNREACHABLE', { mandate: 'NOTHING' }), [[], [], []]],
 ])('for 5 s after a move, %s', (_, found, expected) => {
@@ -99,6 +106,16 @@ test.each<[string, Finding, number[][]]>([
   expect(disconnections(scene)).toEqual(expected);
   scene.pass(1);
   expect(disconnections(scene).flat()).toEqual([]);
+});
+
+test('for 5 s after a move at a broken link, each node disconnects from the brokers that it cannot connect to', () => {
+  const scene = new SickScene();
+  scene.sideline(finding('LINK_BROKEN')).removal.changedMs = scene.nowMs;
+  scene.pass(4_999);
+  scene.store(report(1, { brokers: [unreachable(2)] }), report(2, { brokers: [unreachable(1)] }));
+  expect(disconnections(scene)).toEqual([[2], [1], []]);
+  scene.pass(1);
+  expect(disconnections(scene)).toEqual([[], [], []]);
 });
 
 test.each([

@@ -34,7 +34,7 @@ test('the ids of orders follow the wall clock, and rise even if it does not', ()
 
 test('knows from its report what a node can do', () => {
   const reports = reportsWith(
-    report(1, { canLockOut: true, lockOutId: 0, brokers: [sighting(2), unreachable(3)] }),
+    report(1, { canLockOut: true, lockOutId: 0 }),
     report(2, { canLockOut: false }),
     report(3),
     report(4, { hasBroker: false, canLockOut: false }),
@@ -43,7 +43,6 @@ test('knows from its report what a node can do', () => {
   expect(ids.filter((id) => reports.canReadEnds(id))).toEqual([1, 2]);
   expect(ids.filter((id) => reports.canLockOut(id))).toEqual([1]);
   expect(ids.filter((id) => reports.isLockedOut(id))).toEqual([1]);
-  expect(ids.filter((id) => reports.cannotConnect(1, id))).toEqual([3]);
 });
 
 test('counts only a recent response to another node that can still connect', () => {

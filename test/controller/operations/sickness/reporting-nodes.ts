@@ -14,7 +14,7 @@ import type {
   ReportNodeReply,
   Sickness,
 } from '../../../../src/schema/commands/commands.ts';
-import { brokerEpochOf, createTopics, heartbeat, startKafkaBroker, topic } from '../../requests.ts';
+import { brokerEpochOf, createTopics, heartbeat, kafkaFeatures, named, startBroker, topic } from '../../requests.ts';
 import { activeWorld, type World } from '../../world.ts';
 import { catchUp, partitionsNamed } from '../moves/move-world.ts';
 
@@ -38,6 +38,11 @@ export type Fault =
       readonly operation?: DiskOperation;
     }
   | { readonly kind: 'cut'; readonly node: number; readonly other: number };
+
+interface NodesOptions extends Partial<ControllerOptions> {
+  /** One letter for each broker. Left out: they have no racks. */
+  readonly racks?: string;
+}
 
 export class ReportingNodes {
   world: World;
@@ -75,10 +80,16 @@ export class ReportingNodes {
   readonly #faults = new Map<Fault, number>();
 
   /** `replicas`: of the topics t0, t1, …, which have one partition each. The minimum is 2. */
-  constructor(replicas: readonly (readonly number[])[], options: Partial<ControllerOptions> = {}, size = 3) {
+  constructor(replicas: readonly (readonly number[])[], { racks, ...options }: NodesOptions = {}, size = 3) {
     this.world = activeWorld({ minInsyncReplicas: 2, sickBrokers: SICK_BROKERS, ...options });
     this.ids = Array.from({ length: size }, (_, i) => i + 1);
-    for (const id of this.ids) startKafkaBroker(this.world, id);
+    for (const id of this.ids)
+      startBroker(this.world, id, {
+        brokerKind: 'kafka',
+        logDirs: [named(`directory of ${id}`)],
+        features: kafkaFeatures(),
+        rack: racks?.[id - 1] ?? null,
+      });
     this.#topics = replicas.map((each, i) => {
       createTopics(this.world, [topic(`t${i}`, { assignments: [{ partition: 0, replicas: each }] })]);
       return `t${i}`;

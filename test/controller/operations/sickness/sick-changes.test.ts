@@ -5,7 +5,7 @@ import type { Dependents } from '../../../../src/controller/operations/sickness/
 import type { LogComparison } from '../../../../src/controller/operations/sickness/log-comparison.ts';
 import { removalSteps, unfencingSteps } from '../../../../src/controller/operations/sickness/sick-changes.ts';
 import { survey } from '../../../../src/controller/operations/sickness/survey.ts';
-import type { Finding, Symptom } from '../../../../src/controller/operations/sickness/symptoms.ts';
+import type { Symptom } from '../../../../src/controller/operations/sickness/symptoms.ts';
 import { type PartitionRecord, totalOffsetSpan } from '../../../../src/metadata/records.ts';
 import {
   append,
@@ -71,12 +71,12 @@ test.each<[Partial<PartitionRecord>, string[]]>([
   expect(surveyOf(scene)).toEqual(dependents({ ...counts, leads: expect.any(Number) }));
 });
 
-test('prefers a demoted successor to one that is cut off, and takes none with a symptom', () => {
+test('puts a demoted successor last, and takes none with a symptom', () => {
   const scene = new SickScene([{ replicas: [1, 2, 3, 4, 5] }], { size: 6 });
   scene.write({ kind: 'BrokerDemotion', brokerId: 3, demotion: { by: 'OPERATOR', reason: '', sinceTimestampMs: 0 } });
   scene.examine(report(4, { disks: [append(0, { slowForMs: 5_000 })] }));
-  scene.sideline(finding('LINK_BROKEN'));
-  expect(surveyOf(scene).leaderships).toEqual([{ ...LEADERSHIP, successors: [5, 3, 2] }]);
+  scene.sideline(finding('UNREACHABLE'));
+  expect(surveyOf(scene).leaderships).toEqual([{ ...LEADERSHIP, successors: [2, 5, 3] }]);
 });
 
 test('does not count on a sidelined broker that has just woken up', () => {
@@ -156,32 +156,21 @@ test('a move without a fencing has no head start', () => {
   expect(take(scene, 'move')).toEqual([5]);
 });
 
-describe('at a broken link between brokers 1 and 2', () => {
-  /** No leadership may move, and the nodes in `cutOff` can connect to no broker. */
-  function cut(cutOff: readonly number[], fields: Partial<Finding> = {}): SickScene {
-    const scene = new SickScene([{}, FOLLOWS, { replicas: [3, 1, 2] }, { isr: [1, 2] }]);
-    scene.makeLossless('t');
-    scene.sideline(finding('LINK_BROKEN', fields));
-    scene.store(...cutOff.map((id) => report(id, { brokers: [1, 2, 3].map((other) => unreachable(other)) })));
+describe('while brokers 1 and 2 cannot connect to each other', () => {
+  function cutWith(symptom: Symptom): SickScene {
+    const scene = sceneWith(symptom, [{}, FOLLOWS, { replicas: [3, 1, 2] }, { isr: [1, 2] }]);
+    scene.store(report(1, { brokers: [unreachable(2)] }), report(2, { brokers: [unreachable(1)] }));
     return scene;
   }
 
-  test('each end drops the other one in a new leader epoch, but not below the minimum', () => {
-    const scene = cut([1, 2, 3]);
-    take(scene, 'move');
-    expect(scene.layout).toEqual(['1: 1,3', '2: 2,3', '3: 1,2,3', '1: 1,2']);
-    expect(scene.layout.map((_, row) => scene.state.partitions.leaderEpochOf(row))).toEqual([1, 1, 0, 0]);
+  test('a survey counts the partitions that a change would help, and no leadership to compare', () => {
+    const found = surveyOf(cutWith('LINK_BROKEN'));
+    expect(found.curable).toEqual({ count: 2, example: 't-0' });
+    expect(found.leaderships).toEqual([]);
   });
 
-  test('a follower that can connect to its leader stays', () => {
-    expect(surveyOf(cut([2])).dropping).toEqual(ONE_PARTITION);
-  });
-
-  test('nobody is dropped after a fencing, during a pause, or for another symptom', () => {
-    const fenced = cut([1, 2]);
-    fenced.fence(1);
-    for (const scene of [fenced, cut([1, 2], { mandate: 'AFTER_LOCK_OUT' }), cut([1, 2], { symptom: 'UNREACHABLE' })])
-      expect(surveyOf(scene).dropping.count).toBe(0);
+  test('no partition counts as curable for another symptom than a broken link', () => {
+    expect(surveyOf(cutWith('UNREACHABLE')).curable.count).toBe(0);
   });
 });
 

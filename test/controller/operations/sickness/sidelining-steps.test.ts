@@ -6,7 +6,7 @@ import { nodeOrders } from '../../../../src/controller/operations/sickness/node-
 import type { SickCase } from '../../../../src/controller/operations/sickness/sick-case.ts';
 import { Sidelining } from '../../../../src/controller/operations/sickness/sidelining.ts';
 import type { Measure } from '../../../../src/controller/operations/sickness/step-back.ts';
-import type { Finding } from '../../../../src/controller/operations/sickness/symptoms.ts';
+import type { Finding, Symptom } from '../../../../src/controller/operations/sickness/symptoms.ts';
 import type { WatchReport } from '../../../../src/controller/operations/sickness/watch-report.ts';
 import type { PartitionRecord } from '../../../../src/metadata/records.ts';
 import { partitionChange, registrationChange } from '../../../fixtures/records.ts';
@@ -176,21 +176,26 @@ test('clients wait for a fencing or a lost leadership that other work has writte
 });
 
 describe('a measure', () => {
-  const MEASURES: readonly Measure[] = ['lockOut', 'fencing', 'drop'];
-  const STEPS: [string, Measure[], Partial<PartitionRecord>[], { isFenced?: true; isCompared?: true }][] = [
+  const MEASURES: readonly Measure[] = ['lockOut', 'fencing', 'cure'];
+  interface Circumstances {
+    readonly symptom?: Symptom;
+    readonly isFenced?: true;
+    readonly isCompared?: true;
+  }
+  const STEPS: [string, Measure[], Partial<PartitionRecord>[], Circumstances][] = [
     ['a comparison', ['lockOut'], [{}], {}],
     ['a comparison after the fencing', [], [{}], { isFenced: true }],
     ['a fencing', ['fencing'], [FOLLOWS], {}],
-    ['a drop of a follower', ['drop'], [FOLLOWS, ONLY_COPY], {}],
+    ['a cure at a broken link', ['cure'], [FOLLOWS], { symptom: 'LINK_BROKEN' }],
     ['a move of a leadership', [], [{}, ONLY_COPY], { isCompared: true }],
     ['a rest', [], [ONLY_COPY], {}],
   ];
 
   test.each(STEPS)(
     'is counted by %s, and refused the fourth time, if it is one of %j',
-    (_, counted, partitions, { isFenced, isCompared }) => {
+    (_, counted, partitions, { symptom = 'UNREACHABLE', isFenced, isCompared }) => {
       const stepAfter = (tries: number, measure: Measure): SickCase => {
-        const { scene, sick, work } = running(finding('LINK_BROKEN'), partitions);
+        const { scene, sick, work } = running(finding(symptom), partitions);
         scene.store(report(1, { canLockOut: true, brokers: [unreachable(2)] }));
         if (isFenced) scene.fence(1);
         if (isCompared) sick.removal.comparison = comparisonAt(0);

@@ -52,18 +52,16 @@ test('lets a needed broker with a blocked port follow again, but gives it no lea
   expect(nodes.layout).toEqual(['2: 1,2', '2: 1,2', '2: 1,2', '1: 1']);
 });
 
-test('fences one end of a broken link, and has the other end disconnect from it', () => {
+test('blames one end of a broken link, but fences nobody and locks no client out', () => {
   const nodes = new ReportingNodes(SPREAD);
   nodes.inject({ kind: 'cut', node: 2, other: 3 });
-  nodes.pass(5_000, () => nodes.catchUp());
+  nodes.pass(5_000, () => expect(nodes.fenced).toEqual([]));
   expect(nodes.sick).toEqual(['3 LINK_BROKEN SIDELINED']);
-  expect(nodes.layout).toEqual(['1: 1,2', '2: 1,2', '1: 1,2']);
-  expect(nodes.ids.map((id) => nodes.replies.get(id)?.disconnectFrom?.[0]?.brokerId)).toEqual([
-    undefined,
-    3,
-    undefined,
-  ]);
+  expect(nodes.layout).toEqual(['1: 1,2,3', '2: 1,2', '3: 1,3']);
+  expect(nodes.lockOuts).toEqual([]);
   expect(nodes.notices).toHaveLength(1);
+  expect(nodes.notices[0]?.isCutOff).toBeUndefined();
+  expect(nodes.sicknessOf(3)?.done).toContain('The broker is not fenced.');
 });
 
 test('returns no leadership by itself if the balancing of leaders is off', () => {
@@ -90,13 +88,13 @@ test('changes the partitions whose ISR a relapsing broker has not joined yet, so
 
 test('does not call a broker lost because of its own lock-out', () => {
   const nodes = new ReportingNodes(SPREAD);
-  nodes.inject({ kind: 'cut', node: 2, other: 3 });
-  nodes.pass(2_200);
-  // The third node's probes fail, and the broker looks for the active controller.
   nodes.inject({ kind: 'port', node: 3 });
+  nodes.pass(2_200);
+  expect(nodes.lockOuts).toEqual([3]);
+  // The broker looks for the active controller.
   nodes.silent.add(3);
   nodes.pass(1_200);
-  expect(nodes.sick).toEqual(['3 LINK_BROKEN SIDELINED']);
+  expect(nodes.sick).toEqual(['3 UNREACHABLE SIDELINED']);
 });
 
 test('blames the node that reaches nobody, not those that it complains about', () => {
@@ -257,21 +255,6 @@ test.each([0, 20, 40])('does not fence a broker that only partition %i of many n
   nodes.inject({ kind: 'port', node: 1 });
   nodes.pass(6_000, () => expect(nodes.fenced).toEqual([]));
   expect(nodes.sicknessOf(1)?.done).toContain(`needed by partition t${needed}-0`);
-});
-
-test('hands over to a controller that reaches the node which the active one has lost, before it sidelines', () => {
-  const nodes = new ReportingNodes(SPREAD);
-  const voter = { directoryId: null, isVoter: true, newestMetadataVersion: 30, newestQuorateVersion: 2 };
-  nodes.world.otherControllers = [2, 3].map((id) => ({ ...voter, id, msSinceLastFetch: id === 2 ? 1_000 : 0 }));
-  nodes.world.nodeId = 1;
-  nodes.pass(1_000);
-  nodes.inject({ kind: 'cut', node: 1, other: 2 });
-  nodes.mute.add(2);
-  nodes.silent.add(2);
-  nodes.pass(600);
-  expect(nodes.world.take('transferLeadership')).toEqual([]);
-  nodes.pass(1_000);
-  expect([nodes.world.take('transferLeadership')[0]?.to, nodes.sick]).toEqual([{ nodeId: 3, cutOffIds: [2] }, []]);
 });
 
 test('explains who saw what, what was done, and what to fix', () => {

@@ -136,8 +136,7 @@ test('blames a cut between two zones on only one of them', () => {
   );
   nodes.inject(...[1, 2].flatMap((node) => [3, 4].map((other) => ({ kind: 'cut', node, other }) as const)));
   nodes.pass(3_000);
-  expect([nodes.sick, nodes.fenced]).toEqual([
-    ['3 LINK_BROKEN SIDELINED', '4 LINK_BROKEN SIDELINED'],
-    [3, 4],
-  ]);
+  expect(nodes.sick).toEqual(['3 LINK_BROKEN SIDELINED', '4 LINK_BROKEN SIDELINED']);
+  expect(nodes.layout).toEqual(['1: 1,5', '3: 3,5']);
+  expect(nodes.fenced).toEqual([]);
 });

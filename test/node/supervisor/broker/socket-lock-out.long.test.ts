@@ -183,8 +183,8 @@ describe.skipIf(sockets.means !== 'pidfd')('a node that can copy descriptors', (
     expect([[...lines], await isServed(client)]).toEqual([new Array(4).fill(`lost ${hung.port}`), true]);
   });
 
-  test('keeps the connections to an address that a healthy broker has too', async () => {
-    const [{ broker, port }, proxy] = [await start(), await start()];
+  test('keeps the connections to an address that a healthy broker has too, and logs only a reset', async () => {
+    const [{ broker, port, events }, proxy] = [await start(), await start()];
     await isServed(await open(port), `dial ${proxy.port}`);
     const resets = vi.spyOn(SocketCalls.prototype, 'reset');
     onTestFinished(() => resets.mockRestore());
@@ -193,6 +193,8 @@ describe.skipIf(sockets.means !== 'pidfd')('a node that can copy descriptors', (
     expect(resets).not.toHaveBeenCalled();
     await broker.disconnectFrom(lost, [{ host: 'localhost', port }]);
     expect(resets).toHaveBeenCalledOnce();
+    const logged = events.filter(({ event }) => event === 'kafka-connections-reset');
+    expect(logged).toMatchObject([{ addresses: [`127.0.0.1:${proxy.port}`] }]);
   });
 
   test('does not count a lock-out if a script without exec has started the broker', async () => {
