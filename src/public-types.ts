@@ -341,6 +341,14 @@ export type {
 export type { NodeSetup } from './schema/commands/reports/node-setup.ts';
 export type { SavedTails } from './schema/commands/reports/saved-tails.ts';
 export type { StrayPartitions } from './schema/commands/reports/stray-partitions.ts';
+export type {
+  ConnectFailure,
+  ConnectFailureCause,
+  UnreachableVoter,
+  VoterFailure,
+  VoterReport,
+  VoterTarget,
+} from './schema/commands/reports/voter-checks.ts';
 export type { PlannedNode } from './schema/commands/restarts.ts';
 export type { Sickness, SicknessStage, Symptom } from './schema/commands/sickness.ts';
 export type {

@@ -7,6 +7,7 @@
 import { maskSize } from '../metadata/partitions/isr-mask.ts';
 import { offlineCount } from '../metadata/partitions/offline-partitions.ts';
 import type { CheckHealthReply } from '../schema/commands/commands.ts';
+import type { UnreachableVoter } from '../schema/commands/reports/voter-checks.ts';
 import { FailedDirectories } from './brokers/failed-directories.ts';
 import { knownDefaults, RowMinimums } from './configs/known-minimums.ts';
 import type { Decision } from './context.ts';
@@ -25,7 +26,7 @@ interface Counts {
   readonly racks: RackRisks;
 }
 
-export function checkHealth(decision: Decision): Outcome {
+export function checkHealth(decision: Decision, unreachableVoters: readonly UnreachableVoter[]): Outcome {
   const { partitions } = decision.state;
   const racks = new RackRisks(decision.state, knownDefaults(decision));
   const counts: Counts = { underReplicated: 0, underMinIsr: 0, failed: new FailedDirectories(), racks };
@@ -52,6 +53,7 @@ export function checkHealth(decision: Decision): Outcome {
       ...(unused !== null && { unusedFeatures: unused }),
       ...(unsupervisedBrokerIds.length > 0 && { unsupervisedBrokerIds }),
       ...(controllerRacks.length > 0 && { controllerRacks }),
+      ...(unreachableVoters.length > 0 && { unreachableVoters }),
     }),
   );
 }

@@ -66,6 +66,7 @@ import { listKeptTopics, purgeTopic } from './operations/kept/kept-commands.ts';
 import { RecentDeletions } from './operations/kept/recent-deletions.ts';
 import { restoreTopic } from './operations/kept/restore-topic.ts';
 import { listenerVerdicts } from './operations/listeners/listener-verdicts.ts';
+import { VoterPaths } from './operations/listeners/voter-paths.ts';
 import { cancelMoveJob, recommissionBroker } from './operations/moves/cancel-move-job.ts';
 import { describeMoveJobs } from './operations/moves/describe-move-jobs.ts';
 import type { DiskRequest, DiskResult } from './operations/moves/disk-reports.ts';
@@ -127,7 +128,7 @@ const DECIDERS: { readonly [C in WriteCommand as C['kind']]: Decide<C> } = {
   BrokerHeartbeat: notingClient(brokerHeartbeat),
   CancelMoveJob: cancelMoveJob,
   CancelRestart: cancelRestart,
-  CheckHealth: checkHealth,
+  CheckHealth: (decision) => checkHealth(decision, new VoterPaths(decision).unreachable()),
   CreateAcls: createAcls,
   CreateDelegationToken: createDelegationToken,
   CreatePartitions: createPartitions,

@@ -72,7 +72,7 @@ function healthData(
   const isCommitted = proposal !== null && !('failed' in proposal);
   const counts: Partial<CheckHealthReply> = isCommitted ? proposal.counts : {};
   const { kind: _, outdatedNodes, failedStarts, unusedFeatures, unsupervisedBrokerIds, ...rest } = counts;
-  const { controllerRacks, ...partitions } = rest;
+  const { controllerRacks, unreachableVoters, ...partitions } = rest;
   return {
     healthy: report.healthy,
     problems: report.problems,
@@ -93,6 +93,7 @@ function healthData(
     ...(unusedFeatures && { unusedFeatures }),
     ...(unsupervisedBrokerIds && { unsupervisedBrokerIds }),
     ...(controllerRacks && { controllerRacks }),
+    ...(unreachableVoters && { unreachableVoters }),
   };
 }
 

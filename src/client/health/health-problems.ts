@@ -68,6 +68,10 @@ export const HEALTH_PROBLEMS = {
     what: 'One more failure stops the quorum. A sole voter is not reported.',
     see: 'change-the-quorum.md#add-a-node',
   },
+  'voter-unreachable': {
+    what: 'A voter runs, but some nodes cannot open a new connection to it, or cannot log in there.',
+    see: 'health.md#a-node-cannot-connect-to-a-voter',
+  },
   'log-directory-failed': {
     what: 'A disk with replicas has failed.',
     see: 'offline-partitions.md#a-failed-log-directory',

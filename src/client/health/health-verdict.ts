@@ -32,6 +32,7 @@ import { remarksOn } from './remarks.ts';
 import { hasPassedDeadline } from './response-deadline.ts';
 import { sickProblems } from './sick-brokers.ts';
 import { onlyFollowKafka, type SurveyedController } from './survey.ts';
+import { unreachableVoterMessages } from './unreachable-voters.ts';
 import { lagOf, msSince, sharedAddresses, type VoterCondition, voterStates } from './voter-states.ts';
 
 export { SILENT_MS } from './voter-states.ts';
@@ -91,6 +92,7 @@ export function evaluateHealth(findings: HealthFindings): HealthReport {
     ...(typeof quorum === 'string'
       ? [noLeader(findings.controllers, quorum)]
       : [...voterProblems(findings, quorum, states, causes), ...addressProblems(quorum), ...stateProblems(quorum)]),
+    ...unreachableVoterMessages(findings, states).map((message) => ({ code: 'voter-unreachable', message }) as const),
     ...leaderProblems(findings.controllers),
     ...findings.controllers.flatMap(pluginProblems),
     ...proposalProblems(findings.proposal, typeof quorum !== 'string' && quorum.ledByKafka === true),

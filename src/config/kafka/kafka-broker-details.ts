@@ -38,6 +38,8 @@ export interface BrokerDetails {
   readonly logDirs: readonly string[];
   /** The addresses at which it looks for the controllers. */
   readonly controllers: readonly Address[];
+  /** The name of the listener at which it connects to them. */
+  readonly controllerListener: string;
   /** How long it waits for the controllers at its start. */
   readonly registrationTimeoutMs: number;
   /** The address for probes; null: none. */
@@ -64,6 +66,7 @@ export function loadBrokerDetails(name: string, nodeId: number, host: HostEnviro
   return {
     logDirs: readDirectories(file, nodeId, host).logDirs,
     controllers: controllers.flatMap((item) => parseAddress(item.replace(/^(\+?\d+@)?([\w.-]*:\/\/)?/, '')) ?? []),
+    controllerListener: file.controllerListeners[0] ?? '',
     registrationTimeoutMs: Number(file.value('initial.broker.registration.timeout.ms')) || REGISTRATION_TIMEOUT_MS,
     http: parseAddress(file.value(HTTP_KEY) ?? ''),
     stores: readAllStores(file, base),

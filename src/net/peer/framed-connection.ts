@@ -19,6 +19,10 @@ const MIN_USE_MS = 200;
 /** The longest time that a timer can wait. */
 const MAX_USE_MS = 2 ** 31 - 1;
 
+/** The reasons with which an attempt times out. */
+export const NO_RESPONSE = 'no response in time';
+export const LOGIN_TOO_SLOW = 'the login takes too long';
+
 /** What a connection reports to its owner. */
 export interface FramedConnectionEvents {
   ready(): void;
@@ -73,14 +77,14 @@ export class FramedConnection {
     this.#greeting = greeting;
     this.#times = times;
     let lastError: string | null = null;
-    this.#timer = setTimeout(() => this.#end(lastError ?? 'no response in time'), timeoutMs);
+    this.#timer = setTimeout(() => this.#end(lastError ?? NO_RESPONSE), timeoutMs);
     const waits = (why: string | null): void => {
       lastError = why;
     };
     const onLogin = (): void => {
       if (this.#closed || timeoutMs >= LOGIN_TIMEOUT_MS) return;
       clearTimeout(this.#timer);
-      this.#timer = setTimeout(() => this.#end('the login takes too long'), LOGIN_TIMEOUT_MS);
+      this.#timer = setTimeout(() => this.#end(LOGIN_TOO_SLOW), LOGIN_TIMEOUT_MS);
     };
     tls.open(address, this.#opening.signal, waits, onLogin).then(
       (opened) => this.#greet(opened),

@@ -42,6 +42,7 @@ import { type BrokerConnections, removalMeansOf } from '../watch/removal-means.t
 import { RemovalOrders } from '../watch/removal-orders.ts';
 import { RunningClock } from '../watch/running-clock.ts';
 import { TopicTraffic } from '../watch/topic-traffic.ts';
+import type { VoterChecks } from '../watch/voters/voter-checks.ts';
 import { hasNews, isNotable, paceOf, sightingsOf } from './report-pace.ts';
 import { type KnownControllers, Reporter } from './reporter.ts';
 
@@ -85,6 +86,8 @@ export interface NodeWatchOptions {
   readonly limits: LimitWatch;
   /** Gets the watch's clock. Left out: the node checks no listeners. */
   openListenerChecks?(nowMs: () => number): ListenerChecks;
+  /** Gets the watch's clock. Left out: the node tries no new connections to the voters. */
+  openVoterChecks?(nowMs: () => number): VoterChecks;
   /** Left out: the node takes no part in rolling restarts. */
   readonly run?: ReportedRun | undefined;
   readonly log: Log;
@@ -99,6 +102,7 @@ export class NodeWatch {
   readonly #brokers: BrokerProbes;
   readonly #clientPorts: BrokerProbes;
   readonly #listeners: ListenerChecks | null;
+  readonly #voters: VoterChecks | null;
   readonly #traffic: TopicTraffic;
   /** null: the node has no broker. */
   readonly #removal: RemovalOrders | null;
@@ -137,6 +141,7 @@ export class NodeWatch {
     this.#brokers = new BrokerProbes(choice, this.#context);
     this.#clientPorts = new BrokerProbes(choice, this.#context, 'clients');
     this.#listeners = options.openListenerChecks?.(() => clock.nowMs()) ?? null;
+    this.#voters = options.openVoterChecks?.(() => clock.nowMs()) ?? null;
     this.#traffic = new TopicTraffic(broker?.dirs ?? [], log, (names) => options.onBusyTopics?.(names));
     this.#reporter = new Reporter({
       ...{ controllers, log, nowMs: () => clock.nowMs(), compose: () => this.#compose() },
@@ -194,6 +199,7 @@ export class NodeWatch {
     }
     for (const disk of this.#disks) disk.tick(nowMs, isInDoubt(report, disk.sighting(nowMs)));
     this.#brokers.tick(nowMs);
+    this.#voters?.tick();
     void this.#options.limits.tick(nowMs, this.#options.broker?.runningPid() ?? null);
     void this.#strays.tick(nowMs, this.#options.broker?.runningEpoch() ?? null);
     this.#tails.tick(nowMs);
@@ -269,6 +275,7 @@ export class NodeWatch {
       brokers: this.#brokers.sightings(nowMs).filter((sighting) => !this.#hasEnded(sighting)),
       clientPorts: this.#clientPorts.sightings(nowMs).filter((sighting) => !this.#hasEnded(sighting)),
       ...(this.#listeners && { listeners: this.#listeners.report }),
+      ...(this.#voters && { voters: this.#voters.report }),
       ...(this.#options.run && { run: this.#options.run.report() }),
     };
   }
@@ -314,6 +321,7 @@ export class NodeWatch {
     this.#brokers.update(watched);
     this.#clientPorts.update(watched);
     this.#listeners?.follow(reply.listeners ?? null);
+    this.#voters?.follow(reply.voters ?? []);
     if (end === null || broker === null || end.brokerEpoch !== epochBefore) return;
     this.#afterReading(() => {
       if (broker.runningEpoch() === end.brokerEpoch && isStillStalled(this.#report())) broker.endHung(end.reason);
@@ -328,5 +336,6 @@ export class NodeWatch {
     this.#brokers.update([]);
     this.#clientPorts.update([]);
     this.#listeners?.follow(null);
+    this.#voters?.follow([]);
   }
 }

@@ -10,6 +10,7 @@ import { hostEnvironmentOf } from '../../config/host-environment.ts';
 import { loadReplicaListener, type ReplicaListener } from '../../config/kafka/kafka-broker-login.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
 import type { BrokerListener } from '../../metadata/records.ts';
+import type { ChannelTls } from '../../net/channel/channel-tls.ts';
 import type { ReportAccess } from '../../server/runtime/start-controller.ts';
 import type { NodeBroker } from '../configured-node.ts';
 import type { ReportedRun } from '../supervisor/restart/own-run.ts';
@@ -17,6 +18,8 @@ import { LimitWatch } from '../watch/limits/limit-watch.ts';
 import { ListenerChecks } from '../watch/listeners/listener-checks.ts';
 import { ListenerMemory } from '../watch/listeners/listener-memory.ts';
 import { visitListener } from '../watch/listeners/visit-listener.ts';
+import { connectToVoter } from '../watch/voters/connect-to-voter.ts';
+import { VoterChecks } from '../watch/voters/voter-checks.ts';
 import { NodeWatch, type NodeWatchOptions, type OwnBroker } from './node-watch.ts';
 import { LocalLink, RemoteLink } from './report-link.ts';
 import type { KnownControllers } from './reporter.ts';
@@ -52,6 +55,8 @@ export function watchBesideController(
     dir: broker?.dirs[0] ?? config.dir,
     controllerListeners: advertisedBy(config),
     controllerCertificate: () => own()?.tls.context ?? null,
+    votersListener: null,
+    votersLogin: () => must(own(), 'only a node with a controller is given voters').tls,
   });
 }
 
@@ -90,6 +95,8 @@ export function watchBroker(
     dir: must(broker.dirs[0], 'a broker has a directory'),
     controllerListeners: [],
     controllerCertificate: () => null,
+    votersListener: node.controllerListener,
+    votersLogin: () => security.channels,
   });
   return () => {
     stop();
@@ -103,6 +110,9 @@ interface OwnParts {
   readonly controllerListeners: readonly BrokerListener[];
   /** It is also shown to brokers if the node's file has none for their listener. */
   readonly controllerCertificate: NodeWatchOptions['secureContext'];
+  /** The name of the listener at which the node connects to the voters; null: the one for controllers. */
+  readonly votersListener: string | null;
+  votersLogin(): ChannelTls;
 }
 
 /** Each address once, under its name in the file. */
@@ -118,7 +128,7 @@ function advertisedBy({ endpoints, security }: NodeConfig): readonly BrokerListe
 function start(
   options: Omit<NodeWatchOptions, 'listenerName' | 'secureContext'>,
   listener: ReplicaListener | null,
-  { dir, controllerListeners, controllerCertificate }: OwnParts,
+  { dir, controllerListeners, controllerCertificate, votersListener, votersLogin }: OwnParts,
 ): StopWatch {
   const logError = ({ message }: QuorateError): void => options.log('warn', 'probe-failed', { error: message });
   const tls = listener?.tls ?? null;
@@ -136,7 +146,14 @@ function start(
       secureContext: ({ role }) => (role === 'BROKER' ? secureContext() : controllerCertificate()),
       visit: visitListener,
     });
-  const watch = new NodeWatch({ ...options, listenerName: listener?.name ?? null, secureContext, openListenerChecks });
+  const openVoterChecks = (nowMs: () => number): VoterChecks =>
+    new VoterChecks(votersListener, {
+      nowMs,
+      random: Math.random,
+      connect: (address, done) => connectToVoter(address, votersLogin(), done),
+    });
+  const listenerName = listener?.name ?? null;
+  const watch = new NodeWatch({ ...options, listenerName, secureContext, openListenerChecks, openVoterChecks });
   return () => {
     // The node must also stop while a disk hangs. Work that is cut off is repeated after the next start.
     void watch.close();

@@ -35,6 +35,7 @@ import { type ControllerRack, controllerRack, type RackRisk, rackRisk } from './
 import { type NodeSetup, nodeSetup } from './reports/node-setup.ts';
 import { type SavedTails, savedTails } from './reports/saved-tails.ts';
 import { type StrayPartitions, strayPartitions } from './reports/stray-partitions.ts';
+import { type UnreachableVoter, unreachableVoter } from './reports/voter-checks.ts';
 import { type Sickness, sickness } from './sickness.ts';
 
 export type { SavedTails } from './reports/saved-tails.ts';
@@ -262,6 +263,8 @@ export interface CheckHealthReply {
   readonly unsupervisedBrokerIds?: readonly number[];
   /** Of the controllers without a broker that have reported one. Left out: none has. */
   readonly controllerRacks?: readonly ControllerRack[];
+  /** The running voters to which nodes cannot open a new connection. Left out: no node reports one. */
+  readonly unreachableVoters?: readonly UnreachableVoter[];
 }
 
 export const checkHealth = change<CheckHealthCommand, CheckHealthReply>('CheckHealth', {
@@ -280,6 +283,7 @@ export const checkHealth = change<CheckHealthCommand, CheckHealthReply>('CheckHe
     unusedFeatures: [13, absentAs(undefined, unusedFeatures)],
     unsupervisedBrokerIds: [14, absentAs(undefined, wrappedList(nodeId))],
     controllerRacks: [15, absentAs(undefined, wrappedList(controllerRack))],
+    unreachableVoters: [16, absentAs(undefined, wrappedList(unreachableVoter))],
   },
   needs: () => [onCluster('ALTER')],
   // Another no-op record does no harm.

@@ -21,6 +21,7 @@ import {
 import { type NodeSetup, nodeSetup } from './reports/node-setup.ts';
 import { type SavedTails, savedTails } from './reports/saved-tails.ts';
 import { type StrayPartitions, strayPartitions } from './reports/stray-partitions.ts';
+import { type VoterReport, type VoterTarget, voterReport, voterTarget } from './reports/voter-checks.ts';
 
 export type {
   CoordinatorFacts,
@@ -114,6 +115,8 @@ export interface ReportNodeCommand {
   readonly brokerFiles?: LimitUse | undefined;
   /** Left out: the node runs release 0.4 or older. */
   readonly listeners?: ListenerReport | undefined;
+  /** Left out: the node runs release 0.8 or older. */
+  readonly voters?: VoterReport | undefined;
   /** At the other listeners. */
   readonly clientPorts?: readonly BrokerSighting[] | undefined;
   /** The topics with only idempotent producers. Only nodes up to release 0.6 send it, and it is ignored. */
@@ -188,6 +191,8 @@ export interface ReportNodeReply {
   readonly watched: readonly WatchedBroker[];
   /** Left out: the node must check no listener. */
   readonly listeners?: ListenerOrders | undefined;
+  /** The voters to which the node must try new connections. Only for a node that has reported `voters`. */
+  readonly voters?: readonly VoterTarget[] | undefined;
   /** null: the node's broker goes on running. */
   readonly end: EndOrder | null;
   /** Only controllers of release 0.4 send this. `lockOutEpoch` has replaced it. */
@@ -275,6 +280,7 @@ export const reportNode = change<ReportNodeCommand, ReportNodeReply>('ReportNode
     nearLimits: [11, limitUses],
     brokerFiles: [18, absentAs(undefined, limitUse)],
     listeners: [30, absentAs(undefined, listenerReport)],
+    voters: [31, absentAs(undefined, voterReport)],
     clientPorts: [6, absentAs(undefined, wrappedList(brokerSighting))],
     idempotentTopics: [7, absentAs(undefined, wrappedList(string))],
     transactionalTopics: [51, absentAs(undefined, wrappedList(string))],
@@ -292,6 +298,7 @@ export const reportNode = change<ReportNodeCommand, ReportNodeReply>('ReportNode
     intervalMs: [2, uint32],
     watched: [3, repeated(watchedBroker)],
     listeners: [30, absentAs(undefined, listenerOrders)],
+    voters: [31, absentAs(undefined, wrappedList(voterTarget))],
     end: [4, optional(endOrder)],
     disconnect: [5, absentAs(undefined, disconnectOrder)],
     needsReading: [6, absentAs(undefined, bool)],

@@ -54,7 +54,15 @@ export class ListenerPlan {
   }
 
   servers(): readonly Server[] {
-    return [...this.#brokers.map((broker) => this.#brokerServer(broker)), ...this.#controllerServers()];
+    return [...this.#brokers.map((broker) => this.#brokerServer(broker)), ...this.controllerServers()];
+  }
+
+  controllerServers(): readonly Server[] {
+    return this.#controllers.map((node) => {
+      const { nodeId, runId: incarnation, controllerListeners: listeners } = node;
+      const whyUnchecked = node.isStopping || node.expiresMs < this.#nowMs ? 'the node is stopping or silent' : null;
+      return { nodeId, role: 'CONTROLLER', incarnation, listeners, whyUnchecked, node };
+    });
   }
 
   ordersFor(node: NodeListeners): ListenerOrders {
@@ -64,7 +72,7 @@ export class ListenerPlan {
       : watchedBy(state.brokers, node).filter(({ brokerId }) => listeners.ofBroker(brokerId) === null);
     const servers = [
       ...brokers.map((broker) => this.#brokerServer(broker)),
-      ...(this.#controllers.includes(node) ? this.#controllerServers() : []),
+      ...(this.#controllers.includes(node) ? this.controllerServers() : []),
     ];
     return {
       clusterId: options.clusterId,
@@ -139,14 +147,6 @@ export class ListenerPlan {
     return this.#context.sickness.reports.isLockedOut(brokerId) ? "the sick broker's clients are locked out" : null;
   }
 
-  #controllerServers(): readonly Server[] {
-    return this.#controllers.map((node) => {
-      const { nodeId, runId: incarnation, controllerListeners: listeners } = node;
-      const whyUnchecked = node.isStopping || node.expiresMs < this.#nowMs ? 'the node is stopping or silent' : null;
-      return { nodeId, role: 'CONTROLLER', incarnation, listeners, whyUnchecked, node };
-    });
-  }
-
   #target({ nodeId, role, incarnation }: Server, listener: BrokerListener): ListenerTarget {
     const { name, host, port, securityProtocol } = listener;
     return { nodeId, role, name, host, port, securityProtocol, incarnation, sharedWith: this.#otherAt(listener) };
@@ -159,7 +159,7 @@ export class ListenerPlan {
       const twin = fenced ? undefined : listeners.find(isTwin);
       if (twin !== undefined) return listenerText({ nodeId: brokerId, role: 'BROKER', name: twin.name });
     }
-    for (const { nodeId, role, listeners, whyUnchecked } of this.#controllerServers()) {
+    for (const { nodeId, role, listeners, whyUnchecked } of this.controllerServers()) {
       const twin = whyUnchecked === null ? listeners.find(isTwin) : undefined;
       if (twin !== undefined) return listenerText({ nodeId, role, name: twin.name });
     }

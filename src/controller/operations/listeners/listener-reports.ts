@@ -3,6 +3,7 @@ import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
 import type { BrokerListener } from '../../../metadata/records.ts';
 import type { ListenerResult, ListenerSighting } from '../../../schema/commands/listener-checks.ts';
 import type { ReportNodeCommand } from '../../../schema/commands/node-reports.ts';
+import type { VoterReport } from '../../../schema/commands/reports/voter-checks.ts';
 import { listenerText } from '../../../schema/listener-text.ts';
 import { reportIntervalMs } from '../sickness/watch-plan.ts';
 
@@ -11,10 +12,11 @@ const LATE_REPORT_MS = 5_000;
 const SEARCH_MS = 2_000;
 const MAX_LISTENERS = 16;
 const MAX_SIGHTINGS = 512;
+const MAX_VOTER_FAILURES = 16;
 const MAX_TEXT_LENGTH = 1_000;
 const WORD = /^\S{1,255}$/;
 
-type ListenersPart = Pick<ReportNodeCommand, 'nodeId' | 'hasBroker' | 'isOverloaded' | 'run' | 'listeners'>;
+type ListenersPart = Pick<ReportNodeCommand, 'nodeId' | 'hasBroker' | 'isOverloaded' | 'run' | 'listeners' | 'voters'>;
 
 export interface NodeListeners {
   readonly nodeId: number;
@@ -28,6 +30,8 @@ export interface NodeListeners {
   readonly boundNames: readonly string[];
   /** By `listenerText`. */
   readonly sightings: ReadonlyMap<string, ListenerSighting>;
+  /** null: its release tries no new connections to the voters. */
+  readonly voters: VoterReport | null;
   readonly expiresMs: number;
 }
 
@@ -61,13 +65,22 @@ export class ListenerReports {
     return [...this.#ofControllers.values()].flatMap((node) => node ?? []).sort((a, b) => a.nodeId - b.nodeId);
   }
 
+  /** Of brokers and controllers, and of a node with both only once. They may have expired. */
+  ofNodes(): readonly NodeListeners[] {
+    const nodes = new Set([...this.#ofBrokers.values(), ...this.#ofControllers.values()]);
+    return [...nodes].flatMap((node) => node ?? []).sort((a, b) => a.nodeId - b.nodeId);
+  }
+
   /** Whether the node's first report to this controller may still be on its way. */
   isAwaited(nodeId: number, nowMs: number): boolean {
     if (this.#ofBrokers.has(nodeId) || this.#ofControllers.has(nodeId)) return false;
     return nowMs - this.#activeSinceMs < reportIntervalMs(this.#state.brokers) + SEARCH_MS;
   }
 
-  #read({ nodeId, hasBroker, isOverloaded, run, listeners }: ListenersPart, nowMs: number): NodeListeners | null {
+  #read(
+    { nodeId, hasBroker, isOverloaded, run, listeners, voters }: ListenersPart,
+    nowMs: number,
+  ): NodeListeners | null {
     if (listeners === undefined) return null;
     const before = (hasBroker ? this.#ofBrokers : this.#ofControllers).get(nodeId);
     const readySinceMs = Math.min(before?.readySinceMs ?? Number.NEGATIVE_INFINITY, nowMs);
@@ -85,6 +98,7 @@ export class ListenerReports {
       controllerListeners: checkable(listeners.controllerListeners),
       boundNames: (listeners.boundNames ?? []).slice(0, MAX_LISTENERS).map(cut),
       sightings: new Map(sightings),
+      voters: voters === undefined ? null : shortenedVoters(voters),
       expiresMs: nowMs + reportIntervalMs(this.#state.brokers) + LATE_REPORT_MS,
     };
   }
@@ -99,6 +113,15 @@ function shortened(result: ListenerResult): ListenerResult {
   const { incarnation, detail, certificate: served } = result;
   const certificate = served && { ...served, subject: cut(served.subject), serialNumber: cut(served.serialNumber) };
   return { ...result, incarnation: cut(incarnation), detail: detail && cut(detail), certificate };
+}
+
+function shortenedVoters({ listenerName, failures }: VoterReport): VoterReport {
+  return {
+    listenerName: listenerName && cut(listenerName),
+    failures: failures
+      .slice(0, MAX_VOTER_FAILURES)
+      .map((one) => ({ ...one, runId: cut(one.runId), address: cut(one.address), detail: cut(one.detail) })),
+  };
 }
 
 function cut(text: string): string {

@@ -8,7 +8,7 @@
  * 4. A failure must last. Slow responses, and a node that is starting, get more time.
  */
 import type { ListenerId, ListenerResult, ListenerVerdict } from '../../../schema/commands/listener-checks.ts';
-import { listenerText } from '../../../schema/listener-text.ts';
+import { listenerAddress, listenerText } from '../../../schema/listener-text.ts';
 import { connectionLimitAdvice } from '../../configs/connection-limits.ts';
 import type { ControllerContext } from '../context.ts';
 import { ListenerPlan, type Server } from './listener-plan.ts';
@@ -70,7 +70,7 @@ function ofAdvertised(
     const isSilent = finding.state === 'FAILING' && current.some(({ result }) => result?.outcome === 'SLOW');
     const limit = isSilent && server.role === 'BROKER' ? connectionLimitAdvice(state, server.nodeId) : null;
     const detail = limit === null ? finding.detail : `${finding.detail}. ${limit}`;
-    return { ...id, address: `${host.includes(':') ? `[${host}]` : host}:${port}`, hasWorked, ...finding, detail };
+    return { ...id, address: listenerAddress({ host, port }), hasWorked, ...finding, detail };
   });
 }
 

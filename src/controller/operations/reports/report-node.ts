@@ -7,6 +7,7 @@ import { failed, type Outcome, replyOnly } from '../../outcome.ts';
 import type { Decision } from '../context.ts';
 import { keptOrders } from '../kept/kept-commands.ts';
 import { ListenerPlan } from '../listeners/listener-plan.ts';
+import { VoterPaths } from '../listeners/voter-paths.ts';
 import { watchOrders } from '../sickness/watch-orders.ts';
 import { hurriedIntervalMs, reportIntervalMs } from '../sickness/watch-plan.ts';
 
@@ -30,6 +31,7 @@ export function reportNode(decision: Decision, report: ReportNodeCommand): Outco
     ...watchOrders(decision, report),
     ...(isWholeNode && run && decision.runs.note(nodeId, run, now.monotonicMs)),
     ...(checker && { listeners: new ListenerPlan(decision, now.monotonicMs).ordersFor(checker) }),
+    ...(checker?.voters && { voters: new VoterPaths(decision).targetsOf(checker) }),
     ...(own && kept && { kept: keptOrders(decision, nodeId, kept) }),
     intervalMs: intervalMsFor(decision, report),
   });
