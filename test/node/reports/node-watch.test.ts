@@ -98,7 +98,10 @@ test('asks the standby controllers when the active one is silent, and locks clie
   const { controllers, node, events, reply, tick } = await watching();
   await tick();
   await reply({ cutOffAfterMs: 1_000, unfencedAtOffset: 40 });
-  vi.advanceTimersByTime(3_000);
+  for (let waitedMs = 0; waitedMs < 3_000; waitedMs += TICK_MS) {
+    vi.advanceTimersByTime(TICK_MS);
+    await new Promise(setImmediate);
+  }
   expect(controllers.reports.at(-1)?.unfencedAtOffset).toBe(40);
   expect(node.isLockedOut).toBe(false);
   controllers.reply('b', { fencing: 'REPLACED' });

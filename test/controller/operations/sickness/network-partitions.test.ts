@@ -61,7 +61,8 @@ describe('at a broken link', () => {
   });
 
   test('a broker that does not reach the controller is left to its session, and one notice says so', () => {
-    const nodes = new ReportingNodes(SPREAD);
+    // With a shorter limit, the controller would act before the heartbeat is overdue.
+    const nodes = new ReportingNodes(SPREAD, { sickBrokers: { ...SICK_BROKERS, stallMs: 2_000 } });
     nodes.inject(...cutsBetween([1], [2]));
     nodes.mute.add(2);
     nodes.silent.add(2);
