@@ -12,7 +12,7 @@ import type { ReportNodeCommand } from '../../schema/commands/node-reports.ts';
 import type { CommandResult } from '../../schema/descriptions.ts';
 
 /** The reporter gives up sooner. */
-const CONNECT_TIMEOUT_MS = 60_000;
+const REPORT_CONNECT_TIMEOUT_MS = 60_000;
 
 export interface ReportLink {
   /** Calls `compose` when the report can leave, and `done` once, but not from within this call or after `close`. */
@@ -62,18 +62,25 @@ export class RemoteLink implements ReportLink {
       { onResult: (_number, result) => this.#settle(result), lost: (why) => this.#lose(why) },
       DEFAULT_MAX_REQUEST_BYTES,
     );
-    const frames = new FramedConnection(GREETINGS.client, this.#address, this.#tls, CONNECT_TIMEOUT_MS, KEEPALIVE, {
-      ready,
-      frame: (name, bytes) => {
-        if (name === 'commands') commands.receive(name, bytes);
+    const frames = new FramedConnection(
+      GREETINGS.client,
+      this.#address,
+      this.#tls,
+      REPORT_CONNECT_TIMEOUT_MS,
+      KEEPALIVE,
+      {
+        ready,
+        frame: (name, bytes) => {
+          if (name === 'commands') commands.receive(name, bytes);
+        },
+        ended: (_wasAccepted, reason, { code }) =>
+          this.#lose(failure(code === 'CLUSTER_AUTHORIZATION_FAILED' ? code : 'UNREACHABLE', reason)),
+        expiring: () => {
+          this.#isExpiring = true;
+        },
+        unknown: () => this.#lose(failure('UNSUPPORTED_VERSION', 'the other side does not accept frames')),
       },
-      ended: (_wasAccepted, reason, { code }) =>
-        this.#lose(failure(code === 'CLUSTER_AUTHORIZATION_FAILED' ? code : 'UNREACHABLE', reason)),
-      expiring: () => {
-        this.#isExpiring = true;
-      },
-      unknown: () => this.#lose(failure('UNSUPPORTED_VERSION', 'the other side does not accept frames')),
-    });
+    );
     return { frames, commands };
   }
 

@@ -3,9 +3,9 @@ import type { BrokerSighting, Delay, ReportNodeCommand } from '../../schema/comm
 import { URGENT_FOR_MS } from '../../schema/stalls.ts';
 
 /** A shorter wait is not worth a report. */
-const NOTABLE_MS = 400;
-/** From this wait on, a node takes a delay for a stall. That is well before the active controller acts. */
-export const STALL_MS = 1_000;
+const WORTH_REPORT_AFTER_MS = 400;
+/** From this wait on, a node suspects a fault. That is well before the active controller acts. */
+export const SUSPECT_AFTER_MS = 1_000;
 /** A report at any moment may catch a probe that has only just begun. */
 const JUST_BEGUN_MS = 100;
 
@@ -13,13 +13,15 @@ const JUST_BEGUN_MS = 100;
 export type Pace = 'urgent' | 'moderate' | 'calm';
 
 export function isNotable({ waitingMs, slowForMs }: Delay): boolean {
-  return waitingMs >= NOTABLE_MS || slowForMs > 0;
+  return waitingMs >= WORTH_REPORT_AFTER_MS || slowForMs > 0;
 }
 
 export function paceOf(report: ReportNodeCommand): Pace {
   const delays = [...report.disks, ...sightingsOf(report)].filter(isNotable);
   if (delays.length === 0) return 'calm';
-  return delays.some(({ waitingMs }) => waitingMs >= STALL_MS && waitingMs < URGENT_FOR_MS) ? 'urgent' : 'moderate';
+  return delays.some(({ waitingMs }) => waitingMs >= SUSPECT_AFTER_MS && waitingMs < URGENT_FOR_MS)
+    ? 'urgent'
+    : 'moderate';
 }
 
 /** Whether `current` says something that the controller, which has `sent`, must learn at once. */

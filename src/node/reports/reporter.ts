@@ -32,7 +32,7 @@ const PACES: Readonly<Record<Pace, PaceTimes>> = {
 /** A search that takes longer is not hurried any more: the quorum is down, or runs an earlier release. */
 const LONG_SEARCH = { afterMs: 10_000, slowdown: 5 };
 /** After this time without a reply, the connection is replaced. A slow link needs this long. */
-const GIVE_UP_MS = 4_000;
+const REPORT_TIMEOUT_MS = 4_000;
 /** Connections to the other controllers are closed after this time without a search. */
 const IDLE_MS = 10_000;
 /** A standby controller refuses a report well within this time. */
@@ -159,7 +159,7 @@ export class Reporter {
     for (const [address, controller] of this.#controllers) {
       const { link, isWaiting, sentMs, notBeforeMs } = controller;
       const isUnused = isWaiting
-        ? nowMs - sentMs >= GIVE_UP_MS
+        ? nowMs - sentMs >= REPORT_TIMEOUT_MS
         : address !== this.#active && nowMs - Math.max(sentMs, notBeforeMs) >= IDLE_MS;
       if (!isUnused) continue;
       link.close();

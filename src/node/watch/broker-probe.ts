@@ -34,7 +34,7 @@ const GIVE_UP_MS = 10_000;
 /** The same during a TLS handshake. The broker would still do the work of one that is given up. */
 const GIVE_UP_HANDSHAKE_MS = 120_000;
 /** For this long, a broker that closes connections may be in a lock-out, whose end must be seen at once. */
-const LOCK_OUT_MS = 120_000;
+const MAY_BE_LOCKED_OUT_MS = 120_000;
 /** The gap after a failed attempt, as a share of the time since the last response. */
 const BACKOFFS = {
   neverResponded: { share: 0.25, maxMs: 60_000 },
@@ -223,7 +223,7 @@ export class BrokerProbe {
     this.#drop(attempt);
     const nowMs = this.#context.clock.nowMs();
     this.#closesSinceMs = how === 'closed' ? (this.#closesSinceMs ?? nowMs) : null;
-    const mayBeLockedOut = this.#closesSinceMs !== null && nowMs - this.#closesSinceMs < LOCK_OUT_MS;
+    const mayBeLockedOut = this.#closesSinceMs !== null && nowMs - this.#closesSinceMs < MAY_BE_LOCKED_OUT_MS;
     if (how === 'rejected') this.#noteRejection(nowMs);
     else if (!this.#isKnown) this.#dueMs = nowMs + this.#backoffMs(nowMs, 'neverResponded');
     else this.#dueMs = nowMs + this.#backoffMs(nowMs, how === 'closed' && !mayBeLockedOut ? 'closed' : 'unreachable');

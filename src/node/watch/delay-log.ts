@@ -1,7 +1,7 @@
 /** Logs once when a delay of a disk or a broker begins, and once when it ends. */
 import type { Log, LogDetail } from '../../base/log.ts';
 import type { Delay, ReportNodeCommand } from '../../schema/commands/node-reports.ts';
-import { isNotable, STALL_MS } from '../reports/report-pace.ts';
+import { isNotable, SUSPECT_AFTER_MS } from '../reports/report-pace.ts';
 
 export class DelayLog {
   readonly #log: Log;
@@ -17,7 +17,7 @@ export class DelayLog {
       const key = JSON.stringify(subject);
       const longestMs = Math.max(waitingMs, slowForMs);
       lasting.add(key);
-      if (longestMs < STALL_MS || this.#open.has(key)) return;
+      if (longestMs < SUSPECT_AFTER_MS || this.#open.has(key)) return;
       this.#open.set(key, { subject, sinceMs: nowMs - longestMs });
       // Each restart of a broker is a delay for its neighbours.
       this.#log('dir' in subject ? 'warn' : 'info', 'probe-delayed', { ...subject, waitingMs, slowForMs });

@@ -1,18 +1,18 @@
 /** Decides from what a node sees whether its own broker has stalled. */
 import type { DiskSighting, ReportNodeCommand } from '../../schema/commands/node-reports.ts';
 import { allDisksHungMs, isStallOfDisk, LASTING_MS } from '../../schema/stalls.ts';
-import { isNotable, STALL_MS } from '../reports/report-pace.ts';
+import { isNotable, SUSPECT_AFTER_MS } from '../reports/report-pace.ts';
 
 /** Nodes that are overloaded together must not all turn unready, or their clients could reach none of them. */
 const UNREADY_AFTER_MS = { usual: 3_000, overloaded: 15_000 };
 
 /** Whether the node still sees the stall for which it was ordered to end its broker. */
 export function isStillStalled(report: ReportNodeCommand): boolean {
-  return stallOf(report, STALL_MS, false) !== null;
+  return stallOf(report, SUSPECT_AFTER_MS, false) !== null;
 }
 
 export function areDisksHung({ disks }: ReportNodeCommand): boolean {
-  return allDisksHungMs(disks) >= STALL_MS;
+  return allDisksHungMs(disks) >= SUSPECT_AFTER_MS;
 }
 
 /**

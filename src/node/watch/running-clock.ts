@@ -2,7 +2,7 @@
 import { TICK_MS } from '../../server/runtime/loop/shared-tick.ts';
 
 /** No gap between two ticks counts for more. A probe must take longer to be slow, so a pause makes none slow. */
-const MAX_STEP_MS = 240;
+const MAX_CLOCK_STEP_MS = 240;
 
 export class RunningClock {
   readonly #monotonicMs: () => number;
@@ -15,14 +15,14 @@ export class RunningClock {
   }
 
   nowMs(): number {
-    return this.#ranMs + Math.min(this.#monotonicMs() - this.#tickedMs, MAX_STEP_MS);
+    return this.#ranMs + Math.min(this.#monotonicMs() - this.#tickedMs, MAX_CLOCK_STEP_MS);
   }
 
   /** Call this every `TICK_MS`. Returns by how many milliseconds the call is late. */
   tick(): number {
     const nowMs = this.#monotonicMs();
     const gapMs = nowMs - this.#tickedMs;
-    this.#ranMs += Math.min(gapMs, MAX_STEP_MS);
+    this.#ranMs += Math.min(gapMs, MAX_CLOCK_STEP_MS);
     this.#tickedMs = nowMs;
     return Math.max(0, gapMs - TICK_MS);
   }

@@ -15,7 +15,7 @@ import type { WatchReport } from './watch-report.ts';
 /** A disk that hangs may block reads too. So a node gets this long to read logs or to save tails. */
 const ORDER_TIMEOUT_MS = 1_500;
 /** A change must be committed before the node's lease ends. */
-const CONFIRMED_MS = LOCK_OUT_LEASE_MS - 1_000;
+const LOCK_OUT_CONFIRMED_MS = LOCK_OUT_LEASE_MS - 1_000;
 
 /** A leadership that the sick broker may lose. */
 export interface Leadership extends ComparedLog {
@@ -78,7 +78,7 @@ export class LogComparison {
   }
 
   isLockedOut(nowMs: number): boolean {
-    return !this.#isBroken && this.#lockOut !== null && nowMs - this.#lockOut.confirmedMs < CONFIRMED_MS;
+    return !this.#isBroken && this.#lockOut !== null && nowMs - this.#lockOut.confirmedMs < LOCK_OUT_CONFIRMED_MS;
   }
 
   /** Whether the controller still waits for a node to lock clients out, to read logs, or to save tails. */

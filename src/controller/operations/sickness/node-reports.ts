@@ -13,7 +13,7 @@ import type { WatchReport } from './watch-report.ts';
 /** A report without a delay is valid for this many of its intervals. */
 const VALID_INTERVALS = 3;
 /** A node also reports a probe that has only just begun. */
-const NOTABLE_MS = 150;
+const DELAYED_AFTER_MS = 150;
 /** An expired report is kept for this long (invariant 2). */
 const KEEP_MS = 60_000;
 
@@ -78,7 +78,7 @@ export function hasDelay({ disks, brokers, clientPorts = [] }: WatchReport): boo
 }
 
 export function isDelayed({ waitingMs, slowForMs }: Delay): boolean {
-  return waitingMs >= NOTABLE_MS || slowForMs > 0;
+  return waitingMs >= DELAYED_AFTER_MS || slowForMs > 0;
 }
 
 export function areMostOverloaded(reports: readonly WatchReport[]): boolean {

@@ -13,7 +13,7 @@ import { type Finding, observation, QUIET_MS, secondsText } from './symptoms.ts'
 import type { WatchReport } from './watch-report.ts';
 
 /** A short session says nothing about how long a healthy broker may take between two fetches. */
-const MIN_STALL_MS = 5_000;
+const MIN_FETCH_GAP_MS = 5_000;
 
 export class OutsideSigns {
   readonly #context: LifeContext;
@@ -54,6 +54,6 @@ export class OutsideSigns {
   #stalledMs(brokerId: number, nowMs: number): number | null {
     const { sessions, options } = this.#context;
     const sinceMs = nowMs - (sessions.fetchedMs(brokerId) ?? nowMs);
-    return sinceMs >= Math.max(options.brokerSessionTimeoutMs, MIN_STALL_MS) ? sinceMs : null;
+    return sinceMs >= Math.max(options.brokerSessionTimeoutMs, MIN_FETCH_GAP_MS) ? sinceMs : null;
   }
 }

@@ -41,8 +41,8 @@ import { reportIntervalMs, watchedBy } from './watch-plan.ts';
 import type { WatchReport } from './watch-report.ts';
 
 /** The shortest time between two examinations, and the longest while a broker is sick. */
-const MIN_GAP_MS = 25;
-const MAX_GAP_MS = 250;
+const MIN_EXAMINATION_GAP_MS = 25;
+const MAX_EXAMINATION_GAP_MS = 250;
 /** A new active controller waits this long for the reports of all nodes, so that it does not hear only one side. */
 const SETTLE_MS = 300;
 const NEVER = Number.POSITIVE_INFINITY;
@@ -180,8 +180,8 @@ export class SickBrokers implements SicknessView {
       if (sick.isOver(nowMs)) this.#release(sick, nowMs);
     }
     this.#sidelineWithinLimit([...findings.values()], now);
-    this.#notBeforeMs = Math.max(this.#notBeforeMs, nowMs + MIN_GAP_MS);
-    this.#dueMs = this.#cases.size === 0 ? NEVER : nowMs + MAX_GAP_MS; // invariant 5
+    this.#notBeforeMs = Math.max(this.#notBeforeMs, nowMs + MIN_EXAMINATION_GAP_MS);
+    this.#dueMs = this.#cases.size === 0 ? NEVER : nowMs + MAX_EXAMINATION_GAP_MS; // invariant 5
   }
 
   #examineSoon(nowMs: number): void {
