@@ -11,6 +11,7 @@
  */
 
 import type { SecureContext } from 'node:tls';
+import { TICK_MS } from '../../base/brokers/watch-times.ts';
 import type { Log } from '../../base/log.ts';
 import { type Address, parseAddress } from '../../config/address.ts';
 import type {
@@ -20,7 +21,7 @@ import type {
   WatchedBroker,
 } from '../../schema/commands/node-reports.ts';
 import type { NodeSetup } from '../../schema/commands/reports/node-setup.ts';
-import { onTick, TICK_MS } from '../../server/runtime/loop/shared-tick.ts';
+import { onTick } from '../../server/runtime/loop/shared-tick.ts';
 import { TopicKeeper } from '../broker-data/kept/topic-keeper.ts';
 import { LogEndReader } from '../broker-data/logs/log-ends.ts';
 import { StrayScan } from '../broker-data/stray-scan.ts';

@@ -2,6 +2,7 @@
  * The way of reports to one controller: one connection, with at most one report in flight. It uses only frames, because
  * gRPC would have to be loaded from a disk at the time of a failure.
  */
+import { REPORT_CONNECT_TIMEOUT_MS } from '../../base/brokers/watch-times.ts';
 import { type Failure, failure } from '../../base/error.ts';
 import { DEFAULT_MAX_REQUEST_BYTES } from '../../client/core/admin-options.ts';
 import { KEEPALIVE, Pipelines } from '../../client/pipeline.ts';
@@ -10,9 +11,6 @@ import { FramedConnection } from '../../net/peer/framed-connection.ts';
 import { GREETINGS } from '../../net/port/detect-protocol.ts';
 import type { ReportNodeCommand } from '../../schema/commands/node-reports.ts';
 import type { CommandResult } from '../../schema/descriptions.ts';
-
-/** The reporter gives up sooner. */
-const REPORT_CONNECT_TIMEOUT_MS = 60_000;
 
 export interface ReportLink {
   /** Calls `compose` when the report can leave, and `done` once, but not from within this call or after `close`. */

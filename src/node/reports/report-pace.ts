@@ -1,13 +1,11 @@
 /** Decides from a node's report how soon the active controller needs it. */
+import {
+  JUST_BEGUN_MS,
+  SUSPECT_AFTER_MS,
+  URGENT_FOR_MS,
+  WORTH_REPORT_AFTER_MS,
+} from '../../base/brokers/watch-times.ts';
 import type { BrokerSighting, Delay, ReportNodeCommand } from '../../schema/commands/node-reports.ts';
-import { URGENT_FOR_MS } from '../../schema/stalls.ts';
-
-/** A shorter wait is not worth a report. */
-const WORTH_REPORT_AFTER_MS = 400;
-/** From this wait on, a node suspects a fault. That is well before the active controller acts. */
-export const SUSPECT_AFTER_MS = 1_000;
-/** A report at any moment may catch a probe that has only just begun. */
-const JUST_BEGUN_MS = 100;
 
 /** `urgent`: a stall has begun recently. `moderate`: the controller does not act on any of the delays now. */
 export type Pace = 'urgent' | 'moderate' | 'calm';

@@ -12,12 +12,12 @@
  *    asks a random controller after each timeout, which may be the silent one again.
  */
 
+import { REPORT_TIMEOUT_MS, TICK_MS } from '../../base/brokers/watch-times.ts';
 import type { Failure } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
 import type { ReportNodeCommand, ReportNodeReply } from '../../schema/commands/node-reports.ts';
 import type { CommandResult, LeaderAddress } from '../../schema/descriptions.ts';
-import { TICK_MS } from '../../server/runtime/loop/shared-tick.ts';
 import type { ReportLink } from './report-link.ts';
 import type { Pace } from './report-pace.ts';
 
@@ -31,8 +31,6 @@ const PACES: Readonly<Record<Pace, PaceTimes>> = {
 };
 /** A search that takes longer is not hurried any more: the quorum is down, or runs an earlier release. */
 const LONG_SEARCH = { afterMs: 10_000, slowdown: 5 };
-/** After this time without a reply, the connection is replaced. A slow link needs this long. */
-const REPORT_TIMEOUT_MS = 4_000;
 /** Connections to the other controllers are closed after this time without a search. */
 const IDLE_MS = 10_000;
 /** A standby controller refuses a report well within this time. */

@@ -14,12 +14,13 @@
  * 7. After a slow response, a fresh connection gets more time. Otherwise a slow link would look like a lost machine,
  *    and the many attempts would slow it further.
  */
+import { MAY_BE_LOCKED_OUT_MS, PROBE_GAP_MS, SLOW_PROBE_MS } from '../../base/brokers/watch-times.ts';
 import type { PingEnding } from '../../brokers/probe/ping-connection.ts';
 import { hasTls } from '../../brokers/probe/probe-port.ts';
 import { addressText } from '../../config/address.ts';
 import type { BrokerListener } from '../../metadata/records.ts';
 import type { BrokerSighting } from '../../schema/commands/node-reports.ts';
-import { DelayMeter, PROBE_GAP_MS, SLOW_PROBE_MS } from './delay-meter.ts';
+import { DelayMeter } from './delay-meter.ts';
 import type { ProbeContext } from './probe-context.ts';
 import type { ProbeConnection, ProbeNetwork } from './probe-network.ts';
 
@@ -33,8 +34,6 @@ const MAX_REDIAL_MS = 3_000;
 const GIVE_UP_MS = 10_000;
 /** The same during a TLS handshake. The broker would still do the work of one that is given up. */
 const GIVE_UP_HANDSHAKE_MS = 120_000;
-/** For this long, a broker that closes connections may be in a lock-out, whose end must be seen at once. */
-const MAY_BE_LOCKED_OUT_MS = 120_000;
 /** The gap after a failed attempt, as a share of the time since the last response. */
 const BACKOFFS = {
   neverResponded: { share: 0.25, maxMs: 60_000 },

@@ -1,11 +1,10 @@
 /** The probes of the brokers that the active controller has named, and the memory of which addresses have responded. */
 
+import { PROBE_GAP_MS, TICK_MS } from '../../base/brokers/watch-times.ts';
 import { BoundedMap } from '../../base/collections/bounded-map.ts';
 import { addressText } from '../../config/address.ts';
 import type { BrokerSighting, WatchedBroker } from '../../schema/commands/node-reports.ts';
-import { TICK_MS } from '../../server/runtime/loop/shared-tick.ts';
 import { BrokerProbe, type BrokerProbeContext, type ProbedBroker } from './broker-probe.ts';
-import { PROBE_GAP_MS } from './delay-meter.ts';
 import { clientListeners, type ListenerChoice, replicaListeners } from './replica-listeners.ts';
 
 /** A port for clients is probed at every third tick, because there may be several. */

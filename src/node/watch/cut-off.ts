@@ -9,11 +9,9 @@
  *    refusal shows that the network works.
  * 3. It happens once after each reply of an active controller, and only if that reply has permitted it.
  */
+import { CUT_OFF_LOCK_OUT_MS, OVERLOAD_FACTOR } from '../../base/brokers/watch-times.ts';
 import type { BrokerSighting, ReportNodeCommand, ReportNodeReply } from '../../schema/commands/node-reports.ts';
-import { isIsolated, OVERLOAD_FACTOR } from '../../schema/stalls.ts';
-
-/** By then, the clients that reach the other side have moved there. */
-export const CUT_OFF_LOCK_OUT_MS = 10_000;
+import { isIsolated } from '../../schema/stalls.ts';
 
 export type CutOffCause = 'fenced' | 'isolated';
 

@@ -1,7 +1,8 @@
 /** Logs once when a delay of a disk or a broker begins, and once when it ends. */
+import { SUSPECT_AFTER_MS } from '../../base/brokers/watch-times.ts';
 import type { Log, LogDetail } from '../../base/log.ts';
 import type { Delay, ReportNodeCommand } from '../../schema/commands/node-reports.ts';
-import { isNotable, SUSPECT_AFTER_MS } from '../reports/report-pace.ts';
+import { isNotable } from '../reports/report-pace.ts';
 
 export class DelayLog {
   readonly #log: Log;

@@ -9,13 +9,8 @@
  * 3. Slowness begins with the second slow probe among three, and lasts while two of the last five were slow.
  * 4. `slowForMs` grows only up to the end of the last slow probe, so that fast probes cannot make it count.
  */
+import { TICK_MS } from '../../base/brokers/watch-times.ts';
 import type { Delay } from '../../schema/commands/node-reports.ts';
-import { TICK_MS } from '../../server/runtime/loop/shared-tick.ts';
-
-/** The gap between two probes. It ends between two ticks, so that a probe begins at every second one. */
-export const PROBE_GAP_MS = 1.5 * TICK_MS;
-/** A request or an append that takes longer is slow. */
-export const SLOW_PROBE_MS = 250;
 
 const PROBES_TO_BEGIN = 3;
 const PROBES_TO_LAST = 5;

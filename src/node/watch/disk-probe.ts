@@ -1,7 +1,8 @@
 /** Probes one directory of the broker with one kind of write. An error is no delay: Kafka handles errors. */
+import { PROBE_GAP_MS, SLOW_PROBE_MS } from '../../base/brokers/watch-times.ts';
 import { messageOf } from '../../base/error.ts';
 import type { DiskOperation, DiskSighting } from '../../schema/commands/node-reports.ts';
-import { DelayMeter, PROBE_GAP_MS, SLOW_PROBE_MS } from './delay-meter.ts';
+import { DelayMeter } from './delay-meter.ts';
 import { DeviceActivity, sectorCounterOf } from './device-activity.ts';
 import { DiskWriter } from './disk-writer.ts';
 import type { ProbeContext } from './probe-context.ts';

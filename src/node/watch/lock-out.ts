@@ -8,8 +8,8 @@
  * 4. It holds for one registration of the broker.
  * 5. One that the node has begun by itself has a fixed time instead of a lease, until a controller orders it too.
  */
+import { LOCK_OUT_LEASE_MS } from '../../base/brokers/watch-times.ts';
 import type { LetInOrder, ReportNodeReply } from '../../schema/commands/node-reports.ts';
-import { LOCK_OUT_LEASE_MS } from '../../schema/stalls.ts';
 import { AppliedOffset } from './applied-offset.ts';
 
 /** A broker that has not responded for this long does not work. */

@@ -1,10 +1,8 @@
 /** Decides from what a node sees whether its own broker has stalled. */
+import { LASTING_MS, SUSPECT_AFTER_MS, UNREADY_AFTER_MS } from '../../base/brokers/watch-times.ts';
 import type { DiskSighting, ReportNodeCommand } from '../../schema/commands/node-reports.ts';
-import { allDisksHungMs, isStallOfDisk, LASTING_MS } from '../../schema/stalls.ts';
-import { isNotable, SUSPECT_AFTER_MS } from '../reports/report-pace.ts';
-
-/** Nodes that are overloaded together must not all turn unready, or their clients could reach none of them. */
-const UNREADY_AFTER_MS = { usual: 3_000, overloaded: 15_000 };
+import { allDisksHungMs, isStallOfDisk } from '../../schema/stalls.ts';
+import { isNotable } from '../reports/report-pace.ts';
 
 /** Whether the node still sees the stall for which it was ordered to end its broker. */
 export function isStillStalled(report: ReportNodeCommand): boolean {

@@ -1,12 +1,13 @@
 /** Connects the orders about a sick broker to the sockets and files of this node's broker. */
+
 import type { SecureContext } from 'node:tls';
+import { CUT_OFF_LOCK_OUT_MS } from '../../base/brokers/watch-times.ts';
 import type { Log } from '../../base/log.ts';
 import type { Address } from '../../config/address.ts';
 import type { BrokerListener } from '../../metadata/records.ts';
 import type { WatchedBroker } from '../../schema/commands/node-reports.ts';
 import type { LogEndReader } from '../broker-data/logs/log-ends.ts';
 import type { TailStore } from '../broker-data/tails/tail-store.ts';
-import { CUT_OFF_LOCK_OUT_MS } from './cut-off.ts';
 import type { RemovalMeans } from './removal-orders.ts';
 import { type ListenerChoice, replicaListeners } from './replica-listeners.ts';
 

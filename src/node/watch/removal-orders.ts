@@ -10,6 +10,7 @@
  *    could open new ones: the other may be at its limit of connections, or a password may have changed.
  */
 
+import { CUT_OFF_LOCK_OUT_MS } from '../../base/brokers/watch-times.ts';
 import type {
   BrokerSighting,
   ReadEndsOrder,
@@ -18,7 +19,7 @@ import type {
   WatchedBroker,
 } from '../../schema/commands/node-reports.ts';
 import type { ComparedLog, ComparedLogEnd, LogTail } from '../../schema/commands/reports/log-comparison.ts';
-import { CUT_OFF_LOCK_OUT_MS, CutOff, type CutOffCause } from './cut-off.ts';
+import { CutOff, type CutOffCause } from './cut-off.ts';
 import { LockOut, type LockOutMeans } from './lock-out.ts';
 import { areDisksHung } from './own-stall.ts';
 

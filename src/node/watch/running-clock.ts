@@ -1,8 +1,5 @@
 /** The time for which this process has run. It stands still while the process is paused or its event loop stalls. */
-import { TICK_MS } from '../../server/runtime/loop/shared-tick.ts';
-
-/** No gap between two ticks counts for more. A probe must take longer to be slow, so a pause makes none slow. */
-const MAX_CLOCK_STEP_MS = 240;
+import { MAX_CLOCK_STEP_MS, TICK_MS } from '../../base/brokers/watch-times.ts';
 
 export class RunningClock {
   readonly #monotonicMs: () => number;

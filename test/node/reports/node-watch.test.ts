@@ -1,10 +1,10 @@
 import { createServer } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { TICK_MS } from '../../../src/base/brokers/watch-times.ts';
 import { NodeWatch } from '../../../src/node/reports/node-watch.ts';
 import { LimitWatch } from '../../../src/node/watch/limits/limit-watch.ts';
 import { unreadyStall } from '../../../src/node/watch/own-stall.ts';
 import type { ReportNodeCommand, ReportNodeReply } from '../../../src/schema/commands/node-reports.ts';
-import { TICK_MS } from '../../../src/server/runtime/loop/shared-tick.ts';
 import { listening } from '../../brokers/mock-broker.ts';
 import { until } from '../../e2e/until.ts';
 import { scratchForEachTest } from '../../fixtures/scratch.ts';

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { TICK_MS } from '../../../src/base/brokers/watch-times.ts';
 import { DelayMeter } from '../../../src/node/watch/delay-meter.ts';
 import { RunningClock } from '../../../src/node/watch/running-clock.ts';
 import type { Delay } from '../../../src/schema/commands/node-reports.ts';
-import { TICK_MS } from '../../../src/server/runtime/loop/shared-tick.ts';
 
 const SLOW_MS = 250;
 const fast = fc.double({ min: 0, max: SLOW_MS - 1, noNaN: true });

@@ -2,9 +2,9 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { TICK_MS } from '../../../src/base/brokers/watch-times.ts';
 import { DiskProbe } from '../../../src/node/watch/disk-probe.ts';
 import type { DiskOperation } from '../../../src/schema/commands/node-reports.ts';
-import { TICK_MS } from '../../../src/server/runtime/loop/shared-tick.ts';
 import { until } from '../../e2e/until.ts';
 import { ManualContext } from './manual-context.ts';
 

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { onTick, TICK_MS } from '../../../src/server/runtime/loop/shared-tick.ts';
+import { TICK_MS } from '../../../src/base/brokers/watch-times.ts';
+import { onTick } from '../../../src/server/runtime/loop/shared-tick.ts';
 
 beforeEach(() => void vi.useFakeTimers({ now: 0 }));
 afterEach(() => void vi.useRealTimers());

@@ -1,5 +1,6 @@
 /** A probe of a node's disk. It asks the truth, and the production code turns its times into delays. */
-import { DelayMeter, PROBE_GAP_MS, SLOW_PROBE_MS } from '../../../src/node/watch/delay-meter.ts';
+import { PROBE_GAP_MS, SLOW_PROBE_MS } from '../../../src/base/brokers/watch-times.ts';
+import { DelayMeter } from '../../../src/node/watch/delay-meter.ts';
 import type { DiskOperation, DiskSighting } from '../../../src/schema/commands/commands.ts';
 import type { SimProcess } from '../world/process.ts';
 import { uniform } from '../world/random-streams.ts';

@@ -2,7 +2,7 @@
  * Producers with default timeouts, which reach every machine that runs. A leader that is cut off does not learn that it
  * has been replaced, and holds their requests. A lost machine holds them too, but no controller can change that.
  */
-import { LASTING_MS } from '../../../src/schema/stalls.ts';
+import { LASTING_MS } from '../../../src/base/brokers/watch-times.ts';
 import type { PartitionView } from './committed.ts';
 import { serviceOf } from './service.ts';
 import type { SicknessWorld } from './sickness-world.ts';

@@ -1,4 +1,5 @@
 /** Checks what the controllers do about sick brokers against the truth. */
+import { LASTING_MS } from '../../../src/base/brokers/watch-times.ts';
 import { isFailure } from '../../../src/base/error.ts';
 import { isDemoted } from '../../../src/metadata/demotions.ts';
 import type {
@@ -8,7 +9,6 @@ import type {
   EndOrder,
   Reply,
 } from '../../../src/schema/commands/commands.ts';
-import { LASTING_MS } from '../../../src/schema/stalls.ts';
 import { Violation } from '../oracles/oracle.ts';
 import { describePartition, type PartitionView, type View } from './committed.ts';
 import type { KafkaBroker } from './kafka-broker.ts';

@@ -3,6 +3,7 @@
  * controller, and follows its orders.
  */
 
+import { TICK_MS } from '../../../src/base/brokers/watch-times.ts';
 import { hasNews, isNotable, paceOf } from '../../../src/node/reports/report-pace.ts';
 import { Reporter } from '../../../src/node/reports/reporter.ts';
 import { BrokerProbes } from '../../../src/node/watch/broker-probes.ts';
@@ -11,7 +12,6 @@ import { isStillStalled } from '../../../src/node/watch/own-stall.ts';
 import { RemovalOrders } from '../../../src/node/watch/removal-orders.ts';
 import { RunningClock } from '../../../src/node/watch/running-clock.ts';
 import type { ReportNodeCommand, ReportNodeReply, WatchedBroker } from '../../../src/schema/commands/commands.ts';
-import { TICK_MS } from '../../../src/server/runtime/loop/shared-tick.ts';
 import { addressOf } from '../world/network.ts';
 import type { SimProcess } from '../world/process.ts';
 import { SimulatedDiskProbe } from './disk-probe.ts';

@@ -14,10 +14,10 @@
  */
 
 import { FETCH_OVERDUE_MS } from '../../../base/brokers/broker-silence.ts';
+import { OVERLOAD_FACTOR, PROBE_ERROR_MS } from '../../../base/brokers/watch-times.ts';
 import type { BrokerRegistration } from '../../../metadata/brokers.ts';
 import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
 import type { BrokerSighting } from '../../../schema/commands/commands.ts';
-import { OVERLOAD_FACTOR } from '../../../schema/stalls.ts';
 import type { BrokerSessions } from '../../brokers/broker-sessions.ts';
 import type { CrashDetector } from '../../brokers/crash-detector.ts';
 import type { ControllerOptions } from '../../options.ts';
@@ -26,8 +26,6 @@ import type { RecentPast } from './recent-past.ts';
 import type { Circumstances } from './views.ts';
 import type { WatchReport } from './watch-report.ts';
 
-/** Invariant 7. The probes see neither the start nor the end of a failure at once. */
-const PROBE_ERROR_MS = 600;
 const FIND_CONTROLLER_MS = 3_000;
 
 /** The part of the controller's context that says which brokers run. */
@@ -118,7 +116,7 @@ export function circumstancesOf(
     stallMs: limitFactor * options.sickBrokers.stallMs,
     // Invariant 6.
     unreachableMs: (id) => (memory.isSidelined(id) ? 1 : limitFactor) * options.sickBrokers.stallMs + PROBE_ERROR_MS,
-    blockedPortMs: options.sickBrokers.stallMs + PROBE_ERROR_MS,
+    blockedPortMs: options.sickBrokers.stallMs + PROBE_ERROR_MS, // invariant 7
     ownStallMs: (brokerId) => (isTakenOut(brokerId) ? 1 : limitFactor) * options.sickBrokers.stallMs, // invariant 6
     weigh,
     checksDisks: ({ nodeId, brokers }) =>

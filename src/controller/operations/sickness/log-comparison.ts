@@ -7,15 +7,13 @@
  * 2. The leader's ends hold only during that same lock-out, and only while its node confirms it.
  * 3. An end holds only for the leadership in which it was read.
  */
+import { LOCK_OUT_CONFIRMED_MS } from '../../../base/brokers/watch-times.ts';
 import type { ComparedLog, ComparedLogEnd, LogTail, ReportNodeReply } from '../../../schema/commands/commands.ts';
-import { LOCK_OUT_LEASE_MS } from '../../../schema/stalls.ts';
 import type { TailStart } from './successor.ts';
 import type { WatchReport } from './watch-report.ts';
 
 /** A disk that hangs may block reads too. So a node gets this long to read logs or to save tails. */
 const ORDER_TIMEOUT_MS = 1_500;
-/** A change must be committed before the node's lease ends. */
-const LOCK_OUT_CONFIRMED_MS = LOCK_OUT_LEASE_MS - 1_000;
 
 /** A leadership that the sick broker may lose. */
 export interface Leadership extends ComparedLog {

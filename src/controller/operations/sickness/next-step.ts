@@ -13,15 +13,13 @@
  * 6. A blocked port keeps its clients out by itself, and replication goes on. Their connections are reset only after
  *    the change. With old metadata they would dial that port again, and wait for a timeout.
  */
+import { LATE_LOCK_OUT_MS } from '../../../base/brokers/watch-times.ts';
 import type { Decision } from '../context.ts';
 import type { Dependents } from './dependents.ts';
 import type { LogComparison } from './log-comparison.ts';
 import type { Attempt } from './removal.ts';
 import type { SickCase } from './sick-case.ts';
 import { isHang } from './symptoms.ts';
-
-/** From the change on (invariant 6). */
-export const LATE_LOCK_OUT_MS = { from: 250, to: 600 };
 
 /**
  * `compare` begins with the lock-out, if there is one. `cure`: see `broken-link.ts`. `wait`: for a node. `rest`: nothing

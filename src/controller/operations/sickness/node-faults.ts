@@ -9,8 +9,9 @@
  * 4. Appends that are slow while a flush waits at an idle device count as stuck. Linux still lets a few writes through.
  * 5. A slow disk never hides a hang, because only a hang lets the controller act.
  */
+import { LASTING_MS } from '../../../base/brokers/watch-times.ts';
 import type { DiskSighting } from '../../../schema/commands/commands.ts';
-import { allDisksHungMs, isStallOfDisk, LASTING_MS } from '../../../schema/stalls.ts';
+import { allDisksHungMs, isStallOfDisk } from '../../../schema/stalls.ts';
 import { NOTABLE, type Severity, severityOfHang } from './severity.ts';
 import { type Finding, isSlow, observation, type Symptom, secondsText } from './symptoms.ts';
 import { type Circumstances, linkText, MAX_SEEN, type Views } from './views.ts';

@@ -9,14 +9,12 @@
  * 3. The other brokers' connections are ended only when their requests have another broker to go to.
  * 4. No order reaches a node that is cut off, so each reply says in advance what the node must do then.
  */
+import { HANG_FACTOR, LASTING_MS, LATE_LOCK_OUT_MS } from '../../../base/brokers/watch-times.ts';
 import type { BrokerRegistration } from '../../../metadata/brokers.ts';
 import type { LetInOrder, ReportNodeReply } from '../../../schema/commands/commands.ts';
-import { LASTING_MS } from '../../../schema/stalls.ts';
 import type { Decision } from '../context.ts';
 import { CutLinks } from './cut-links.ts';
-import { LATE_LOCK_OUT_MS } from './next-step.ts';
 import type { Removal } from './removal.ts';
-import { HANG_FACTOR } from './severity.ts';
 import { type SickCase, settingRestraintOf } from './sick-case.ts';
 import { isHang } from './symptoms.ts';
 import type { WatchReport } from './watch-report.ts';

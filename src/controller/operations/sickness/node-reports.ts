@@ -5,15 +5,13 @@
  * 1. A report expires, so a node that is gone neither accuses nor defends a broker.
  * 2. A response that a node has seen stays a fact. No reports come while slow disks delay the replies to them.
  */
+import { DELAYED_AFTER_MS, RECOVERY_SPREAD_MS } from '../../../base/brokers/watch-times.ts';
 import type { Delay } from '../../../schema/commands/commands.ts';
 import type { Now } from '../../outcome.ts';
-import { RECOVERY_SPREAD_MS } from './symptoms.ts';
 import type { WatchReport } from './watch-report.ts';
 
 /** A report without a delay is valid for this many of its intervals. */
 const VALID_INTERVALS = 3;
-/** A node also reports a probe that has only just begun. */
-const DELAYED_AFTER_MS = 150;
 /** An expired report is kept for this long (invariant 2). */
 const KEEP_MS = 60_000;
 

@@ -6,10 +6,10 @@
  * 2. Such a broker cannot learn of a new leader, and would go on acknowledging messages. So the controller acts only
  *    if it has responded to no node for so long that its clients have given up.
  */
+import { LASTING_MS, QUIET_MS } from '../../../base/brokers/watch-times.ts';
 import type { BrokerRegistration } from '../../../metadata/brokers.ts';
-import { LASTING_MS } from '../../../schema/stalls.ts';
 import { type LifeContext, wouldServe } from './circumstances.ts';
-import { type Finding, observation, QUIET_MS, secondsText } from './symptoms.ts';
+import { type Finding, observation, secondsText } from './symptoms.ts';
 import type { WatchReport } from './watch-report.ts';
 
 /** A short session says nothing about how long a healthy broker may take between two fetches. */

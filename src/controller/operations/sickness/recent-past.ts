@@ -1,16 +1,11 @@
 /** What one active controller remembers of the last moments of each broker. One report alone can mislead. */
+import { FIRST_REPORTS_MS, ORDERS_FOR_MS, QUIET_MS, WAKE_UP_MS } from '../../../base/brokers/watch-times.ts';
 import { isDelayed } from './node-reports.ts';
-import { type Finding, isHang, QUIET_MS } from './symptoms.ts';
+import { type Finding, isHang } from './symptoms.ts';
 import type { WatchReport } from './watch-report.ts';
 
 /** The queue of a busy broker is empty now and then. */
 const BUSY_MS = 5_000;
-/** After a pause, probes succeed within this time. */
-const WAKE_UP_MS = 1_500;
-/** For so long from the start of a symptom, nodes expect orders. */
-const ORDERS_FOR_MS = 5_000;
-/** Until a node's next report, a new active controller does not know that this node reaches a broker. */
-const FIRST_REPORTS_MS = 1_000;
 const LONG_AGO = Number.NEGATIVE_INFINITY;
 
 export class RecentPast {

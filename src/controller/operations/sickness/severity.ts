@@ -1,12 +1,9 @@
 /** Weighs a delay against the limit for its kind. A severity of 1 is enough to act on. */
+import { HANG_FACTOR, SLOW_FACTOR } from '../../../base/brokers/watch-times.ts';
 import type { BrokerSighting, Delay } from '../../../schema/commands/commands.ts';
 
 /** From this severity on, a delay confirms what another node saw, or shows that more than one broker has a problem. */
 export const NOTABLE = 1 / 3;
-/** Slowness must last this many times as long as a stall. */
-const SLOW_FACTOR = 2.5;
-/** So must the stall of a process or a disk. A change of leaders costs clients more than a short pause. */
-export const HANG_FACTOR = 1.5;
 
 export interface Severity {
   readonly value: number;

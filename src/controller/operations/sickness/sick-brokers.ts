@@ -13,6 +13,12 @@
  * 8. A lost broker may only be cut off. So it is sidelined only if its node would then send its clients away.
  */
 
+import {
+  MAX_EXAMINATION_GAP_MS,
+  MIN_EXAMINATION_GAP_MS,
+  RECOVERY_SPREAD_MS,
+  SETTLE_MS,
+} from '../../../base/brokers/watch-times.ts';
 import type { BrokerRegistration } from '../../../metadata/brokers.ts';
 import type { Sickness } from '../../../schema/commands/commands.ts';
 import { isIsolated } from '../../../schema/stalls.ts';
@@ -36,15 +42,10 @@ import { RecentPast } from './recent-past.ts';
 import { Relapses } from './relapses.ts';
 import { endAfterMs, type Restraint, SickCase, settingRestraintOf, type Treatment } from './sick-case.ts';
 import { storyOf } from './story.ts';
-import { type Finding, isHang, isOnLinks, isSlow, MANDATES, RECOVERY_SPREAD_MS } from './symptoms.ts';
+import { type Finding, isHang, isOnLinks, isSlow, MANDATES } from './symptoms.ts';
 import { reportIntervalMs, watchedBy } from './watch-plan.ts';
 import type { WatchReport } from './watch-report.ts';
 
-/** The shortest time between two examinations, and the longest while a broker is sick. */
-const MIN_EXAMINATION_GAP_MS = 25;
-const MAX_EXAMINATION_GAP_MS = 250;
-/** A new active controller waits this long for the reports of all nodes, so that it does not hear only one side. */
-const SETTLE_MS = 300;
 const NEVER = Number.POSITIVE_INFINITY;
 
 type Context = LifeContext & { readonly returns: BrokerReturns };

@@ -9,24 +9,15 @@
  *    that shows this began after the fencing.
  * 4. A broker that has been well for 30 s is not kept fenced, however long it must still wait for its leaderships.
  */
+import { LASTING_MS, QUIET_MS, RECOVERY_SPREAD_MS } from '../../../base/brokers/watch-times.ts';
 import type { EndOrder, SicknessStage } from '../../../schema/commands/commands.ts';
-import { LASTING_MS } from '../../../schema/stalls.ts';
 import type { ControllerOptions } from '../../options.ts';
 import type { Now } from '../../outcome.ts';
 import type { LifeContext } from './circumstances.ts';
 import type { Dependents, Partitions } from './dependents.ts';
 import { newRemoval, type Removal } from './removal.ts';
 import { StepBack, type StepBackReason } from './step-back.ts';
-import {
-  type Finding,
-  isPause,
-  isSlow,
-  type Mandate,
-  QUIET_MS,
-  RECOVERY_SPREAD_MS,
-  rankOf,
-  secondsText,
-} from './symptoms.ts';
+import { type Finding, isPause, isSlow, type Mandate, rankOf, secondsText } from './symptoms.ts';
 
 /** Invariant 4. While it is fenced, each of its partitions has a replica less in sync. */
 const MAX_FENCED_WHILE_WELL_MS = 30_000;

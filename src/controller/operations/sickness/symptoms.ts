@@ -1,14 +1,6 @@
 /** What each symptom means for the treatment of a broker. */
 import type { Symptom as AnySymptom } from '../../../schema/commands/commands.ts';
 
-/** A symptom counts as gone when it has not shown for this long. One that no probe shows must also last this long. */
-export const QUIET_MS = 1_000;
-/**
- * When a fault ends, the nodes notice that one after the other, within this time. Meanwhile it may look like another
- * fault, or like a fault of fewer brokers.
- */
-export const RECOVERY_SPREAD_MS = 2_000;
-
 /** The symptoms that this release finds. */
 export type Symptom = Exclude<AnySymptom, 'FOLLOWERS_LOST'>;
 

@@ -8,6 +8,7 @@
  * 3. While all is well, the controller gets a limited number of reports per second.
  * 4. Each node probes brokers in several racks, however their ids were chosen.
  */
+import { MIN_REPORT_INTERVAL_MS } from '../../../base/brokers/watch-times.ts';
 import type { BrokerRegistration, BrokersView } from '../../../metadata/brokers.ts';
 import type { WatchReport } from './watch-report.ts';
 
@@ -15,7 +16,6 @@ import type { WatchReport } from './watch-report.ts';
 const NEIGHBOURS = 4;
 /** A controller without a broker probes this many brokers. */
 const MAX_WATCHED_BY_CONTROLLER = 16;
-const MIN_REPORT_INTERVAL_MS = 1_000;
 const QUIET_REPORTS_PER_SECOND = 25;
 const HURRY_FACTOR = 20;
 

@@ -1,7 +1,9 @@
 /** Measures how long this process's event loop is blocked, and its use of memory and CPU. */
+
 import { createHistogram, type RecordableHistogram } from 'node:perf_hooks';
+import { TICK_MS } from '../../../base/brokers/watch-times.ts';
 import type { Histogram } from '../../metrics/histogram.ts';
-import { onTick, TICK_MS } from './shared-tick.ts';
+import { onTick } from './shared-tick.ts';
 
 /**
  * The sampling intervals. A stall may be underestimated by up to one interval. Each sample wakes the process, so an

@@ -1,6 +1,5 @@
 /** One timer for the routine checks of a process. Waking an idle process takes more CPU time than most checks do. */
-
-export const TICK_MS = 200;
+import { TICK_MS } from '../../../base/brokers/watch-times.ts';
 
 export interface TickOptions {
   /** A multiple of `TICK_MS`. Default: each tick. */
