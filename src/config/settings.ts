@@ -3,6 +3,7 @@
  * Their types, their schema, their environment variables and the tables in docs/settings.md follow from these
  * declarations.
  */
+import { DEFAULT_STALL_MS } from '../base/brokers/watch-times.ts';
 import { MAX_INT32 } from '../base/ids.ts';
 
 const KIB = 1024;
@@ -241,7 +242,7 @@ const sickBrokers = {
   }),
   // A network that is gone for half a second delays a response by up to 0.7 s, because TCP doubles its pauses.
   // A client with a timeout of 1.5 s must find the new leaders in its first attempt, or it returns to the sick broker.
-  stallMs: milliseconds(2000, 500, HOUR_MS, {
+  stallMs: milliseconds(DEFAULT_STALL_MS, 500, HOUR_MS, {
     what: 'A broker is sick when it has been unreachable for longer than this. A process or a disk that hangs gets 1.5 times as long.',
   }),
   endAfterMs: milliseconds(0, 0, YEAR_MS, {

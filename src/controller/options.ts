@@ -1,5 +1,6 @@
 /** The controller's options for operators, with their defaults. Names in brackets are Kafka's. */
 import { assert } from '../base/assert.ts';
+import { DEFAULT_STALL_MS } from '../base/brokers/watch-times.ts';
 import { type MetadataRecord, offsetSpan } from '../metadata/records.ts';
 import type { SignToken } from './security/token-hmacs.ts';
 import { NO_POLICIES } from './topics/policies.ts';
@@ -105,7 +106,7 @@ const DEFAULTS = {
    * Whether the controller looks for sick brokers, and whether it only reports them. `stallMs`: how long a broker or
    * disk may fail to respond. `endAfterMs`: how long a broker may hang before its node ends it; 0: 30 s or a session.
    */
-  sickBrokers: { enabled: true, reportOnly: false, stallMs: 2_000, endAfterMs: 0 },
+  sickBrokers: { enabled: true, reportOnly: false, stallMs: DEFAULT_STALL_MS, endAfterMs: 0 },
   ...TOKEN_DEFAULTS,
 };
 

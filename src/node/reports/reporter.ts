@@ -12,7 +12,7 @@
  *    asks a random controller after each timeout, which may be the silent one again.
  */
 
-import { REPORT_TIMEOUT_MS, TICK_MS } from '../../base/brokers/watch-times.ts';
+import { MODERATE_REPORT_INTERVAL_MS, REPORT_TIMEOUT_MS, TICK_MS } from '../../base/brokers/watch-times.ts';
 import type { Failure } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
@@ -26,7 +26,7 @@ const EACH_TICK_MS = 0.95 * TICK_MS;
 /** Times in milliseconds. Without a delay to report, a thousand nodes must not rush a busy controller. */
 const PACES: Readonly<Record<Pace, PaceTimes>> = {
   urgent: { maxIntervalMs: 0, searchAfterMs: 300, searchIntervalMs: EACH_TICK_MS },
-  moderate: { maxIntervalMs: 700, searchAfterMs: 1_000, searchIntervalMs: 500 },
+  moderate: { maxIntervalMs: MODERATE_REPORT_INTERVAL_MS, searchAfterMs: 1_000, searchIntervalMs: 500 },
   calm: { maxIntervalMs: Number.POSITIVE_INFINITY, searchAfterMs: 2_000, searchIntervalMs: EACH_TICK_MS },
 };
 /** A search that takes longer is not hurried any more: the quorum is down, or runs an earlier release. */

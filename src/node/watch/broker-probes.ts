@@ -1,14 +1,13 @@
 /** The probes of the brokers that the active controller has named, and the memory of which addresses have responded. */
 
-import { PROBE_GAP_MS, TICK_MS } from '../../base/brokers/watch-times.ts';
+import { CLIENT_PROBE_GAP_MS, PROBE_GAP_MS } from '../../base/brokers/watch-times.ts';
 import { BoundedMap } from '../../base/collections/bounded-map.ts';
 import { addressText } from '../../config/address.ts';
 import type { BrokerSighting, WatchedBroker } from '../../schema/commands/node-reports.ts';
 import { BrokerProbe, type BrokerProbeContext, type ProbedBroker } from './broker-probe.ts';
 import { clientListeners, type ListenerChoice, replicaListeners } from './replica-listeners.ts';
 
-/** A port for clients is probed at every third tick, because there may be several. */
-const GAPS_MS = { replicas: PROBE_GAP_MS, clients: PROBE_GAP_MS + TICK_MS };
+const GAPS_MS = { replicas: PROBE_GAP_MS, clients: CLIENT_PROBE_GAP_MS };
 /** A node does not learn that a broker is gone for good. It probes only a few brokers at a time. */
 const MAX_KNOWN = 1_000;
 
