@@ -131,11 +131,12 @@ export class SickBrokers implements SicknessView {
     const nowMs = now.monotonicMs;
     this.reports.note(report, reportIntervalMs(this.#context.state.brokers), nowMs);
     for (const { removal } of this.#cases.values())
-      if (report.hasBroker && removal.comparison?.noteReport(report, nowMs) === true) removal.dueMs = 0;
+      if (report.hasBroker && removal.comparison?.noteReport(report, nowMs) === true)
+        removal.advance({ kind: 'newEvidence' });
     this.#past.noteReport(report, nowMs);
     const isDelayed = hasDelay(report) || report.lockOutId !== undefined;
     const sick = this.caseOf(report.nodeId);
-    if (sick !== null && report.lockOutId !== undefined) sick.removal.lockedOutMs = nowMs;
+    if (sick !== null && report.lockOutId !== undefined) sick.removal.noteReportedLockOut(nowMs);
     // The reply has the orders for the node. They must not be older than what the node has just seen.
     if ((sick?.isSidelined === true && isHang(sick.finding)) || (isDelayed && nowMs >= this.#notBeforeMs))
       this.examine(now);

@@ -15,7 +15,7 @@ import type { ControllerOptions } from '../../options.ts';
 import type { Now } from '../../outcome.ts';
 import type { LifeContext } from './circumstances.ts';
 import type { Dependents, Partitions } from './dependents.ts';
-import { newRemoval, type Removal } from './removal.ts';
+import { Removal } from './removal.ts';
 import { StepBack, type StepBackReason } from './step-back.ts';
 import { type Finding, isPause, isSlow, type Mandate, rankOf, secondsText } from './symptoms.ts';
 
@@ -39,9 +39,6 @@ export type Treatment =
   | { readonly stage: 'SIDELINED'; readonly stayWellMs: number }
   | { readonly stage: 'RECOVERING'; readonly stayWellMs: number };
 
-/** The gap between two surveys at rest. */
-const REST_MS = 1_000;
-
 /** The partitions whose new leaders may lack messages, and when the last one was. */
 export type Risk = Readonly<Partitions> & { readonly untilTimestampMs: number; readonly areAllSaved: boolean };
 
@@ -61,7 +58,7 @@ export class SickCase {
   readonly sinceTimestampMs: number;
   /** When the controller became certain of it. */
   readonly noticedMs: number;
-  readonly removal: Removal = newRemoval();
+  readonly removal: Removal = new Removal();
   readonly stepBack: StepBack = new StepBack();
   readonly #context: Context;
   #finding: Finding;
@@ -71,7 +68,6 @@ export class SickCase {
   #risk: Risk | null = null;
   /** Whether the last examination has found any sign that the broker stands still. */
   #isPaused: boolean;
-  #isAtRest = false;
   #hasLongBeenWell = false;
   #end: 'notOrdered' | 'due' | 'ordered' = 'notOrdered';
 
@@ -131,7 +127,7 @@ export class SickCase {
 
   /** Whether the controller has done what it can for now. */
   get isAtRest(): boolean {
-    return !this.isSidelined || (this.#isAtRest && this.removal.dueMs > 0);
+    return !this.isSidelined || this.removal.isAtRest;
   }
 
   get hasSymptom(): boolean {
@@ -171,17 +167,11 @@ export class SickCase {
     if (this.#treatment.stage === 'REPORTED') return;
     this.#treatment = { stage: this.#treatment.stage, stayWellMs: 0 };
     if (this.stage === 'SIDELINED') this.stepBack.notePromotion(this.#finding);
-    this.removal.dueMs = 0;
+    this.removal.advance({ kind: 'newEvidence' });
   }
 
-  /** Whatever changes from now on makes the next survey due at once. */
-  beginSurvey(nowMs: number): void {
-    this.removal.dueMs = nowMs + REST_MS;
-  }
-
-  noteSurvey(dependents: Dependents, isAtRest: boolean): void {
+  noteSurvey(dependents: Dependents): void {
     this.#dependents = dependents;
-    this.#isAtRest = isAtRest;
   }
 
   /** Notes a move that may lose messages. `isSaved`: its node has the tail. */
@@ -207,7 +197,8 @@ export class SickCase {
     const isFenced = this.#context.state.brokers.get(this.brokerId)?.fenced === true;
     this.stepBack.giveUpWithoutRelief(this.#finding, isFenced && this.mustStayFenced && this.hasSymptom, nowMs);
     const isSame = before.symptom === this.#finding.symptom && before.isDown === this.#finding.isDown;
-    if (!isSame || mandate !== this.mandate || mustStayFenced !== this.mustStayFenced) this.removal.dueMs = 0;
+    if (!isSame || mandate !== this.mandate || mustStayFenced !== this.mustStayFenced)
+      this.removal.advance({ kind: 'newEvidence' });
     if (this.#mustEnd(limitFactor)) this.#end = 'due';
     else if (this.#end === 'due') this.#end = 'ordered';
   }

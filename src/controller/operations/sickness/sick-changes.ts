@@ -54,8 +54,8 @@ export function* removalSteps(
     else change = endsFenced ? replicas.changeForFollower(row) : null;
     if (change !== null) builder.addChange(change);
   };
-  removal.changedMs = now.monotonicMs;
-  removal.changeOffset = decision.nextOffset;
+  removal.noteChange(now.monotonicMs);
+  removal.noteChangeOffset(decision.nextOffset);
   yield* visitReplicas(decision, brokerId, builder, decide);
   if (step === 'fence') {
     sick.stepBack.noteMeasure('fencing', sick.finding);
@@ -76,7 +76,7 @@ export function* cureSteps(decision: Decision, sick: SickCase): Steps {
   yield* visitReplicas(decision, sick.brokerId, builder, (row) => {
     const change = link.cureAt(row);
     if (change === null) return;
-    if (change.leader !== partitions.leaderOf(row)) sick.removal.changedMs = decision.now.monotonicMs;
+    if (change.leader !== partitions.leaderOf(row)) sick.removal.noteChange(decision.now.monotonicMs);
     builder.addChange(change);
   });
   yield* lastBatch(builder);

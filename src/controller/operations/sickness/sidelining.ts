@@ -4,7 +4,6 @@
  *
  * Invariants:
  * 1. When `tick` returns null, `dueMs` is in the future.
- * 2. A comparison ends when nothing more can be done.
  */
 
 import { assertNever, must } from '../../../base/assert.ts';
@@ -21,8 +20,6 @@ import { cureSteps, removalSteps, unfencingSteps } from './sick-changes.ts';
 import type { Measure } from './step-back.ts';
 import { type Survey, survey } from './survey.ts';
 
-/** The gap between two surveys while a removal is under way. */
-const POLL_MS = 100;
 /** The gap between two steps of a survey, so that commands can run. */
 const STEP_GAP_MS = 2;
 const NEVER = Number.POSITIVE_INFINITY;
@@ -59,14 +56,14 @@ export class Sidelining {
 
   #dueMsOf(sick: SickCase): number {
     if (!sick.isSidelined || this.#context.sickness.caseOf(sick.brokerId) === null) return NEVER;
-    return (this.#surveys.get(sick) ?? sick.removal).dueMs;
+    return this.#surveys.get(sick)?.dueMs ?? sick.removal.surveyDueMs;
   }
 
   /** null: the survey has further steps. */
   #surveySome(decision: Decision, sick: SickCase): Dependents | null {
     const nowMs = decision.now.monotonicMs;
     const running = this.#surveys.get(sick);
-    if (running === undefined) sick.beginSurvey(nowMs);
+    if (running === undefined) sick.removal.advance({ kind: 'surveyBegan', nowMs });
     const steps = running?.steps ?? survey(decision, sick);
     const step = steps.next();
     if (step.done === true) this.#surveys.delete(sick);
@@ -79,19 +76,18 @@ export class Sidelining {
     const nowMs = decision.now.monotonicMs;
     const { removal } = sick;
     const broker = must(decision.state.brokers.get(sick.brokerId), 'a case ends with its registration');
-    if (removal.comparison?.isBroken === true) removal.comparison = null;
+    if (removal.comparison?.isBroken === true) removal.advance({ kind: 'comparisonBroke' });
     // The end of its session, or of a head start, may have taken leaderships from it.
     const last = sick.dependents;
     if (broker.fenced && (last?.wasFenced !== true || last.leads > found.leads))
-      removal.changeOffset = decision.nextOffset - 1;
+      removal.noteChangeOffset(decision.nextOffset - 1);
     const measure = measureOf(nextStep(decision, sick, found), found);
     if (measure !== null) sick.stepBack.giveUpIfRepeated(measure, sick.finding);
     // If the controller has just given up, this is another step.
     const step = nextStep(decision, sick, found);
-    // Evidence that has come during the survey needs another one.
-    const isAtRest = step === 'rest' && removal.dueMs > 0;
-    sick.noteSurvey(found, isAtRest);
-    if (!isAtRest) removal.dueMs = Math.min(removal.dueMs, nowMs + POLL_MS);
+    sick.noteSurvey(found);
+    if (step === 'rest') removal.advance({ kind: 'nothingToDo', conditions: attemptOf(sick, found) });
+    else removal.advance({ kind: 'workRemains', nowMs });
     switch (step) {
       case 'compare':
         if (measure !== null) sick.stepBack.noteMeasure(measure, sick.finding);
@@ -108,7 +104,6 @@ export class Sidelining {
       case 'wait':
         return null;
       case 'rest':
-        if (isAtRest) endAttempt(sick, found);
         return mustUnfence(decision, broker, sick) ? unfencingSteps(decision, broker) : null;
       default:
         return assertNever(step);
@@ -121,8 +116,9 @@ export class Sidelining {
     const { brokerId, removal } = sick;
     const locksOut = readsLeader(decision, sick);
     const order = { leaderId: brokerId, readsLeader: locksOut, orderId: reports.takeOrderId(now) };
-    removal.comparison = new LogComparison(order, leaderships, (id) => reports.canReadEnds(id), now.monotonicMs);
-    if (locksOut && !reports.isLockedOut(brokerId)) removal.changeOffset ??= 0;
+    const comparison = new LogComparison(order, leaderships, (id) => reports.canReadEnds(id), now.monotonicMs);
+    removal.advance({ kind: 'comparisonBegan', comparison });
+    if (locksOut && !reports.isLockedOut(brokerId)) removal.noteNewLockOut();
   }
 }
 
@@ -131,14 +127,6 @@ function measureOf(step: Step, { wasFenced }: Dependents): Measure | null {
   if (step === 'fence') return 'fencing';
   if (step === 'cure') return 'cure';
   return step === 'compare' && !wasFenced ? 'lockOut' : null;
-}
-
-/** Invariant 2. */
-function endAttempt(sick: SickCase, found: Dependents): void {
-  const { removal, mandate } = sick;
-  if (mandate === 'NOTHING') removal.attempt = null;
-  else if (removal.comparison !== null) removal.attempt = attemptOf(sick, found);
-  removal.comparison = null;
 }
 
 function mustUnfence(decision: Decision, broker: BrokerRegistration, sick: SickCase): boolean {

@@ -7,7 +7,7 @@ import type { StepBackReason } from '../../../../src/controller/operations/sickn
 import type { Finding, Symptom } from '../../../../src/controller/operations/sickness/symptoms.ts';
 import { resolveControllerOptions } from '../../../../src/controller/options.ts';
 import type { Now } from '../../../../src/controller/outcome.ts';
-import { dependents, finding, ONE_PARTITION } from './evidence.ts';
+import { bringToRest, dependents, finding, ONE_PARTITION } from './evidence.ts';
 import { SickScene } from './scene.ts';
 
 const SIDELINED: Treatment = { stage: 'SIDELINED', stayWellMs: 5_000 };
@@ -21,8 +21,7 @@ function newCase(symptom: Symptom, treatment = SIDELINED, isFenced = false): Sic
 }
 
 function rest(sick: SickCase, found: Partial<Dependents> = {}): void {
-  sick.beginSurvey(10_000);
-  sick.noteSurvey(dependents(found), true);
+  bringToRest(sick, 10_000, dependents(found));
 }
 
 test('a case dates from the start of its symptom', () => {

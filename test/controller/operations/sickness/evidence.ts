@@ -7,6 +7,8 @@ import {
   type Partitions,
 } from '../../../../src/controller/operations/sickness/dependents.ts';
 import { type Leadership, LogComparison } from '../../../../src/controller/operations/sickness/log-comparison.ts';
+import { attemptOf } from '../../../../src/controller/operations/sickness/next-step.ts';
+import type { SickCase } from '../../../../src/controller/operations/sickness/sick-case.ts';
 import { type Finding, observation, type Symptom } from '../../../../src/controller/operations/sickness/symptoms.ts';
 import type { WatchReport } from '../../../../src/controller/operations/sickness/watch-report.ts';
 import type {
@@ -72,6 +74,17 @@ export function finding(symptom: Symptom, fields: Partial<Finding> = {}): Findin
 
 export function dependents(fields: Partial<Dependents> = {}): Dependents {
   return { ...noDependents(false, 0), ...fields };
+}
+
+export function beginComparison({ removal }: Pick<SickCase, 'removal'>, comparison: LogComparison): void {
+  removal.advance({ kind: 'comparisonBegan', comparison });
+}
+
+/** As after a survey that has found nothing to do. */
+export function bringToRest(sick: SickCase, nowMs: number, found: Dependents = dependents()): void {
+  sick.removal.advance({ kind: 'surveyBegan', nowMs });
+  sick.noteSurvey(found);
+  sick.removal.advance({ kind: 'nothingToDo', conditions: attemptOf(sick, found) });
 }
 
 /** The order with the id 7 to compare the logs of {@link LEADERSHIP}, which broker 1 has. */

@@ -8,7 +8,7 @@ import {
 } from '../../../../src/controller/operations/sickness/next-step.ts';
 import type { Attempt } from '../../../../src/controller/operations/sickness/removal.ts';
 import type { Finding, Symptom } from '../../../../src/controller/operations/sickness/symptoms.ts';
-import { comparisonAt, dependents, finding, LEADERSHIP, ONE_PARTITION, report } from './evidence.ts';
+import { beginComparison, comparisonAt, dependents, finding, LEADERSHIP, ONE_PARTITION, report } from './evidence.ts';
 import { SickScene } from './scene.ts';
 
 const NEEDED = { needing: ONE_PARTITION };
@@ -85,7 +85,7 @@ test.each<[Symptom, Step]>([
 ])('if the lock-out for %s does not come in time, the step is "%s"', (symptom, step) => {
   const scene = new SickScene();
   const sick = scene.sideline(finding(symptom));
-  sick.removal.comparison = comparisonAt(scene.nowMs);
+  beginComparison(sick, comparisonAt(scene.nowMs));
   expect(nextStep(scene.decision, sick, dependents(LEADS))).toBe('wait');
   scene.pass(2_000);
   expect(nextStep(scene.decision, sick, dependents(LEADS))).toBe(step);
@@ -95,7 +95,9 @@ test('locks clients out again only if the conditions have changed, or the broker
   const scene = new SickScene();
   const sick = scene.sideline(finding('FROZEN'));
   const stepAfter = (earlier: Partial<Attempt>, wasFenced = false): Step => {
-    sick.removal.attempt = { ...attemptOf(sick, dependents(LEADS)), ...earlier };
+    sick.removal.advance({ kind: 'surveyBegan', nowMs: scene.nowMs });
+    beginComparison(sick, comparisonAt(scene.nowMs));
+    sick.removal.advance({ kind: 'nothingToDo', conditions: { ...attemptOf(sick, dependents(LEADS)), ...earlier } });
     return nextStep(scene.decision, sick, dependents({ ...LEADS, wasFenced }));
   };
   expect([stepAfter({}), stepAfter({ kept: 2 }), stepAfter({}, true)]).toEqual(['rest', 'rest', 'compare']);
@@ -110,7 +112,7 @@ test.each([
 ] as const)('at a blocked port for %s, the step %i ms after a change is "%s"', (blocked, ms, step) => {
   const scene = new SickScene();
   const sick = scene.sideline(finding('UNREACHABLE', { blocked }));
-  sick.removal.changedMs = scene.nowMs - ms;
+  sick.removal.noteChange(scene.nowMs - ms);
   expect(nextStep(scene.decision, sick, dependents())).toBe(step);
 });
 

@@ -12,7 +12,7 @@ import {
 import type { WatchReport } from '../../../../src/controller/operations/sickness/watch-report.ts';
 import { startBroker } from '../../requests.ts';
 import { activeWorld } from '../../world.ts';
-import { append, comparisonAt, finding, report, TAIL, unreachable } from './evidence.ts';
+import { append, beginComparison, comparisonAt, finding, report, TAIL, unreachable } from './evidence.ts';
 import { SickScene } from './scene.ts';
 
 const idsOf = (brokers: readonly { brokerId: number }[] = []): number[] => brokers.map(({ brokerId }) => brokerId);
@@ -48,12 +48,12 @@ test.each<[Symptom, boolean]>([
 
 test('passes on the orders of a comparison, beside another one that has none for the node', () => {
   const scene = new SickScene([], { size: 6 });
-  scene.sideline(finding('UNREACHABLE', { brokerId: 4 })).removal.comparison = comparisonAt(scene.nowMs);
-  const { removal } = scene.sideline(finding('UNREACHABLE'));
-  removal.comparison = comparisonAt(scene.nowMs, false);
+  beginComparison(scene.sideline(finding('UNREACHABLE', { brokerId: 4 })), comparisonAt(scene.nowMs));
+  const sick = scene.sideline(finding('UNREACHABLE'));
+  beginComparison(sick, comparisonAt(scene.nowMs, false));
   expect([locksOut(scene), nodeOrders(scene.decision, report(2)).readEnds?.orderId]).toEqual([false, 7]);
-  removal.comparison = comparisonAt(scene.nowMs);
-  removal.comparison.orderSaving([TAIL], 8, scene.nowMs);
+  beginComparison(sick, comparisonAt(scene.nowMs));
+  sick.removal.comparison?.orderSaving([TAIL], 8, scene.nowMs);
   expect(nodeOrders(scene.decision, report(1, { lockOutId: 1 }))).toEqual({
     end: null,
     cutOffAfterMs: 3_000,
@@ -69,8 +69,8 @@ test.each([
 ])('after a move from their blocked port, locks the clients out %s', (_, confirmedMs, lockedOutMs) => {
   const scene = new SickScene();
   const sick = scene.sideline(finding('UNREACHABLE', { blocked: 'CLIENTS' }));
-  sick.removal.changedMs = scene.nowMs;
-  sick.removal.lockedOutMs = scene.nowMs + confirmedMs;
+  sick.removal.noteChange(scene.nowMs);
+  sick.removal.noteReportedLockOut(scene.nowMs + confirmedMs);
   const locksOutAfter = (ms: number): boolean => {
     scene.nowMs = sick.removal.changedMs + ms;
     return locksOut(scene);
@@ -87,7 +87,7 @@ test('lets clients in when the broker has applied the change, or the whole log i
     return nodeOrders({ ...scene.decision, nextOffset: 50 }, report(1, { lockOutId: 1 })).letIn;
   };
   expect(letInAt(0)).toEqual({ offset: 49, timeoutMs: 0 });
-  scene.sideline(finding('UNREACHABLE')).removal.changeOffset = 40;
+  scene.sideline(finding('UNREACHABLE')).removal.noteChangeOffset(40);
   expect([letInAt(40), letInAt(41)]).toEqual([
     { offset: 40, timeoutMs: 9_000 },
     { offset: 0, timeoutMs: 9_000 },
@@ -100,7 +100,7 @@ test.each<[string, Finding, number[][]]>([
   ['nobody disconnects without a mandate', finding('UNREACHABLE', { mandate: 'NOTHING' }), [[], [], []]],
 ])('for 5 s after a move, %s', (_, found, expected) => {
   const scene = new SickScene();
-  scene.sideline(found).removal.changedMs = scene.nowMs;
+  scene.sideline(found).removal.noteChange(scene.nowMs);
   scene.fence(1);
   scene.pass(4_999);
   expect(disconnections(scene)).toEqual(expected);
@@ -110,7 +110,7 @@ test.each<[string, Finding, number[][]]>([
 
 test('for 5 s after a move at a broken link, each node disconnects from the brokers that it cannot connect to', () => {
   const scene = new SickScene();
-  scene.sideline(finding('LINK_BROKEN')).removal.changedMs = scene.nowMs;
+  scene.sideline(finding('LINK_BROKEN')).removal.noteChange(scene.nowMs);
   scene.pass(4_999);
   scene.store(report(1, { brokers: [unreachable(2)] }), report(2, { brokers: [unreachable(1)] }));
   expect(disconnections(scene)).toEqual([[2], [1], []]);

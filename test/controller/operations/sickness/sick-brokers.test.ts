@@ -4,7 +4,16 @@ import { describe, expect, test } from 'vitest';
 import type { Restraint, Treatment } from '../../../../src/controller/operations/sickness/sick-case.ts';
 import { isOnLinks, type Mandate, type Symptom } from '../../../../src/controller/operations/sickness/symptoms.ts';
 import type { WatchReport } from '../../../../src/controller/operations/sickness/watch-report.ts';
-import { append, comparisonAt, dependents, finding, report, sighting, unreachable } from './evidence.ts';
+import {
+  append,
+  beginComparison,
+  bringToRest,
+  comparisonAt,
+  finding,
+  report,
+  sighting,
+  unreachable,
+} from './evidence.ts';
 import { SickScene, type SickSceneOptions } from './scene.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
@@ -164,8 +173,7 @@ test('nodes expect orders from the first hint until all cases are at rest', () =
   expect(sickness.expectsOrders(scene.nowMs)).toBe(true);
   examineAfter(scene, 5_000, hung(1, 6_000), slowDisk(2));
   expect([sickness.expectsOrders(scene.nowMs), sickness.hasHungDisk(1)]).toEqual([true, false]);
-  scene.caseOf(1).noteSurvey(dependents(), true);
-  scene.caseOf(1).beginSurvey(scene.nowMs);
+  bringToRest(scene.caseOf(1), scene.nowMs);
   expect([sickness.expectsOrders(scene.nowMs), sickness.hasHungDisk(1), sickness.hasHungDisk(2)]).toEqual([
     false,
     true,
@@ -176,13 +184,13 @@ test('nodes expect orders from the first hint until all cases are at rest', () =
 test('only new evidence from a node with a broker makes a survey due', () => {
   const scene = new SickScene();
   const { removal } = scene.sideline(finding('UNREACHABLE'));
-  removal.comparison = comparisonAt(scene.nowMs);
-  removal.dueMs = NEVER;
+  beginComparison({ removal }, comparisonAt(scene.nowMs));
+  removal.advance({ kind: 'surveyBegan', nowMs: scene.nowMs });
   for (const each of [report(1), report(2, { hasBroker: false, logEnds: { orderId: 7, ends: [] } })])
     scene.sickness.noteReport(each, scene.now);
-  expect(removal).toMatchObject({ dueMs: NEVER, lockedOutMs: -NEVER });
+  expect(removal).toMatchObject({ surveyDueMs: scene.nowMs + 1_000, lockedOutMs: -NEVER });
   scene.sickness.noteReport(report(1, { lockOutId: 1 }), scene.now);
-  expect(removal).toMatchObject({ dueMs: 0, lockedOutMs: scene.nowMs });
+  expect(removal).toMatchObject({ surveyDueMs: 0, lockedOutMs: scene.nowMs });
 });
 
 describe('stalled fetches', () => {

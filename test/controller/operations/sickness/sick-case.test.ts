@@ -21,7 +21,7 @@ test.each<[string, Partial<typeof SAFE>, boolean]>([
   if (isFenced) scene.fence(1);
   const { context, now } = scene;
   const sick = new SickCase(context, 1, HANG, { stage: 'SIDELINED', stayWellMs: 5_000 }, now);
-  sick.noteSurvey({ ...noDependents(wasFenced, 0), complete: { count: complete, example: '' } }, true);
+  sick.noteSurvey({ ...noDependents(wasFenced, 0), complete: { count: complete, example: '' } });
   sick.update(HANG, limitFactor, now);
   if (!stillHangs) sick.update(null, limitFactor, now);
   expect(sick.endOrder !== null).toBe(isEnded);

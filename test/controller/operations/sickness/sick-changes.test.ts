@@ -9,6 +9,7 @@ import type { Symptom } from '../../../../src/controller/operations/sickness/sym
 import { type PartitionRecord, totalOffsetSpan } from '../../../../src/metadata/records.ts';
 import {
   append,
+  beginComparison,
   comparisonAt,
   dependents,
   finding,
@@ -34,7 +35,7 @@ function compare(scene: SickScene, ends: readonly number[] = []): LogComparison 
   const comparison = comparisonAt(0);
   for (const [i, end] of ends.entries())
     comparison.noteReport(report(i + 1, { lockOutId: 1, logEnds: { orderId: 7, ends: [logEnd(end)] } }), scene.nowMs);
-  scene.caseOf(1).removal.comparison = comparison;
+  beginComparison(scene.caseOf(1), comparison);
   return comparison;
 }
 

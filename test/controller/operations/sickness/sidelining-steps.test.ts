@@ -10,7 +10,7 @@ import type { Finding, Symptom } from '../../../../src/controller/operations/sic
 import type { WatchReport } from '../../../../src/controller/operations/sickness/watch-report.ts';
 import type { PartitionRecord } from '../../../../src/metadata/records.ts';
 import { partitionChange, registrationChange } from '../../../fixtures/records.ts';
-import { append, comparisonAt, finding, logEnd, report, TAIL, unreachable } from './evidence.ts';
+import { append, beginComparison, comparisonAt, finding, logEnd, report, TAIL, unreachable } from './evidence.ts';
 import { SickScene, type SickSceneOptions } from './scene.ts';
 
 interface Running {
@@ -144,9 +144,9 @@ test('has nothing to write if a partition has come to need the broker during the
 test('surveys again, and keeps the comparison, if evidence comes during a survey', () => {
   const run = running(finding('UNREACHABLE'), [ONLY_COPY], { maxScanRowsPerStep: 100 });
   const { removal } = run.sick;
-  removal.comparison = comparisonAt(0);
+  beginComparison(run.sick, comparisonAt(0));
   run.work();
-  removal.dueMs = 0;
+  removal.advance({ kind: 'newEvidence' });
   expect([workAfter(run, 2), run.sick.isAtRest, removal.comparison !== null]).toEqual([2, false, true]);
   expect([workAfter(run, 2), run.sick.isAtRest, removal.comparison]).toEqual([998, true, null]);
 });
@@ -198,7 +198,7 @@ describe('a measure', () => {
         const { scene, sick, work } = running(finding(symptom), partitions);
         scene.store(report(1, { canLockOut: true, brokers: [unreachable(2)] }));
         if (isFenced) scene.fence(1);
-        if (isCompared) sick.removal.comparison = comparisonAt(0);
+        if (isCompared) beginComparison(sick, comparisonAt(0));
         for (let i = 0; i < tries; i++) sick.stepBack.noteMeasure(measure, sick.finding);
         work();
         return sick;
@@ -227,7 +227,7 @@ test.each([
   sick.update(null, 1, scene.now);
   work();
   const { endOffset } = scene;
-  sick.removal.dueMs = 0;
+  sick.removal.advance({ kind: 'newEvidence' });
   work();
   expect([scene.broker(1).fenced, scene.endOffset]).toEqual([staysFenced, endOffset]);
 });

@@ -7,19 +7,15 @@ import { SicknessNotices } from '../../../../src/controller/operations/sickness/
 import { storyOf } from '../../../../src/controller/operations/sickness/story.ts';
 import type { Finding } from '../../../../src/controller/operations/sickness/symptoms.ts';
 import type { Sickness } from '../../../../src/schema/commands/commands.ts';
-import { comparisonAt, dependents, finding, ONE_PARTITION } from './evidence.ts';
+import { beginComparison, bringToRest, comparisonAt, dependents, finding, ONE_PARTITION } from './evidence.ts';
 import { SickScene } from './scene.ts';
 
 type Change = (sick: SickCase, scene: SickScene) => void;
 const DEMOTE = 'quorate brokers demote 1';
 const unchanged: Change = () => {};
 const fenced: Change = (_, scene) => scene.fence(1);
-const moved: Change = ({ removal }, { nowMs }) => {
-  removal.changedMs = nowMs;
-};
-const comparing: Change = ({ removal }, { nowMs }) => {
-  removal.comparison = comparisonAt(nowMs);
-};
+const moved: Change = ({ removal }, { nowMs }) => removal.noteChange(nowMs);
+const comparing: Change = (sick, { nowMs }) => beginComparison(sick, comparisonAt(nowMs));
 const wokenUp: Change = (sick, { now }) => sick.update(null, 1, now);
 const recovering: Change = (sick) => sick.treat({ stage: 'RECOVERING', stayWellMs: 5_000 });
 const promoted: Change = (sick) => sick.notePromotion();
@@ -28,7 +24,7 @@ const promoted: Change = (sick) => sick.notePromotion();
 function storyWith(found: Finding, counts: Partial<Dependents> | null, ...changes: Change[]): Sickness {
   const scene = new SickScene();
   const sick = scene.sideline(found);
-  if (counts !== null) sick.noteSurvey(dependents(counts), true);
+  if (counts !== null) sick.noteSurvey(dependents(counts));
   for (const change of changes) change(sick, scene);
   return storyOf(scene.context, sick);
 }
@@ -134,8 +130,7 @@ test('logs each chapter once, when the controller has done what it can', () => {
   const sick = scene.sideline(finding('FROZEN'));
   const loggedAfter = (...changes: Change[]): number => {
     for (const change of changes) change(sick, scene);
-    sick.noteSurvey(dependents(), true);
-    sick.beginSurvey(scene.nowMs);
+    bringToRest(sick, scene.nowMs);
     return notices.take(scene.context).length;
   };
   expect(notices.take(scene.context)).toEqual([]);
@@ -152,8 +147,7 @@ test('logs each chapter once, when the controller has done what it can', () => {
 test('logs the start of a recovery, although nothing else has changed', () => {
   const [scene, notices] = [new SickScene(), new SicknessNotices()];
   const sick = scene.sideline(finding('UNREACHABLE'));
-  sick.noteSurvey(dependents(), true);
-  sick.beginSurvey(scene.nowMs);
+  bringToRest(sick, scene.nowMs);
   notices.take(scene.context);
   recovering(sick, scene);
   expect(notices.take(scene.context)).toMatchObject([{ brokerId: 1, sickness: { stage: 'RECOVERING' } }]);
