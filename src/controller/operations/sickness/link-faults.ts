@@ -12,7 +12,7 @@
  *    of a move, and would go on acknowledging messages.
  */
 import type { BrokerSighting } from '../../../schema/commands/commands.ts';
-import { NOTABLE } from './severity.ts';
+import { NOTABLE, type Severity } from './severity.ts';
 import { type Finding, observation, type Symptom } from './symptoms.ts';
 import {
   type Circumstances,
@@ -40,39 +40,99 @@ export function isCredible(
   return target.defenders.length === 0 && (target.incoming.length > 1 || around.isSilent(sighting.brokerId));
 }
 
+/** What the delayed links of one broker show together. */
+interface Evidence {
+  readonly views: Views;
+  readonly worst: Severity;
+  /** Whether new connections fail on one of the links. */
+  readonly isBlocked: boolean;
+}
+
 export function findOnLinks(views: Views, around: Circumstances): Finding {
-  const { brokerId, incoming, outgoing, defenders } = views;
-  const links = [...incoming, ...outgoing];
+  const links = linksOf(views);
   const worst = links.map(({ severity }) => severity).reduce((a, b) => (b.value > a.value ? b : a));
-  let symptom: Symptom = 'LINK_BROKEN';
-  if (!worst.isStall) symptom = 'LINK_SLOW';
-  else if (incoming.length > 0 && defenders.length === 0) symptom = around.isSilent(brokerId) ? 'LOST' : 'UNREACHABLE';
+  const evidence = { views, worst, isBlocked: worst.isStall && countFailures(links) > 0 };
+  if (!worst.isStall) return slowLink(evidence);
+  if (views.incoming.length === 0 || views.defenders.length > 0) return brokenLink(evidence, around);
+  return around.isSilent(views.brokerId) ? lostBroker(evidence) : unreachableBroker(evidence, around);
+}
+
+/** Probes succeed, but slowly. */
+function slowLink(evidence: Evidence): Finding {
+  const { views, worst } = evidence;
+  // A slow link is slow for both ends. A node that lacks processor time is slow only for the others.
+  const isSlowBothWays = views.incoming.length > 0 && views.outgoing.length > 0;
+  const hasThirdNode = peersOf(views).length + views.defenders.length > 1; // invariant 4
+  return { ...commonFinding('LINK_SLOW', evidence), isCertain: worst.value >= 1 && isSlowBothWays && hasThirdNode };
+}
+
+/** Some links of the broker fail, but nothing shows that all do. */
+function brokenLink(evidence: Evidence, around: Circumstances): Finding {
+  const { views, worst, isBlocked } = evidence;
+  const mayPass = mayAnEndBePaused(views, around);
+  const isCutBothWays = countFailures(views.incoming) > 0 && countFailures(views.outgoing) > 0;
+  const isBeyondLoad = isCutBothWays && !mayPass && worst.forMs >= around.blockedPortMs; // invariant 5
+  const mandate = isBlocked && !mayPass ? 'MOVES' : 'AFTER_LOCK_OUT'; // invariant 3
+  return {
+    ...commonFinding('LINK_BROKEN', evidence),
+    isCertain: (worst.value >= 1 && isBlocked) || isBeyondLoad,
+    mandate: isCutOffFromController(views, around) ? 'NOTHING' : mandate, // invariant 6
+  };
+}
+
+/** No other node gets a response from the broker, but the active controller gets its requests. */
+function unreachableBroker(evidence: Evidence, around: Circumstances): Finding {
+  const { views, worst, isBlocked } = evidence;
+  const mayPass = around.wasSilent(views.brokerId) || mayAnEndBePaused(views, around);
+  const isPortBlocked = countFailures(views.incoming) > 1;
+  const isBeyondLoad = isPortBlocked && !mayPass && worst.forMs >= around.blockedPortMs; // invariant 5
+  return {
+    ...commonFinding('UNREACHABLE', evidence),
+    isCertain: (worst.value >= 1 && isBlocked) || isBeyondLoad,
+    mandate: isBlocked && !mayPass ? 'MOVES' : 'AFTER_LOCK_OUT', // invariant 3
+  };
+}
+
+/** Neither another node nor the active controller hears anything of the broker. */
+function lostBroker(evidence: Evidence): Finding {
+  const { worst, isBlocked } = evidence;
+  const common = commonFinding('LOST', evidence);
+  return {
+    ...common,
+    seen: [...common.seen, 'The active controller gets no requests from it.'],
+    isCertain: worst.value >= 1,
+    mandate: isBlocked ? 'MOVES' : 'AFTER_LOCK_OUT', // invariant 3
+    isDown: isBlocked,
+    mayServeBrokers: false,
+  };
+}
+
+/** The part of a finding that follows from the links in the same way for each symptom. It permits nothing. */
+function commonFinding(symptom: Symptom, { views, worst, isBlocked }: Evidence): Finding {
+  const { brokerId, defenders } = views;
+  const links = linksOf(views);
   const seen = links.slice(0, MAX_SEEN).map(linkText);
   if (defenders.length > 0) seen.push(`It responds promptly to node ${defenders.slice(0, MAX_SEEN).join(', ')}.`);
-  if (symptom === 'LOST') seen.push('The active controller gets no requests from it.');
-  const peers = peersOf(views);
-  const isBlocked = worst.isStall && links.some(({ sighting }) => sighting.isUnreachable === true);
-  // Connections also fail while a paused or busy broker does not accept them.
-  const mayBeAsleep = symptom !== 'LINK_BROKEN' && around.wasSilent(brokerId);
-  const mayPass = mayBeAsleep || isWaiting(views.own, around) || [brokerId, ...peers].some(around.mayHavePaused);
-  // A slow link is slow for both ends. A node that lacks processor time is slow only for the others.
-  const isSlowBothWays = incoming.length > 0 && outgoing.length > 0 && peers.length + defenders.length > 1; // invariant 4
-  const isProven = worst.isStall ? isBlocked || symptom === 'LOST' : isSlowBothWays;
-  const failuresIn = (some: readonly Link[]): number => some.filter((one) => one.sighting.isUnreachable).length;
-  const isPortBlocked = symptom === 'UNREACHABLE' && failuresIn(incoming) > 1;
-  const isCutBothWays = symptom === 'LINK_BROKEN' && failuresIn(incoming) > 0 && failuresIn(outgoing) > 0;
-  const isBeyondLoad = (isPortBlocked || isCutBothWays) && !mayPass; // invariant 5
-  const isDown = symptom === 'LOST' && isBlocked;
-  const mandateAtStall = isDown || (isBlocked && !mayPass) ? 'MOVES' : 'AFTER_LOCK_OUT'; // invariant 3
   return {
     ...observation(brokerId, symptom, worst.forMs, seen),
-    isCertain: (worst.value >= 1 && isProven) || (isBeyondLoad && worst.forMs >= around.blockedPortMs),
-    mandate: worst.isStall && !isCutOffFromController(views, around) ? mandateAtStall : 'NOTHING', // invariant 6
     blocked: isBlocked ? 'REPLICAS' : null,
-    peers,
-    isDown,
-    mayServeBrokers: symptom !== 'LOST' && !links.some(({ witness }) => witness.hasBroker),
+    peers: peersOf(views),
+    mayServeBrokers: !links.some(({ witness }) => witness.hasBroker),
   };
+}
+
+/** Connections also fail while a paused or busy broker does not accept them. */
+function mayAnEndBePaused(views: Views, around: Circumstances): boolean {
+  return isWaiting(views.own, around) || [views.brokerId, ...peersOf(views)].some(around.mayHavePaused);
+}
+
+function linksOf({ incoming, outgoing }: Views): readonly Link[] {
+  return [...incoming, ...outgoing];
+}
+
+/** On how many of these links new connections fail. */
+function countFailures(links: readonly Link[]): number {
+  return links.filter(({ sighting }) => sighting.isUnreachable === true).length;
 }
 
 /** A port for clients is blocked if at least two nodes cannot connect to it, and only its own node gets responses. */
