@@ -62,7 +62,7 @@ export function brokerFinding(
   const known = { id, ...(sickness !== undefined && { sickness }) };
   const reason = whyInactive(broker);
   if (reason !== null) return { ...known, state: reason === 'shutting-down' ? 'stopping' : 'fenced' };
-  return { ...known, state: isUnconfirmed || isSilent(broker, quorum) ? 'silent' : 'active' };
+  return { ...known, state: isUnconfirmed || hasMissedHeartbeats(broker, quorum) ? 'silent' : 'active' };
 }
 
 /** The brokers that must be well before these nodes stop (invariant 4). A sick node may stop: that often cures it. */
@@ -118,7 +118,7 @@ function stopsBroker({ brokers }: NodeFindings, nodeIds: readonly number[]): boo
  * A frozen broker stays in its ISRs until its session expires. A new active controller may not have heard from it at
  * all. Kafka's leader does not report heartbeats, but when each broker last fetched the metadata.
  */
-export function isSilent(
+export function hasMissedHeartbeats(
   { brokerId, fenced, msSinceLastContact }: BrokerDescription,
   quorum: QuorumDescription,
 ): boolean {

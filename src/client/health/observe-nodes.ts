@@ -12,7 +12,13 @@ import type { BrokerMinimum } from '../../metadata/min-isr.ts';
 import type { BrokerDescription, DescribeStopImpactReply } from '../../schema/commands/commands.ts';
 import type { QuorumDescription } from '../../schema/descriptions.ts';
 import { hasSymptom } from '../../schema/sickness-text.ts';
-import { brokerFinding, caughtUpVoterIds, impactQuery, isSilent, type NodeFindings } from './counted-nodes.ts';
+import {
+  brokerFinding,
+  caughtUpVoterIds,
+  hasMissedHeartbeats,
+  impactQuery,
+  type NodeFindings,
+} from './counted-nodes.ts';
 import type { HealthAdmin } from './health-admin.ts';
 import { SILENT_MS } from './voter-states.ts';
 
@@ -57,7 +63,7 @@ export async function observeNodes(ports: StopCheckPorts, observation: Observati
     isNeeded(broker.brokerId) && brokerKindOf(broker) === 'kafka' && !hasSymptom(broker.sickness);
   const unfenced = registered.filter((broker) => isChecked(broker) && !broker.fenced);
   const signs = await Promise.all(
-    unfenced.map((broker) => (probesBrokers ? ports.isBrokerServing(broker) : !isSilent(broker, first))),
+    unfenced.map((broker) => (probesBrokers ? ports.isBrokerServing(broker) : !hasMissedHeartbeats(broker, first))),
   );
   const serving = unfenced.filter((_, index) => signs[index]);
   const minimums = asksMinimums ? await ports.requestMinimums(serving) : [];

@@ -87,13 +87,13 @@ export class LogEndElections {
 
   /** The brokers that lead partitions, and are fenced or silent. */
   #doubtfulLeaderIds({ state, sessions, options, now }: Decision): readonly number[] {
-    const isSilent = (brokerId: number): boolean =>
+    const isSessionRunningOut = (brokerId: number): boolean =>
       now.monotonicMs - (sessions.get(brokerId)?.lastContactMs ?? NEVER) >=
       options.brokerSessionTimeoutMs * SILENT_SHARE;
     return state.brokers
       .all()
       .flatMap(({ brokerId, fenced }) =>
-        state.partitions.leadsOf(brokerId) > 0 && (fenced || isSilent(brokerId)) ? brokerId : [],
+        state.partitions.leadsOf(brokerId) > 0 && (fenced || isSessionRunningOut(brokerId)) ? brokerId : [],
       );
   }
 

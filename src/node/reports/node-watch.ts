@@ -44,7 +44,7 @@ import { RemovalOrders } from '../watch/removal-orders.ts';
 import { RunningClock } from '../watch/running-clock.ts';
 import { TopicTraffic } from '../watch/topic-traffic.ts';
 import type { VoterChecks } from '../watch/voters/voter-checks.ts';
-import { hasNews, isNotable, paceOf, sightingsOf } from './report-pace.ts';
+import { hasNews, isWorthReport, paceOf, sightingsOf } from './report-pace.ts';
 import { type KnownControllers, Reporter } from './reporter.ts';
 
 /** The Kafka broker that a node runs. */
@@ -243,9 +243,9 @@ export class NodeWatch {
 
   #noteSuccess(meter: DelayMeter): void {
     const nowMs = this.#clock.nowMs();
-    const wasDelayed = isNotable(meter.delay(nowMs));
+    const wasDelayed = isWorthReport(meter.delay(nowMs));
     meter.noteSuccess(nowMs);
-    if (wasDelayed && !isNotable(meter.delay(nowMs))) this.#afterReading(() => this.#reporter.reportNow());
+    if (wasDelayed && !isWorthReport(meter.delay(nowMs))) this.#afterReading(() => this.#reporter.reportNow());
   }
 
   #report(): ReportNodeCommand {

@@ -10,12 +10,12 @@ import type { BrokerSighting, Delay, ReportNodeCommand } from '../../schema/comm
 /** `urgent`: a stall has begun recently. `moderate`: the controller does not act on any of the delays now. */
 export type Pace = 'urgent' | 'moderate' | 'calm';
 
-export function isNotable({ waitingMs, slowForMs }: Delay): boolean {
+export function isWorthReport({ waitingMs, slowForMs }: Delay): boolean {
   return waitingMs >= WORTH_REPORT_AFTER_MS || slowForMs > 0;
 }
 
 export function paceOf(report: ReportNodeCommand): Pace {
-  const delays = [...report.disks, ...sightingsOf(report)].filter(isNotable);
+  const delays = [...report.disks, ...sightingsOf(report)].filter(isWorthReport);
   if (delays.length === 0) return 'calm';
   return delays.some(({ waitingMs }) => waitingMs >= SUSPECT_AFTER_MS && waitingMs < URGENT_FOR_MS)
     ? 'urgent'
@@ -45,7 +45,7 @@ export function sightingsOf({ brokers, clientPorts = [] }: ReportNodeCommand): r
 }
 
 function hasChanged(sent: Delay | undefined, current: Delay): boolean {
-  if (sent === undefined || isNotable(sent) !== isNotable(current)) return true;
+  if (sent === undefined || isWorthReport(sent) !== isWorthReport(current)) return true;
   // The controller must not be left with a wait that has ended.
   return sent.waitingMs >= JUST_BEGUN_MS && current.waitingMs < sent.waitingMs;
 }

@@ -155,7 +155,7 @@ function start(
   const listenerName = listener?.name ?? null;
   const watch = new NodeWatch({ ...options, listenerName, secureContext, openListenerChecks, openVoterChecks });
   return () => {
-    // The node must also stop while a disk hangs. Work that is cut off is repeated after the next start.
+    // The node must also stop while a disk hangs. Work that is interrupted is repeated after the next start.
     void watch.close();
     security?.close();
   };

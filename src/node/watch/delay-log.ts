@@ -2,7 +2,7 @@
 import { SUSPECT_AFTER_MS } from '../../base/brokers/watch-times.ts';
 import type { Log, LogDetail } from '../../base/log.ts';
 import type { Delay, ReportNodeCommand } from '../../schema/commands/node-reports.ts';
-import { isNotable } from '../reports/report-pace.ts';
+import { isWorthReport } from '../reports/report-pace.ts';
 
 export class DelayLog {
   readonly #log: Log;
@@ -23,10 +23,10 @@ export class DelayLog {
       // Each restart of a broker is a delay for its neighbours.
       this.#log('dir' in subject ? 'warn' : 'info', 'probe-delayed', { ...subject, waitingMs, slowForMs });
     };
-    for (const disk of disks) if (isNotable(disk)) note({ dir: disk.path, operation: disk.operation }, disk);
+    for (const disk of disks) if (isWorthReport(disk)) note({ dir: disk.path, operation: disk.operation }, disk);
     // A broker that starts may take long until it listens.
     for (const broker of brokers)
-      if (broker.hasResponded && isNotable(broker))
+      if (broker.hasResponded && isWorthReport(broker))
         note({ brokerId: broker.brokerId, address: broker.address }, broker);
     for (const [key, { subject, sinceMs }] of this.#open) {
       if (lasting.has(key)) continue;

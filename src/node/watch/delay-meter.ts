@@ -54,11 +54,11 @@ export class DelayMeter {
   delay(nowMs: number): Delay {
     const slow = this.#slowness(nowMs);
     const slowForMs = slow === null ? 0 : Math.round(slow.toMs - slow.fromMs);
-    return { waitingMs: Math.round(this.#stallMs(nowMs)), slowForMs };
+    return { waitingMs: Math.round(this.#stalledForMs(nowMs)), slowForMs };
   }
 
   /** Invariant 1. */
-  #stallMs(nowMs: number): number {
+  #stalledForMs(nowMs: number): number {
     const waitingMs = this.#waitingMs(nowMs);
     if (waitingMs <= this.#slowMs || this.#succeededMs === null) return waitingMs;
     const gapMs = nowMs - waitingMs - this.#succeededMs;

@@ -2,7 +2,7 @@
 import { LASTING_MS, SUSPECT_AFTER_MS, UNREADY_AFTER_MS } from '../../base/brokers/watch-times.ts';
 import type { DiskSighting, ReportNodeCommand } from '../../schema/commands/node-reports.ts';
 import { allDisksHungMs, isStallOfDisk } from '../../schema/stalls.ts';
-import { isNotable } from '../reports/report-pace.ts';
+import { isWorthReport } from '../reports/report-pace.ts';
 
 /** Whether the node still sees the stall for which it was ordered to end its broker. */
 export function isStillStalled(report: ReportNodeCommand): boolean {
@@ -18,8 +18,10 @@ export function areDisksHung({ disks }: ReportNodeCommand): boolean {
  * A flush that waits at an idle device calls for appends that show whether the broker can still write.
  */
 export function isInDoubt({ nodeId, disks, brokers }: ReportNodeCommand, { path, operation }: DiskSighting): boolean {
-  if (operation === 'FLUSH') return brokers.some((one) => one.brokerId === nodeId && isNotable(one));
-  return disks.some((one) => one.path === path && one.operation === 'FLUSH' && one.isBusy !== true && isNotable(one));
+  if (operation === 'FLUSH') return brokers.some((one) => one.brokerId === nodeId && isWorthReport(one));
+  return disks.some(
+    (one) => one.path === path && one.operation === 'FLUSH' && one.isBusy !== true && isWorthReport(one),
+  );
 }
 
 /**

@@ -4,7 +4,7 @@
  */
 
 import { TICK_MS } from '../../../src/base/brokers/watch-times.ts';
-import { hasNews, isNotable, paceOf } from '../../../src/node/reports/report-pace.ts';
+import { hasNews, isWorthReport, paceOf } from '../../../src/node/reports/report-pace.ts';
 import { Reporter } from '../../../src/node/reports/reporter.ts';
 import { BrokerProbes } from '../../../src/node/watch/broker-probes.ts';
 import type { DelayMeter } from '../../../src/node/watch/delay-meter.ts';
@@ -100,9 +100,9 @@ export class Watch {
 
   #noteSuccess(meter: DelayMeter): void {
     const nowMs = this.#clock.nowMs();
-    const wasDelayed = isNotable(meter.delay(nowMs));
+    const wasDelayed = isWorthReport(meter.delay(nowMs));
     meter.noteSuccess(nowMs);
-    if (wasDelayed && !isNotable(meter.delay(nowMs))) this.#reporter.reportNow();
+    if (wasDelayed && !isWorthReport(meter.delay(nowMs))) this.#reporter.reportNow();
   }
 
   #report(): ReportNodeCommand {

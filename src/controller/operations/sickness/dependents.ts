@@ -21,7 +21,7 @@ export interface Dependents {
   readonly curable: Partitions;
   /** The leaderships that may move, up to a limit. */
   readonly leaderships: Leadership[];
-  /** What those moves would cut off. */
+  /** What those moves would truncate. */
   readonly tails: LogTail[];
   /** Whether the broker was fenced when the count began. From then on, it can join neither ISR nor ELR. */
   readonly wasFenced: boolean;

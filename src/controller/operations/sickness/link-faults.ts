@@ -12,7 +12,7 @@
  *    of a move, and would go on acknowledging messages.
  */
 import type { BrokerSighting } from '../../../schema/commands/commands.ts';
-import { NOTABLE, type Severity } from './severity.ts';
+import { CONFIRMING_SEVERITY, type Severity } from './severity.ts';
 import { type Finding, observation, type Symptom } from './symptoms.ts';
 import {
   type Circumstances,
@@ -31,13 +31,13 @@ export function isCredible(
   around: Circumstances,
 ): boolean {
   if (target === undefined) return false;
-  const areBothPrompt = target.own !== null && [target.brokerId, witness.nodeId].every(around.isPrompt);
+  const areBothPrompt = target.own !== null && [target.brokerId, witness.nodeId].every(around.hasStayedPrompt);
   if (!severity.isStall && !areBothPrompt) return false; // invariant 2
   // Its own node knows best why it does not respond.
   if (sighting.isUnreachable !== true && isWaiting(target.own, around)) return false;
   if (witness.hasBroker && around.isRunning(witness.nodeId)) return true;
   // Invariant 1.
-  return target.defenders.length === 0 && (target.incoming.length > 1 || around.isSilent(sighting.brokerId));
+  return target.defenders.length === 0 && (target.incoming.length > 1 || around.isFetchOverdue(sighting.brokerId));
 }
 
 /** What the delayed links of one broker show together. */
@@ -54,7 +54,7 @@ export function findOnLinks(views: Views, around: Circumstances): Finding {
   const evidence = { views, worst, isBlocked: worst.isStall && countFailures(links) > 0 };
   if (!worst.isStall) return slowLink(evidence);
   if (views.incoming.length === 0 || views.defenders.length > 0) return brokenLink(evidence, around);
-  return around.isSilent(views.brokerId) ? lostBroker(evidence) : unreachableBroker(evidence, around);
+  return around.isFetchOverdue(views.brokerId) ? lostBroker(evidence) : unreachableBroker(evidence, around);
 }
 
 /** Probes succeed, but slowly. */
@@ -83,7 +83,7 @@ function brokenLink(evidence: Evidence, around: Circumstances): Finding {
 /** No other node gets a response from the broker, but the active controller gets its requests. */
 function unreachableBroker(evidence: Evidence, around: Circumstances): Finding {
   const { views, worst, isBlocked } = evidence;
-  const mayPass = around.wasSilent(views.brokerId) || mayAnEndBePaused(views, around);
+  const mayPass = around.wasFetchOverdue(views.brokerId) || mayAnEndBePaused(views, around);
   const isPortBlocked = countFailures(views.incoming) > 1;
   const isBeyondLoad = isPortBlocked && !mayPass && worst.forMs >= around.blockedPortMs; // invariant 5
   return {
@@ -146,7 +146,8 @@ export function findOnClientPorts(reports: readonly WatchReport[], around: Circu
   return [...byAddress.values()].flatMap((atAddress) => {
     return [...collectViews(atAddress, around).values()].flatMap((views): Finding[] => {
       const { brokerId, incoming, defenders, own } = views;
-      if (incoming.length < 2 || defenders.length > 0 || isWaiting(own, around) || around.isSilent(brokerId)) return [];
+      if (incoming.length < 2 || defenders.length > 0 || isWaiting(own, around) || around.isFetchOverdue(brokerId))
+        return [];
       const finding = findOnLinks(views, around);
       return finding.symptom === 'UNREACHABLE' ? [{ ...finding, blocked: 'CLIENTS', peers: [] }] : [];
     });
@@ -159,5 +160,5 @@ export function peersOf({ incoming, outgoing }: Pick<Views, 'incoming' | 'outgoi
 }
 
 function isWaiting(sighting: BrokerSighting | null, { stallMs }: Circumstances): boolean {
-  return sighting !== null && sighting.waitingMs >= NOTABLE * stallMs;
+  return sighting !== null && sighting.waitingMs >= CONFIRMING_SEVERITY * stallMs;
 }

@@ -4,7 +4,7 @@
  * Invariants:
  * 1. A hung broker loses a leadership only while its clients are locked out, unless the fault has lasted. When it wakes
  *    up, it would acknowledge the requests in its sockets.
- * 2. A tail is saved before a move cuts it off, if the node can do that in time.
+ * 2. A tail is saved before a move truncates it, if the node can do that in time.
  * 3. A broker that still serves is fenced only if no partition needs it, and it would keep no leadership. The node of
  *    a broker must have seen the fault.
  * 4. A broker that cannot be fenced loses only leaderships. That does not help in a pause, because the other leaders

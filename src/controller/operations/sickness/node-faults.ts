@@ -12,7 +12,7 @@
 import { LASTING_MS } from '../../../base/brokers/watch-times.ts';
 import type { DiskSighting } from '../../../schema/commands/commands.ts';
 import { allDisksHungMs, isStallOfDisk } from '../../../schema/stalls.ts';
-import { NOTABLE, type Severity, severityOfHang } from './severity.ts';
+import { CONFIRMING_SEVERITY, type Severity, severityOfHang } from './severity.ts';
 import { type Finding, isSlow, observation, type Symptom, secondsText } from './symptoms.ts';
 import { type Circumstances, linkText, MAX_SEEN, type Views } from './views.ts';
 import type { WatchReport } from './watch-report.ts';
@@ -43,12 +43,12 @@ export function findOnOwnNode(report: WatchReport, views: Views | undefined, aro
   });
   // A hung disk soon blocks the broker's threads too. It is the cause, so it comes first.
   const isCause = (disk: Severity): boolean =>
-    isHung(frozen) ? isHung(disk) : disk.value >= Math.max(NOTABLE, frozen.value); // invariant 5
+    isHung(frozen) ? isHung(disk) : disk.value >= Math.max(CONFIRMING_SEVERITY, frozen.value); // invariant 5
   if (worst !== undefined && isCause(worst.severity)) {
     const { disk, severity } = worst;
     return findingOf(severity.isStall ? 'DISK_HUNG' : 'DISK_SLOW', severity, diskText(brokerId, disk, severity));
   }
-  return frozen.value < NOTABLE ? null : findingOf('FROZEN', frozen, ownText(brokerId, frozenMs));
+  return frozen.value < CONFIRMING_SEVERITY ? null : findingOf('FROZEN', frozen, ownText(brokerId, frozenMs));
 }
 
 function isHung({ isStall, value }: Severity): boolean {

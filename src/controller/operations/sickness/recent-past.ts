@@ -15,7 +15,7 @@ export class RecentPast {
   /** When each broker was last slow towards its own node. No entry: that node reports nothing about it. */
   readonly #slowMs = new Map<number, number>();
   readonly #pausedMs = new Map<number, number>();
-  readonly #silentMs = new Map<number, number>();
+  readonly #fetchOverdueMs = new Map<number, number>();
   readonly #lockedOutMs = new Map<number, number>();
   #stalledMs = LONG_AGO;
 
@@ -28,7 +28,7 @@ export class RecentPast {
     return this.#arrivedMs.get(brokerId) ?? LONG_AGO;
   }
 
-  isPrompt(brokerId: number, nowMs: number): boolean {
+  hasStayedPrompt(brokerId: number, nowMs: number): boolean {
     return nowMs - (this.#slowMs.get(brokerId) ?? nowMs) >= BUSY_MS;
   }
 
@@ -36,8 +36,8 @@ export class RecentPast {
     return nowMs - (this.#pausedMs.get(brokerId) ?? LONG_AGO) < WAKE_UP_MS;
   }
 
-  wasSilent(brokerId: number, nowMs: number): boolean {
-    return nowMs - (this.#silentMs.get(brokerId) ?? LONG_AGO) < WAKE_UP_MS;
+  wasFetchOverdue(brokerId: number, nowMs: number): boolean {
+    return nowMs - (this.#fetchOverdueMs.get(brokerId) ?? LONG_AGO) < WAKE_UP_MS;
   }
 
   /** Whether the probes of other nodes may still fail because of a lock-out. */
@@ -61,8 +61,8 @@ export class RecentPast {
     else this.#slowMs.set(nodeId, isDelayed(own) ? nowMs : (this.#slowMs.get(nodeId) ?? LONG_AGO));
   }
 
-  noteSilence(brokerId: number, nowMs: number): void {
-    this.#silentMs.set(brokerId, nowMs);
+  noteOverdueFetch(brokerId: number, nowMs: number): void {
+    this.#fetchOverdueMs.set(brokerId, nowMs);
   }
 
   noteFindings(findings: readonly Finding[], nowMs: number): void {

@@ -3,7 +3,7 @@ import { HANG_FACTOR, SLOW_FACTOR } from '../../../base/brokers/watch-times.ts';
 import type { BrokerSighting, Delay } from '../../../schema/commands/commands.ts';
 
 /** From this severity on, a delay confirms what another node saw, or shows that more than one broker has a problem. */
-export const NOTABLE = 1 / 3;
+export const CONFIRMING_SEVERITY = 1 / 3;
 
 export interface Severity {
   readonly value: number;
@@ -29,10 +29,10 @@ export function severityOfLink(
   unreachableMs: number,
 ): Severity {
   if (sighting.isUnreachable === true)
-    return stallOrSlowness(sighting, Math.max(sighting.waitingMs / unreachableMs, NOTABLE), stallMs);
+    return stallOrSlowness(sighting, Math.max(sighting.waitingMs / unreachableMs, CONFIRMING_SEVERITY), stallMs);
   const stall = sighting.waitingMs / stallMs;
   const hang = Math.min(sighting.waitingMs, lifelessMs) / (HANG_FACTOR * stallMs);
-  return stallOrSlowness(sighting, Math.max(hang, Math.min(stall, NOTABLE)), stallMs);
+  return stallOrSlowness(sighting, Math.max(hang, Math.min(stall, CONFIRMING_SEVERITY)), stallMs);
 }
 
 function stallOrSlowness({ waitingMs, slowForMs }: Delay, stall: number, stallMs: number): Severity {

@@ -174,7 +174,7 @@ export class SickBrokers implements SicknessView {
     this.reports.dropExpired(nowMs);
     const reports = this.reports.current(nowMs);
     for (const { brokerId } of this.#context.state.brokers.all())
-      if (isFetchOverdue(this.#context, brokerId, nowMs)) this.#past.noteSilence(brokerId, nowMs);
+      if (isFetchOverdue(this.#context, brokerId, nowMs)) this.#past.noteOverdueFetch(brokerId, nowMs);
     const findings = this.#find(reports, nowMs);
     this.#past.noteFindings([...findings.values()], nowMs);
     for (const sick of this.#cases.values()) {

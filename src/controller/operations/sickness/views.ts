@@ -1,7 +1,7 @@
 /** Sorts the sightings in the nodes' reports by the broker that they are about. */
 import { HEARTBEAT_OVERDUE_MS } from '../../../base/brokers/broker-silence.ts';
 import type { BrokerSighting } from '../../../schema/commands/commands.ts';
-import { NOTABLE, type Severity, severityOfLink } from './severity.ts';
+import { CONFIRMING_SEVERITY, type Severity, severityOfLink } from './severity.ts';
 import { secondsText } from './symptoms.ts';
 import type { WatchReport } from './watch-report.ts';
 
@@ -25,15 +25,15 @@ export interface Circumstances {
   /** Whether the broker runs, so that its node's delays towards others can be blamed on it. */
   isRunning(brokerId: number): boolean;
   /** Whether the controller has stopped getting its fetches and heartbeats. */
-  isSilent(brokerId: number): boolean;
+  isFetchOverdue(brokerId: number): boolean;
   /** For how long it has been silent although it knows this controller. */
   lifelessMs(brokerId: number): number;
   /** Whether this controller has heard nothing of it for a whole session. */
   hasMissedSession(brokerId: number): boolean;
   /** Whether its own node has had only prompt responses from it for some seconds. */
-  isPrompt(brokerId: number): boolean;
-  /** Whether it has been silent just now. The probes of a broker that wakes up succeed only a little later. */
-  wasSilent(brokerId: number): boolean;
+  hasStayedPrompt(brokerId: number): boolean;
+  /** Whether its fetch was overdue just now. The probes of a broker that wakes up succeed only a little later. */
+  wasFetchOverdue(brokerId: number): boolean;
   /** The same, and no node had a response from it. */
   mayHavePaused(brokerId: number): boolean;
   isSidelined(brokerId: number): boolean;
@@ -81,7 +81,7 @@ export function collectViews(reports: readonly WatchReport[], around: Circumstan
       const [lifelessMs, unreachableMs] = [around.lifelessMs(target.brokerId), around.unreachableMs(target.brokerId)];
       const link = { witness, sighting, severity: severityOfLink(sighting, lifelessMs, around.stallMs, unreachableMs) };
       if (isOwn) target.own = sighting;
-      else if (link.severity.value >= NOTABLE) {
+      else if (link.severity.value >= CONFIRMING_SEVERITY) {
         target.incoming.push(link);
         if (witness.hasBroker && around.isRunning(witness.nodeId)) viewsOf(witness.nodeId).outgoing.push(link);
       } else if (sighting.hasResponded) target.defenders.push(witness.nodeId);
@@ -96,7 +96,7 @@ export function collectViews(reports: readonly WatchReport[], around: Circumstan
 
 /** Whether the controller hears nothing of the broker, and a node cannot connect to it. */
 export function isMissing({ brokerId, incoming }: Views, around: Circumstances): boolean {
-  return incoming.some(({ sighting }) => sighting.isUnreachable === true) && around.isSilent(brokerId);
+  return incoming.some(({ sighting }) => sighting.isUnreachable === true) && around.isFetchOverdue(brokerId);
 }
 
 /** Whether the controller has long heard nothing of the broker, although other nodes get responses from it. */

@@ -19,11 +19,11 @@ const USUAL: Circumstances = {
   weigh: (each) => each,
   checksDisks: () => true,
   isRunning: () => true,
-  isSilent: () => false,
+  isFetchOverdue: () => false,
   lifelessMs: () => 0,
   hasMissedSession: () => false,
-  isPrompt: () => true,
-  wasSilent: () => false,
+  hasStayedPrompt: () => true,
+  wasFetchOverdue: () => false,
   mayHavePaused: () => false,
   isSidelined: () => false,
   leadsOf: () => 0,
@@ -31,8 +31,8 @@ const USUAL: Circumstances = {
 };
 /** The controller hears nothing of broker 1. */
 const SILENT: Around = {
-  isSilent: (id) => id === 1,
-  wasSilent: (id) => id === 1,
+  isFetchOverdue: (id) => id === 1,
+  wasFetchOverdue: (id) => id === 1,
   lifelessMs: (id) => (id === 1 ? 60_000 : 0),
 };
 const OVERLOAD: Around = { stallMs: 6_000, unreachableMs: () => 6_000 };
@@ -235,7 +235,7 @@ describe('between nodes', () => {
     [
       'connections may fail because it has just woken up',
       bothSee(unreachable(1)),
-      { wasSilent: () => true },
+      { wasFetchOverdue: () => true },
       [MAY_PASS],
     ],
     [
@@ -284,7 +284,7 @@ describe('between nodes', () => {
     [
       'an overload excuses a broker that has just woken up',
       bothSee(unreachable(1)),
-      { ...OVERLOAD, wasSilent: () => true },
+      { ...OVERLOAD, wasFetchOverdue: () => true },
       [UNCERTAIN],
     ],
     ['one mere controller is not believed', [controllerSees(8, unreachable(1))], {}, []],
@@ -327,7 +327,7 @@ describe('between nodes', () => {
       ],
     ],
     ['two nodes alone cannot say which end is slow', SLOW_PAIR, {}, [UNCERTAIN]],
-    ['a link to a busy broker is not slow', SLOW_PAIR, { isPrompt: (id) => id === 1 }, []],
+    ['a link to a busy broker is not slow', SLOW_PAIR, { hasStayedPrompt: (id) => id === 1 }, []],
     ['a link is not slow without a report of the other end', bothSee(slow(1)), {}, []],
     ['slowness towards one node is only a hint', [sees(1, sighting(1)), ...bothSee(slow(1))], {}, [UNCERTAIN]],
     [
@@ -405,7 +405,7 @@ describe('the blame', () => {
     [
       'goes to all lost brokers, although they vouch for each other',
       [sees(1, sighting(2)), sees(2, sighting(1)), sees(3, ...BOTH)],
-      { isSilent: (id) => id < 3 },
+      { isFetchOverdue: (id) => id < 3 },
       [2, 1],
     ],
     [

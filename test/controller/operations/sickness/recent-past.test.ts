@@ -6,10 +6,10 @@ import { Relapses } from '../../../../src/controller/operations/sickness/relapse
 import type { Finding, Symptom } from '../../../../src/controller/operations/sickness/symptoms.ts';
 import { finding, report, sighting, unreachable } from './evidence.ts';
 
-test.each<['mayHavePaused' | 'wasSilent' | 'wasLockedOut', string, (past: RecentPast) => void]>([
+test.each<['mayHavePaused' | 'wasFetchOverdue' | 'wasLockedOut', string, (past: RecentPast) => void]>([
   ['mayHavePaused', 'a loss', (past) => past.noteFindings([finding('LOST')], 1_000)],
   ['mayHavePaused', 'a frozen JVM', (past) => past.noteFindings([finding('FROZEN')], 1_000)],
-  ['wasSilent', 'a silence', (past) => past.noteSilence(1, 1_000)],
+  ['wasFetchOverdue', 'an overdue fetch', (past) => past.noteOverdueFetch(1, 1_000)],
   ['wasLockedOut', 'a lock-out', (past) => past.noteReport(report(1, { lockOutId: 0 }), 1_000)],
 ])('%s holds for 1.5 s after %s', (fact, _, note) => {
   const past = new RecentPast(0);
@@ -24,12 +24,12 @@ test('a broker is prompt when its own node has seen no delay of it for 5 s', () 
   const past = new RecentPast(0);
   const prompt = report(1, { brokers: [unreachable(2), sighting(1)] });
   past.noteReport(prompt, 0);
-  expect(past.isPrompt(1, 0)).toBe(true);
+  expect(past.hasStayedPrompt(1, 0)).toBe(true);
   past.noteReport(report(1, { brokers: [sighting(1, { slowForMs: 1 })] }), 1_000);
   past.noteReport(prompt, 2_000);
-  expect([past.isPrompt(1, 5_999), past.isPrompt(1, 6_000)]).toEqual([false, true]);
+  expect([past.hasStayedPrompt(1, 5_999), past.hasStayedPrompt(1, 6_000)]).toEqual([false, true]);
   past.noteReport({ ...prompt, hasBroker: false }, 7_000);
-  expect(past.isPrompt(1, 7_000)).toBe(false);
+  expect(past.hasStayedPrompt(1, 7_000)).toBe(false);
 });
 
 test.each<[Symptom, Partial<Finding>, boolean]>([
