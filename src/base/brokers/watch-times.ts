@@ -99,7 +99,7 @@ export const SETTLE_MS = 300;
 /** After this time without a reply to a report, the connection is replaced. A slow link needs this long. */
 export const REPORT_TIMEOUT_MS = 4_000;
 /** How long the connection for reports may take to open. */
-export const REPORT_CONNECT_TIMEOUT_MS = 60_000;
+export const REPORT_CONNECT_MS = 60_000;
 /** The shortest time between two examinations, and the longest while a broker is sick. */
 export const MIN_EXAMINATION_GAP_MS = 25;
 export const MAX_EXAMINATION_GAP_MS = 250;
@@ -112,7 +112,7 @@ export const QUIET_MS = 1_000;
 export const RECOVERY_SPREAD_MS = 2_000;
 
 assert(TICK_MS < SETTLE_MS, 'each node must have had a tick to report to a new active controller');
-assert(REPORT_TIMEOUT_MS < REPORT_CONNECT_TIMEOUT_MS, 'the reporter must give up before its connection does');
+assert(REPORT_TIMEOUT_MS < REPORT_CONNECT_MS, 'the reporter must give up before its connection does');
 assert(MAX_EXAMINATION_GAP_MS < QUIET_MS, 'a symptom must not count as gone between two examinations');
 assert(MODERATE_REPORT_INTERVAL_MS + TICK_MS < RECOVERY_SPREAD_MS, 'a report must not expire before the next one');
 

@@ -2,7 +2,7 @@
  * The way of reports to one controller: one connection, with at most one report in flight. It uses only frames, because
  * gRPC would have to be loaded from a disk at the time of a failure.
  */
-import { REPORT_CONNECT_TIMEOUT_MS } from '../../base/brokers/watch-times.ts';
+import { REPORT_CONNECT_MS } from '../../base/brokers/watch-times.ts';
 import { type Failure, failure } from '../../base/error.ts';
 import { DEFAULT_MAX_REQUEST_BYTES } from '../../client/core/admin-options.ts';
 import { KEEPALIVE, Pipelines } from '../../client/pipeline.ts';
@@ -60,25 +60,18 @@ export class RemoteLink implements ReportLink {
       { onResult: (_number, result) => this.#settle(result), lost: (why) => this.#lose(why) },
       DEFAULT_MAX_REQUEST_BYTES,
     );
-    const frames = new FramedConnection(
-      GREETINGS.client,
-      this.#address,
-      this.#tls,
-      REPORT_CONNECT_TIMEOUT_MS,
-      KEEPALIVE,
-      {
-        ready,
-        frame: (name, bytes) => {
-          if (name === 'commands') commands.receive(name, bytes);
-        },
-        ended: (_wasAccepted, reason, { code }) =>
-          this.#lose(failure(code === 'CLUSTER_AUTHORIZATION_FAILED' ? code : 'UNREACHABLE', reason)),
-        expiring: () => {
-          this.#isExpiring = true;
-        },
-        unknown: () => this.#lose(failure('UNSUPPORTED_VERSION', 'the other side does not accept frames')),
+    const frames = new FramedConnection(GREETINGS.client, this.#address, this.#tls, REPORT_CONNECT_MS, KEEPALIVE, {
+      ready,
+      frame: (name, bytes) => {
+        if (name === 'commands') commands.receive(name, bytes);
       },
-    );
+      ended: (_wasAccepted, reason, { code }) =>
+        this.#lose(failure(code === 'CLUSTER_AUTHORIZATION_FAILED' ? code : 'UNREACHABLE', reason)),
+      expiring: () => {
+        this.#isExpiring = true;
+      },
+      unknown: () => this.#lose(failure('UNSUPPORTED_VERSION', 'the other side does not accept frames')),
+    });
     return { frames, commands };
   }
 
