@@ -183,7 +183,9 @@ export class SickBrokers implements SicknessView {
     }
     this.#sidelineWithinLimit([...findings.values()], now);
     this.#notBeforeMs = Math.max(this.#notBeforeMs, nowMs + MIN_EXAMINATION_GAP_MS);
-    this.#dueMs = this.#cases.size === 0 ? NEVER : nowMs + MAX_EXAMINATION_GAP_MS; // invariant 5
+    // Only a tick logs what was found, so frequent reports must not put it off again and again.
+    const dueMs = Math.min(this.#dueMs > nowMs ? this.#dueMs : NEVER, nowMs + MAX_EXAMINATION_GAP_MS);
+    this.#dueMs = this.#cases.size === 0 ? NEVER : dueMs; // invariant 5
   }
 
   #examineSoon(nowMs: number): void {

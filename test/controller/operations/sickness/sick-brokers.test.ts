@@ -1,6 +1,6 @@
 /** Which brokers get a case, when the reports are examined, and how a case ends. */
 
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import type { Restraint, Treatment } from '../../../../src/controller/operations/sickness/sick-case.ts';
 import { isOnLinks, type Mandate, type Symptom } from '../../../../src/controller/operations/sickness/symptoms.ts';
 import type { WatchReport } from '../../../../src/controller/operations/sickness/watch-report.ts';
@@ -137,15 +137,17 @@ describe('an examination', () => {
   });
 
   test.each<[string, WatchReport[], number]>([
-    ['follows a report without a delay if that broker is sidelined for a hang', [hung(1)], 250],
-    ['does not follow it for another symptom', [missing(1)], 150],
-    ['does not follow it for a hang that is only reported', [hung(1), hung(2)], 150],
-  ])('%s', (_, reports, nextInMs) => {
+    ['follows a report without a delay if that broker is sidelined for a hang', [hung(1)], 1],
+    ['does not follow it for another symptom', [missing(1)], 0],
+    ['does not follow it for a hang that is only reported', [hung(1), hung(2)], 0],
+  ])('%s', (_, reports, examinations) => {
     const scene = new SickScene();
     scene.examine(...reports);
     scene.pass(100);
+    const examine = vi.spyOn(scene.sickness, 'examine');
     scene.sickness.noteReport(report(1), scene.now);
-    expect(scene.sickness.dueMs).toBe(scene.nowMs + nextInMs);
+    expect(examine).toHaveBeenCalledTimes(examinations);
+    expect(scene.sickness.dueMs).toBe(scene.nowMs + 150);
   });
 
   test('forgets what a node could do when its report has expired', () => {
