@@ -210,6 +210,7 @@ export type {
   FeatureDescription,
   FeatureUpdate,
   FeatureUpgradeType,
+  Fencing,
   GroupOffset,
   HarmedPartitions,
   HealingStatus,

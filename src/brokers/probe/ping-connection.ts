@@ -30,7 +30,8 @@ const REQUESTS = { valid: requestOf(VALID_VERSION), unknown: requestOf(UNKNOWN_V
 
 /**
  * `unreachable`: no connection was made. `refused`: the same, but the other machine has responded. `closed`: the other
- * side ended it. `rejected`: something runs there, but it speaks another protocol, or its TLS does not accept this client.
+ * side ended it. `rejected`: something runs there, but it speaks another protocol, or its TLS does not accept this
+ * client.
  */
 export type PingEnding = 'unreachable' | 'refused' | 'closed' | 'rejected';
 

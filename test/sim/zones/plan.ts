@@ -125,7 +125,7 @@ function drawZones(
   ]);
 }
 
-/** Each broker leads one partition of a topic. `isSpread`: its followers are in other zones, as far as there are any. */
+/** Each broker leads one partition of a topic. `isSpread`: its followers are in other zones, if there are any. */
 function drawSite(zones: Site['zones'], isSpread: boolean, voters: readonly number[], random: Random): Site {
   const racks = zones.map(brokersIn).filter((rack) => rack.length > 0);
   const replicas = racks.flatMap((rack) =>

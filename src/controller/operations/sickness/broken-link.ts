@@ -4,7 +4,8 @@
  *
  * Invariants:
  * 1. A partition changes only if it takes no write with acks=all now, and takes them afterwards.
- * 2. A leadership goes only to a follower that still copies from the leader. Any other would lack acknowledged messages.
+ * 2. A leadership goes only to a follower that still copies from the leader. Any other would lack messages that
+ *    the leader has acknowledged.
  * 3. A partition stays as it is, as on Kafka, if the probes do not show all links between its replicas in sync.
  */
 import { TRANSACTIONS_TOPIC } from '../../../metadata/partitions/transaction-log.ts';

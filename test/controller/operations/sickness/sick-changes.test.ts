@@ -17,6 +17,7 @@ import {
   logEnd,
   ONE_PARTITION,
   report,
+  sighting,
   TAIL,
   unreachable,
 } from './evidence.ts';
@@ -160,7 +161,10 @@ test('a move without a fencing has no head start', () => {
 describe('while brokers 1 and 2 cannot connect to each other', () => {
   function cutWith(symptom: Symptom): SickScene {
     const scene = sceneWith(symptom, [{}, FOLLOWS, { replicas: [3, 1, 2] }, { isr: [1, 2] }]);
-    scene.store(report(1, { brokers: [unreachable(2)] }), report(2, { brokers: [unreachable(1)] }));
+    scene.store(
+      report(1, { brokers: [unreachable(2), sighting(3)] }),
+      report(2, { brokers: [unreachable(1), sighting(3)] }),
+    );
     return scene;
   }
 

@@ -10,7 +10,17 @@ import type { Finding, Symptom } from '../../../../src/controller/operations/sic
 import type { WatchReport } from '../../../../src/controller/operations/sickness/watch-report.ts';
 import type { PartitionRecord } from '../../../../src/metadata/records.ts';
 import { partitionChange, registrationChange } from '../../../fixtures/records.ts';
-import { append, beginComparison, comparisonAt, finding, logEnd, report, TAIL, unreachable } from './evidence.ts';
+import {
+  append,
+  beginComparison,
+  comparisonAt,
+  finding,
+  logEnd,
+  report,
+  sighting,
+  TAIL,
+  unreachable,
+} from './evidence.ts';
 import { SickScene, type SickSceneOptions } from './scene.ts';
 
 interface Running {
@@ -196,7 +206,8 @@ describe('a measure', () => {
     (_, counted, partitions, { symptom = 'UNREACHABLE', isFenced, isCompared }) => {
       const stepAfter = (tries: number, measure: Measure): SickCase => {
         const { scene, sick, work } = running(finding(symptom), partitions);
-        scene.store(report(1, { canLockOut: true, brokers: [unreachable(2)] }));
+        scene.store(report(1, { canLockOut: true, brokers: [unreachable(2), sighting(3)] }));
+        scene.store(report(2, { brokers: [sighting(3)] }));
         if (isFenced) scene.fence(1);
         if (isCompared) beginComparison(sick, comparisonAt(0));
         for (let i = 0; i < tries; i++) sick.stepBack.noteMeasure(measure, sick.finding);
