@@ -75,7 +75,7 @@ import { throttleMoveJob } from './operations/moves/throttle-move-job.ts';
 import { reportNode } from './operations/reports/report-node.ts';
 import type { StopCheck, StopRequest } from './operations/restart/restart-turn.ts';
 import { cancelRestart, startRestart } from './operations/restart/start-restart.ts';
-import { standbyReply } from './operations/sickness/standby-reply.ts';
+import { standbyReply } from './operations/sickness/network/standby-reply.ts';
 import type { SpaceResult } from './operations/space/space-reports.ts';
 import type { ControllerOptions } from './options.ts';
 import { failed, type Now, type Outcome, replyOnly, type TickOutcome } from './outcome.ts';

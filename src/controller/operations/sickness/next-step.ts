@@ -22,8 +22,8 @@ import type { SickCase } from './sick-case.ts';
 import { isHang } from './symptoms.ts';
 
 /**
- * `compare` begins with the lock-out, if there is one. `cure`: see `broken-link.ts`. `wait`: for a node. `rest`:
- * nothing more can be done now.
+ * `compare` begins with the lock-out, if there is one. `cure`: see `network/broken-link.ts`. `wait`: for a node.
+ * `rest`: nothing more can be done now.
  */
 export type Step = 'compare' | 'saveTails' | 'fence' | 'move' | 'cure' | 'wait' | 'rest';
 

@@ -13,7 +13,7 @@ import { HANG_FACTOR, LASTING_MS, LATE_LOCK_OUT_MS } from '../../../base/brokers
 import type { BrokerRegistration } from '../../../metadata/brokers.ts';
 import type { LetInOrder, ReportNodeReply } from '../../../schema/commands/commands.ts';
 import type { Decision } from '../context.ts';
-import { CutLinks } from './cut-links.ts';
+import { CutLinks } from './network/cut-links.ts';
 import type { Removal } from './removal.ts';
 import { type SickCase, settingRestraintOf } from './sick-case.ts';
 import { isHang } from './symptoms.ts';

@@ -19,7 +19,7 @@ import type { Steps } from '../../outcome.ts';
 import { HEAD_START_MS } from '../../partitions/busy-topics.ts';
 import { lastBatch } from '../../partitions/row-scan.ts';
 import type { Decision } from '../context.ts';
-import { BrokenLink } from './broken-link.ts';
+import { BrokenLink } from './network/broken-link.ts';
 import { nextStep } from './next-step.ts';
 import type { SickCase } from './sick-case.ts';
 import { SickReplicas } from './sick-replicas.ts';

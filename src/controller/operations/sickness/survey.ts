@@ -4,8 +4,8 @@ import { BatchBuilder } from '../../batch-builder.ts';
 import type { Steps } from '../../outcome.ts';
 import { type RowSearch, visitRows } from '../../partitions/row-scan.ts';
 import type { Decision } from '../context.ts';
-import { BrokenLink } from './broken-link.ts';
 import { addPartition, type Dependents, noDependents } from './dependents.ts';
+import { BrokenLink } from './network/broken-link.ts';
 import type { SickCase } from './sick-case.ts';
 import { SickReplicas } from './sick-replicas.ts';
 

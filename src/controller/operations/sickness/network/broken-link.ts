@@ -8,11 +8,11 @@
  *    the leader has acknowledged.
  * 3. A partition stays as it is, as on Kafka, if the probes do not show all links between its replicas in sync.
  */
-import { TRANSACTIONS_TOPIC } from '../../../metadata/partitions/transaction-log.ts';
-import type { PartitionChangeRecord } from '../../../metadata/records.ts';
-import type { Decision } from '../context.ts';
+import { TRANSACTIONS_TOPIC } from '../../../../metadata/partitions/transaction-log.ts';
+import type { PartitionChangeRecord } from '../../../../metadata/records.ts';
+import type { Decision } from '../../context.ts';
+import type { SickReplicas } from '../sick-replicas.ts';
 import { CutLinks } from './cut-links.ts';
-import type { SickReplicas } from './sick-replicas.ts';
 
 /** Valid for one unit. */
 export class BrokenLink {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { CutLinks } from '../../../../src/controller/operations/sickness/cut-links.ts';
-import type { WatchReport } from '../../../../src/controller/operations/sickness/watch-report.ts';
-import { report, sighting, unreachable } from './evidence.ts';
-import { SickScene } from './scene.ts';
+import { CutLinks } from '../../../../../src/controller/operations/sickness/network/cut-links.ts';
+import type { WatchReport } from '../../../../../src/controller/operations/sickness/watch-report.ts';
+import { report, sighting, unreachable } from '../evidence.ts';
+import { SickScene } from '../scene.ts';
 
 /** Brokers 1 and 2 are in rack a, 3 and 4 in b, and 5 in c. Brokers 6 and 7 have no rack. */
 function linksWith(...reports: readonly WatchReport[]): CutLinks {

@@ -1,8 +1,8 @@
 /** What a standby controller tells node 1, which has lost the active controller. */
 import { expect, test } from 'vitest';
-import { standbyReply } from '../../../../src/controller/operations/sickness/standby-reply.ts';
-import type { ReportNodeCommand, ReportNodeReply } from '../../../../src/schema/commands/commands.ts';
-import { SickScene } from './scene.ts';
+import { standbyReply } from '../../../../../src/controller/operations/sickness/network/standby-reply.ts';
+import type { ReportNodeCommand, ReportNodeReply } from '../../../../../src/schema/commands/commands.ts';
+import { SickScene } from '../scene.ts';
 
 const REPORT: ReportNodeCommand = {
   kind: 'ReportNode',

@@ -5,8 +5,8 @@
  * 1. What the two nodes see of each other decides about a pair. In a large cluster, most pairs have no probe. Such a
  *    pair is known only if there are probes between its two racks, and all of them agree.
  */
-import type { BrokersView } from '../../../metadata/brokers.ts';
-import type { WatchReport } from './watch-report.ts';
+import type { BrokersView } from '../../../../metadata/brokers.ts';
+import type { WatchReport } from '../watch-report.ts';
 
 type LinkState = 'open' | 'cut' | 'unknown';
 

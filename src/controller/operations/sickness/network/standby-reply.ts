@@ -5,8 +5,8 @@
  * Invariants:
  * 1. A fencing counts only if it came after the node's last contact. This controller's metadata may be older.
  */
-import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
-import type { ReportNodeCommand, ReportNodeReply } from '../../../schema/commands/node-reports.ts';
+import type { ReadonlyState } from '../../../../metadata/readonly-state.ts';
+import type { ReportNodeCommand, ReportNodeReply } from '../../../../schema/commands/node-reports.ts';
 
 /** null: this controller knows of no such fencing. */
 export function standbyReply(

@@ -1,7 +1,7 @@
 /** The whole controller, while the network between racks is cut. */
 import { describe, expect, test } from 'vitest';
-import { isIsolated } from '../../../../src/schema/stalls.ts';
-import { ALL_IN_SYNC, type Fault, ReportingNodes, SICK_BROKERS, SPREAD } from './reporting-nodes.ts';
+import { isIsolated } from '../../../../../src/schema/stalls.ts';
+import { ALL_IN_SYNC, type Fault, ReportingNodes, SICK_BROKERS, SPREAD } from '../reporting-nodes.ts';
 
 function cutsBetween(some: readonly number[], others: readonly number[]): readonly Fault[] {
   return some.flatMap((node) => others.map((other): Fault => ({ kind: 'cut', node, other })));

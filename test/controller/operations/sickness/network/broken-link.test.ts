@@ -1,10 +1,10 @@
 /** What becomes of each partition at a broken link. Broker 1 is the end that is blamed. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { cureSteps } from '../../../../src/controller/operations/sickness/sick-changes.ts';
-import { TRANSACTIONS_TOPIC } from '../../../../src/metadata/partitions/transaction-log.ts';
-import { append, finding, report, sighting, unreachable } from './evidence.ts';
-import { SickScene } from './scene.ts';
+import { cureSteps } from '../../../../../src/controller/operations/sickness/sick-changes.ts';
+import { TRANSACTIONS_TOPIC } from '../../../../../src/metadata/partitions/transaction-log.ts';
+import { append, finding, report, sighting, unreachable } from '../evidence.ts';
+import { SickScene } from '../scene.ts';
 
 /** The first broker cannot connect to the second. */
 type Failure = readonly [from: number, to: number];
