@@ -1,5 +1,5 @@
 /** Runs a plan with the watch for sick brokers and without it, and checks what the zones add to that comparison. */
-import { CUT_OFF_LOCK_OUT_MS } from '../../../src/node/watch/cut-off.ts';
+import { CUT_OFF_LOCK_OUT_MS } from '../../../src/base/brokers/watch-times.ts';
 import type { ObservedRun } from '../comparison/observed-run.ts';
 import { type Comparison, runComparison } from '../comparison/run-comparison.ts';
 import { type LongerWait, longerWaits } from '../comparison/verdict.ts';

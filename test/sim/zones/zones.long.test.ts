@@ -4,16 +4,16 @@ import { drawPlan } from './plan.ts';
 import { runZones } from './run-zones.ts';
 
 test.each([
-  { seed: 23, kind: 'cutZones', handOvers: 1, cutOff: 0, what: "two of five brokers lose the leader's zone" },
-  { seed: 71, kind: 'isolatedZone', handOvers: 0, cutOff: 2, what: 'a zone is cut off' },
-  { seed: 81, kind: 'shortCut', handOvers: 0, cutOff: 0, what: 'a zone is cut off for 2 s' },
-  { seed: 25, kind: 'anyCut', handOvers: 0, cutOff: 0, what: 'no voter reaches more brokers' },
-  { seed: 261, kind: 'anyCut', handOvers: 1, cutOff: 0, what: 'the first voter to report misses a broker' },
-])('the rules keep all invariants when $what', ({ seed, kind, handOvers, cutOff }) => {
+  { seed: 70, kind: 'cutZones', what: 'the link between two other zones is cut', sendingAway: 0 },
+  { seed: 195, kind: 'cutZones', what: "a zone loses the active controller's zone", sendingAway: 2 },
+  { seed: 31, kind: 'cutBroker', what: 'one broker loses the active controller', sendingAway: 1 },
+  { seed: 64, kind: 'isolatedZone', what: 'a zone is cut off', sendingAway: 2 },
+  { seed: 109, kind: 'shortCut', what: 'a cut lasts for 2 s', sendingAway: 0 },
+  { seed: 8, kind: 'cutZones', what: 'the probes do not show all links', sendingAway: 0 },
+])('the rules keep all invariants when $what', ({ seed, kind, sendingAway }) => {
   const plan = drawPlan(seed);
   expect(plan.kind).toBe(kind);
   const { violations, on } = runZones(plan);
   expect(violations).toEqual([]);
-  const { counters } = on.world;
-  expect([counters.get('log.broker-cut-off'), counters.get('cutOff')]).toEqual([handOvers, cutOff]);
+  expect(on.world.counters.get('cutOff')).toBe(sendingAway);
 });
