@@ -165,7 +165,10 @@ const NETWORK_FAILURES: readonly Case[] = [
   {
     name: 'cut-link',
     title: 'the link between two brokers is cut',
-    ...SIDELINING,
+    ...LASTING,
+    // `zone-link-active` cuts a link of the active controller.
+    role: 'follower',
+    goals: SIDELINING.goals,
     failures: ({ node, peer }) => [{ kind: 'cut-link', node, peer }],
   },
 ];
