@@ -83,9 +83,9 @@ test('never allows a loss with acks=all', () => {
 
 test('excuses a saved loss with acks=1 only where leaderships move earlier than on Kafka', () => {
   const saved = (name: string): readonly string[] => verdict([{}, {}], [{ lostInFailure: 20 }], { name });
-  for (const name of ['frozen-jvm', 'hung-disk', 'replica-port', 'cut-link'])
+  for (const name of ['frozen-jvm', 'hung-disk', 'replica-port'])
     expect(saved(name)).toEqual(['lostInFailure, excused']);
-  for (const name of ['pause-2.5', 'lost-machine', 'crash', 'slow-link'])
+  for (const name of ['pause-2.5', 'cut-link', 'lost-machine', 'crash', 'slow-link'])
     expect(saved(name)).toEqual(['lostInFailure']);
   expect(verdict([{}, {}], [{ failed: 1, longestMs: 9000 }], { name: 'cut-link' })).toEqual(['failed', 'longestMs']);
 });
