@@ -43,7 +43,7 @@ export class CutOff {
     this.#means = means;
   }
 
-  /** The question to the standby controllers, for the next report; undefined: there is none. */
+  /** For the next report: standby controllers reply if they know of a later fencing. undefined: do not ask them. */
   get unfencedAtOffset(): number | undefined {
     if (this.#phase.kind === 'done') return undefined;
     const { repliedMs, afterMs, unfencedAtOffset } = this.#phase.contact;

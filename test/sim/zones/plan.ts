@@ -43,7 +43,7 @@ export interface ZonesPlan extends ComparisonPlan {
   readonly separateVoters: readonly number[];
   readonly hidden: HiddenFault | null;
   readonly layout: Layout;
-  /** False: any brokers have the replicas of a partition. */
+  /** True: the replicas of a partition are in different zones. False: they are placed at random. */
   readonly isSpread: boolean;
 }
 

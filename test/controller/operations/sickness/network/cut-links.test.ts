@@ -36,7 +36,7 @@ test('a pair without a probe is unknown if the probes between its racks disagree
   }
 });
 
-test("a pair is unknown if there is no probe between its racks, and a node's probe of its own broker is none", () => {
+test("a pair is unknown without a probe between its racks; a node's probe of its own broker does not count", () => {
   const links = linksWith(report(1, { brokers: [sighting(1), unreachable(3)] }));
   expect(links.isKnown(1, 5)).toBe(false);
   expect(links.isKnown(1, 2)).toBe(false);
