@@ -6,6 +6,8 @@ export type Failure =
   | { readonly kind: 'blocked-port'; readonly node: NodeId; readonly port: number }
   /** Packets between the two machines are dropped, in both directions. */
   | { readonly kind: 'cut-link'; readonly node: NodeId; readonly peer: MachineId }
+  /** The first packet of each new TCP connection to or from the machine is dropped. Old connections go on. */
+  | { readonly kind: 'no-new-connections'; readonly node: NodeId; readonly direction: 'to' | 'from' }
   /** This share of the packets to and from the machine is dropped. */
   | { readonly kind: 'lost-packets'; readonly node: NodeId; readonly percent: number }
   /** The machine sends and receives at this rate. */
@@ -47,6 +49,8 @@ export function droppedPackets(failures: readonly Failure[]): readonly string[] 
   return failures.flatMap((failure) => {
     const own = addressOf(failure.node);
     if (failure.kind === 'blocked-port') return [`ip daddr ${own} tcp dport ${failure.port}`];
+    if (failure.kind === 'no-new-connections')
+      return [`ip ${failure.direction === 'to' ? 'daddr' : 'saddr'} ${own} tcp flags & (syn | ack) == syn`];
     if (failure.kind === 'lost-machine') return [`ip saddr ${own}`, `ip daddr ${own}`];
     if (failure.kind === 'lost-packets')
       return ['saddr', 'daddr'].map((end) => `ip ${end} ${own} numgen random mod 100 lt ${failure.percent}`);
@@ -63,8 +67,8 @@ export function preventsStart({ kind }: Failure): boolean {
 
 /** Why `failure` cannot begin during the `active` ones; null: it can. */
 export function conflictOf(failure: Failure, active: readonly Failure[]): string | null {
-  // The switch's rules are written again after each change, so these two overlap freely.
-  if (failure.kind === 'blocked-port' || failure.kind === 'cut-link') return null;
+  // The switch's rules are written again after each change, so these overlap freely.
+  if (['blocked-port', 'cut-link', 'no-new-connections'].includes(failure.kind)) return null;
   const other = active.find(
     (one) => one.node === failure.node && (one.kind === failure.kind || (isOfDisk(one) && isOfDisk(failure))),
   );

@@ -25,6 +25,7 @@ import {
 } from './node-properties.ts';
 import { asOrdinaryUser, giveToOrdinaryUser, type OrdinaryUser } from './ordinary-user.ts';
 import { AS_BROKER, refuseProbes } from './probe-firewall.ts';
+import { REPLICA_LOGIN_FLAGS, REPLICA_LOGIN_LINES } from './replica-login.ts';
 import type { Hardware } from './site.ts';
 
 const run = promisify(execFile);
@@ -54,6 +55,8 @@ export interface NodeOptions extends Omit<Hardware, 'diskGiB'> {
   readonly settings?: readonly string[];
   /** All listeners use SASL over TLS, and the nodes have an authorizer. */
   readonly isSecured?: boolean;
+  /** Brokers log in to each other with a password that the controllers store. It has no effect beside `isSecured`. */
+  readonly hasReplicaLogin?: boolean;
   /** From the start, a firewall drops the other nodes' probes of one broker. */
   readonly refusesProbes?: boolean;
   /** Clients reach each broker through a load balancer that follows the readiness of its node. */
@@ -146,7 +149,8 @@ export class KafkaNodes {
     const secured = isSecured ? await SecuredListener.create(this.machines.dir, this.ids.map(addressOf)) : null;
     this.secured = secured;
     writeFileSync(this.clientFile, (secured?.clientLines('node') ?? []).join('\n'));
-    const lines = [...(secured?.linesForAll(LISTENERS) ?? []), ...settings];
+    const login = secured?.linesForAll(LISTENERS) ?? (this.#options.hasReplicaLogin ? REPLICA_LOGIN_LINES : []);
+    const lines = [...login, ...settings];
     for (const node of this.ids)
       writeFileSync(this.file(node), nodeProperties(node, this.logDirs(node).join(), lines, layout));
     if (user !== undefined) giveToOrdinaryUser(this.machines.dir, join(this.#home, 'libs'));
@@ -159,7 +163,8 @@ export class KafkaNodes {
     // Kafka's tool takes the levels of its own release. Quorate's controllers cannot know that of their brokers.
     const release = (this.#options.release ?? KAFKA_VERSION).replace(/\.\d+$/, '');
     const levels = hasControllersInRacks(this.layout) ? ['--release-version', release] : [];
-    await run(program, [...args, 'format', '-t', CLUSTER_ID, '-c', this.file(node), ...levels, ...flags], {
+    const users = this.#options.hasReplicaLogin ? REPLICA_LOGIN_FLAGS : [];
+    await run(program, [...args, 'format', '-t', CLUSTER_ID, '-c', this.file(node), ...levels, ...users, ...flags], {
       env: this.#env,
     });
   }

@@ -116,6 +116,7 @@ export class Machines {
     switch (failure.kind) {
       case 'blocked-port':
       case 'cut-link':
+      case 'no-new-connections':
       case 'lost-packets':
         return () => {};
       case 'slow-link':

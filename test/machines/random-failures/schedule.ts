@@ -17,6 +17,7 @@ export type FaultKind = OfNode | OfZones | 'controller-fail-over' | 'killed-clus
 type OfZones = 'controller-link' | 'zone-link' | 'zone-cut-off' | 'zone-lost';
 type OfTwinRuns =
   | 'hung-device'
+  | 'no-new-connections'
   | 'capped-disk'
   | 'cpu-limit'
   | 'slow-jvm'

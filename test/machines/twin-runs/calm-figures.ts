@@ -10,6 +10,7 @@ export const CALM: Figures = {
   longestAtMs: 0,
   stalledPercent: 0,
   failed: 0,
+  torn: 0,
   longestMs: 100,
   outageMs: 100,
   meanMs: 10,

@@ -45,6 +45,8 @@ export interface Setup {
   readonly librdkafkaSettings: readonly string[];
   /** All listeners use SASL over TLS. */
   readonly isSecured: boolean;
+  /** Brokers log in to each other with SCRAM. */
+  readonly hasReplicaLogin: boolean;
   /** The nodes begin with an old release of this program. Each run then gets a new cluster. */
   readonly outdated: 'kafka' | 'quorate' | null;
   /** Each has a replica on each broker. */
@@ -85,12 +87,22 @@ export interface Goals {
   readonly unsavedPercent?: number;
 }
 
+/** A fault that does no harm on Kafka's controllers while nothing else happens. */
+export interface HiddenFault {
+  readonly title: string;
+  readonly failures?: (target: Target) => readonly Failure[];
+  /** Begins or ends a fault that is stored in the cluster. */
+  readonly store?: (clients: Clients, isFaulty: boolean) => Promise<unknown>;
+}
+
 export interface Case extends Partial<Setup> {
   readonly name: string;
   readonly title: string;
   /** The time until the mend. */
   readonly lengthMs: number;
   readonly failures?: (target: Target) => readonly Failure[];
+  /** It begins before the failures, and is mended after them. */
+  readonly hiddenFault?: HiddenFault;
   /** What an operator does. The case lasts until that is done. */
   readonly procedure?: Readonly<Record<Controllers, Procedure>>;
   /** The large cluster that it needs. */

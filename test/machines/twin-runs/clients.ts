@@ -27,6 +27,10 @@ interface Responses {
   readonly create: unknown;
   /** Takes the key and the value of a config. */
   readonly configure: unknown;
+  /** Takes no topic, but the key and the value of a config for all brokers. */
+  readonly 'configure-brokers': unknown;
+  /** Takes no topic, but a SCRAM user and a new password. */
+  readonly password: unknown;
   readonly delete: unknown;
   readonly start: unknown;
   /** Takes the settings of a consumer, and starts the load's group. */
@@ -147,6 +151,11 @@ export class Clients {
   /** The names of the applications that are not prompt, or have committed nothing that was due since `sinceMs`. */
   late(sinceMs = 0): Promise<readonly string[]> {
     return this.#behind(({ intervalMs }) => Math.max(sinceMs, Date.now() - intervalMs - PROMPT_MS));
+  }
+
+  /** The names of the applications that have a partition without a commit of a message that was due since then. */
+  withoutProgressSince(sinceMs: number): Promise<readonly string[]> {
+    return this.#behind(() => sinceMs);
   }
 
   /** The messages since the last call. Waits until they have their results, and until the groups are past them. */

@@ -1,7 +1,7 @@
 /** One cluster under the steady loads. It goes through episodes, and recovers after each. */
 import { appendFileSync, copyFileSync, mkdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { pause } from '../../e2e/until.ts';
+import { pause, until } from '../../e2e/until.ts';
 import { NODE_IDS, type NodeId } from '../addresses.ts';
 import { finallyOrAtExit } from '../at-exit.ts';
 import { HEAP_MIB, KafkaNodes, type NodeOptions } from '../kafka-nodes.ts';
@@ -26,6 +26,11 @@ const POLL_MS = 250;
 const CALM_MS = 2000;
 /** The percentile and the rate include this time after the mend. */
 const AFTERMATH_MS = 2000;
+/** The hidden fault of a pair begins this long before the failure. */
+const HIDDEN_AHEAD_MS = 3000;
+/** It is mended when all applications are prompt after the failure, or at the latest after this time. */
+const HIDDEN_AFTER_MS = 15_000;
+const STOP_TIMEOUT_MS = 60_000;
 const PARTITIONS_PER_MIB = 10;
 const SINGLE_REPLICAS = 'single-replicas';
 /** The next run needs the space of a deleted topic. */
@@ -89,7 +94,9 @@ export class Cluster {
     const before = changes();
     const logEnds = ids.map((node) => machines.log(node).length);
 
+    const mendHiddenFault = await this.#hide(episode, target);
     const fromMs = await this.#fail(episode, target);
+    const stuck = await mendHiddenFault();
     const mendedMs = Date.now();
     const toMs = mendedMs + AFTERMATH_MS;
     const ofOwnLoad = episode.load === undefined ? {} : await this.#finishLoad(episode.load, fromMs, toMs);
@@ -108,6 +115,7 @@ export class Cluster {
     if (episode.hasSingleReplicas) await this.#clients.java.execute('delete', SINGLE_REPLICAS);
     return {
       figures,
+      stuck,
       moves: after.moves - before.moves,
       fencings: after.fencings - before.fencings,
       // A procedure touches all nodes.
@@ -177,6 +185,29 @@ export class Cluster {
     const nodes = at((!keepsVictim || hasControllersInRacks(layout)) && at(0).node === this.#lastVictim ? 1 : 0);
     this.#lastVictim = nodes.node;
     return { controllers, layout, ...nodes };
+  }
+
+  /** Begins the hidden fault of a pair. The result mends it, and names the applications that were stuck until then. */
+  async #hide({ hiddenFault }: Episode, target: Target): Promise<() => Promise<readonly string[]>> {
+    if (hiddenFault === undefined) return async () => [];
+    const { machines } = this.#nodes;
+    const failures = hiddenFault.failures?.(target) ?? [];
+    this.#note(`the hidden fault begins: ${hiddenFault.title}, ${JSON.stringify(failures)}`);
+    machines.inject(...failures);
+    await hiddenFault.store?.(this.#clients, true);
+    for (const { kind, node } of failures)
+      if (kind === 'stopped-node')
+        await until(() => !machines.isRunning(node), `node ${node} to stop`, STOP_TIMEOUT_MS);
+    await pause(HIDDEN_AHEAD_MS);
+    return async () => {
+      const sinceMs = Date.now();
+      await this.#untilCalm(sinceMs, HIDDEN_AFTER_MS);
+      const stuck = await this.#clients.withoutProgressSince(sinceMs);
+      await machines.mend(...failures);
+      await hiddenFault.store?.(this.#clients, false);
+      this.#note(`the hidden fault is mended; stuck until now: ${stuck.join(', ') || 'none'}`);
+      return stuck;
+    };
   }
 
   /** Begins the episode, and mends it. Returns the wall time of the beginning. */

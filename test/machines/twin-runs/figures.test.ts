@@ -26,6 +26,7 @@ test('counts losses, failures and waits until the recovery, and the percentile a
     lostAtReturn: 1,
     unsaved: 0,
     failed: 1,
+    torn: 0,
     longestMs: 800,
     longestAtMs: 3000,
     stalledPercent: 0,
@@ -55,6 +56,15 @@ test('a message that the group has passed over is lost', () => {
 test('a failed transaction counts once', () => {
   const sent = [0, 1, 2].map((at): Sent => [at, 1100, 1200, false, at, 0]);
   expect(figuresOf(traceOf(sent, { isTransactional: true }), 1000, 3000).failed).toBe(1);
+});
+
+test.each([
+  { read: [], torn: 0 },
+  { read: [0, 1, 2], torn: 0 },
+  { read: [0, 2], torn: 1 },
+])('a transaction without a result has $torn torn ones if the topic has $read', ({ read, torn }) => {
+  const sent = [0, 1, 2].map((at): Sent => [at, 1100, 1200, false, at, 0]);
+  expect(figuresOf(traceOf(sent, { isTransactional: true, inTopic: new Set(read) }), 1000, 3000).torn).toBe(torn);
 });
 
 test('has no wait for a producer that has sent nothing', () => {

@@ -28,6 +28,8 @@ export interface Figures {
   readonly lostAtReturn: number;
   /** Sends, or whole transactions. */
   readonly failed: number;
+  /** Transactions of which the topic has some messages, but not all. */
+  readonly torn: number;
   /** From a send until the group has committed the message. Without a group, until the result. */
   readonly longestMs: number;
   /** When that message was due, from the start of the failure. */
@@ -56,6 +58,8 @@ export interface Outcome {
   readonly steps?: Steps;
   /** From the mend until all replicas were in sync. */
   readonly inSyncMs?: number;
+  /** The applications that had not gone on when the hidden fault was mended. */
+  readonly stuck?: readonly string[];
 }
 
 /** What became of the messages of one load. The sets have their numbers. */
@@ -90,6 +94,7 @@ export function figuresOf(trace: Trace, fromMs: number, toMs: number): Figures {
     lostAtReturn: lost.length - lostInFailure.length,
     // A transaction has one message in each partition.
     failed: failed.filter((one) => !isTransactional || partitionOf(one) === 0).length,
+    torn: isTransactional ? countTorn(trace) : 0,
     longestMs,
     longestAtMs: (affected.find((one) => waitOf(one) === longestMs)?.[1] ?? Number.NaN) - fromMs,
     stalledPercent: (100 * partitionsIn(affected.filter((one) => waitOf(one) > STALL_MS))) / partitionsIn(affected),
@@ -113,6 +118,20 @@ export function waitLines(name: string, trace: Trace): readonly string[] {
     waitsUntilMs.set(partition, endOf(one));
     return line(`complete after ${waitOf(one)} ms`);
   });
+}
+
+/** The messages of a transaction are due at the same time, and each partition gets one. Producers can share a time. */
+function countTorn({ sent, inTopic }: Trace): number {
+  const readByTime = new Map<number, Map<number, number>>();
+  for (const [number, dueMs, , , partition] of sent) {
+    const read = readByTime.get(dueMs) ?? new Map<number, number>();
+    read.set(partition, (read.get(partition) ?? 0) + Number(inTopic.has(number)));
+    readByTime.set(dueMs, read);
+  }
+  return [...readByTime.values()].reduce(
+    (sum, read) => sum + Math.max(...read.values()) - Math.min(...read.values()),
+    0,
+  );
 }
 
 function isLost([number, , , isAcknowledged, , committedMs]: Sent, { inTopic, hasGroup }: Trace): boolean {

@@ -91,8 +91,9 @@ async function tryRun(options: Options): Promise<boolean> {
     print(`The run FAILED. Its files are in ${dir}`);
     return false;
   }
+  const neededOnKafka = options.cases.every(({ hiddenFault }) => hiddenFault !== undefined) ? 1 : 2;
   const hasCompared =
-    options.runs.kafka > 1 && options.runs.quorate > 0 && schedule.length > 0 && options.loads.length > 0;
+    options.runs.kafka >= neededOnKafka && options.runs.quorate > 0 && schedule.length > 0 && options.loads.length > 0;
   print(hasCompared ? 'Quorate was no worse than Kafka.' : 'No problem was found, but nothing was compared.');
   if (options.logDir === null) rmSync(dir, { recursive: true });
   return true;

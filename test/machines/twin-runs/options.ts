@@ -3,11 +3,12 @@ import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { CONTROLLERS, type Controllers, keyValues, positiveInteger, select } from '../../../bench/options.ts';
 import { KAFKA_VERSION } from '../../../src/jvm/kafka-release.ts';
-import { LAYOUTS, type Layout } from '../node-properties.ts';
+import { hasControllersInRacks, LAYOUTS, type Layout } from '../node-properties.ts';
 import { CASES, ROLES } from './cases.ts';
 import { CLOUD_CASES } from './cloud-cases.ts';
 import { LARGE_CASES } from './large-cases.ts';
 import { FAST, type Load, STEADY_LOADS } from './loads.ts';
+import { drawPair } from './pairs.ts';
 import { RESTART_CASES } from './restart-cases.ts';
 import type { ScheduleOptions } from './schedule.ts';
 import { ZONE_CASES } from './zone-cases.ts';
@@ -21,14 +22,15 @@ export const USAGE: string = `usage: npm test -- twins [options] [CASE…]
   --cases LIST         default: all before ${CLOUD_CASES[0]?.name}
 ${ALL_CASES.map(({ name, title }) => `      ${name.padEnd(25)}${title}`).join('\n')}
   --restarts           the rolling restarts are the default
+  --pairs FIRST-LAST   in place of cases, the pairs of faults with these numbers, such as 1-40 or 7
   --producers LIST     default: all but the last
 ${PRODUCERS.map(({ name }) => `      ${name}`).join('\n')}
   --slower N           those producers send N times as rarely
   --controllers WHICH  quorate, kafka or both (the default); a comparison needs two runs on Kafka
   --runs N             of each case (default: 1)
-  --kafka-runs N       the same for Kafka's controllers (default: --runs, or 2)
+  --kafka-runs N       the same for Kafka's controllers (default: --runs, but 2 or more except for pairs)
   --once LIST          these of the cases run only once, last, and only on Quorate
-  --layout LAYOUT      combined: three such nodes (the default); separate: three controllers and three plain brokers;
+  --layout LAYOUT      combined: three such nodes (the default, except for pairs); separate: three controllers and three plain brokers;
                        six-brokers, four-brokers or six-plain-brokers: these and three controllers in three racks
   --partitions N       add so many idle partitions, with a replica on each broker
   --old-logs MIB       fill each log of a coordinator of groups or transactions to this size
@@ -78,6 +80,7 @@ export function parseOptions(args: string[]): Options {
     options: {
       cases: { type: 'string' },
       restarts: { type: 'boolean', default: false },
+      pairs: { type: 'string' },
       producers: { type: 'string' },
       slower: { type: 'string' },
       'old-logs': { type: 'string' },
@@ -90,7 +93,7 @@ export function parseOptions(args: string[]): Options {
       runs: { type: 'string', default: '1' },
       'kafka-runs': { type: 'string' },
       once: { type: 'string' },
-      layout: { type: 'string', default: 'combined' },
+      layout: { type: 'string' },
       partitions: { type: 'string' },
       seed: { type: 'string', default: '1' },
       role: { type: 'string' },
@@ -109,13 +112,17 @@ export function parseOptions(args: string[]): Options {
     throw new TypeError(`--release needs a version such as ${KAFKA_VERSION}, not ${values.release}`);
   const controllers = oneOf('--controllers', values.controllers, [...CONTROLLERS, 'both']);
   const runs = positiveInteger('--runs', values.runs);
-  const usualKafkaRuns = controllers === 'both' ? Math.max(2, runs) : runs;
+  const pairs = values.pairs === undefined ? null : numbersIn(values.pairs).map(drawPair);
+  const usualKafkaRuns = controllers === 'both' && pairs === null ? Math.max(2, runs) : runs;
   const kafkaRuns = positiveInteger('--kafka-runs', values['kafka-runs'] ?? `${usualKafkaRuns}`);
   const cases = [values.cases ?? [], positionals].flat().join() || undefined;
   const usualCases = values.restarts ? RESTART_CASES : CASES;
   const offered = values.producers === undefined ? STEADY_LOADS : PRODUCERS;
   const loads = select('--producers', values.producers, offered, ({ name }) => name);
-  const chosen = select('--cases', cases, cases === undefined ? usualCases : ALL_CASES, ({ name }) => name);
+  const layout = oneOf('--layout', values.layout ?? (pairs === null ? 'combined' : 'six-brokers'), LAYOUTS);
+  if (pairs !== null && (cases !== undefined || !hasControllersInRacks(layout)))
+    throw new TypeError('--pairs needs a layout with controllers in racks, and no cases');
+  const chosen = pairs ?? select('--cases', cases, cases === undefined ? usualCases : ALL_CASES, ({ name }) => name);
   const names = chosen.map(({ name }) => name);
   return {
     cases: chosen,
@@ -126,7 +133,7 @@ export function parseOptions(args: string[]): Options {
       quorate: controllers === 'kafka' ? 0 : runs,
       kafka: controllers === 'quorate' ? 0 : kafkaRuns,
     },
-    layout: oneOf('--layout', values.layout, LAYOUTS),
+    layout,
     holdsFailures: values.hold,
     promotion: oneOf('--promote', values.promote, PROMOTIONS),
     warmUpMs: 1000 * positiveInteger('--warm-up', values['warm-up']),
@@ -149,6 +156,13 @@ export function parseOptions(args: string[]): Options {
     isDryRun: values['dry-run'],
     wantsHelp: values.help,
   };
+}
+
+function numbersIn(range: string): readonly number[] {
+  const [, first = '', last = first] = /^(\d+)(?:-(\d+))?$/.exec(range) ?? [];
+  if (first === '' || Number(last) < Number(first))
+    throw new TypeError(`--pairs needs a number or a range, such as 1-40, not "${range}"`);
+  return Array.from({ length: Number(last) - Number(first) + 1 }, (_, at) => Number(first) + at);
 }
 
 function oneOf<const T extends string>(option: string, text: string, all: readonly T[]): T {

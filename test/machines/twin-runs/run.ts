@@ -9,6 +9,7 @@ import type { Outcome } from './figures.ts';
 import { goalResults } from './goals.ts';
 import type { Load } from './loads.ts';
 import type { Options } from './options.ts';
+import { judgePair } from './pair-verdict.ts';
 import { findingText, type Result, runText, tableLines } from './report.ts';
 import { withOldRelease } from './restart-procedures.ts';
 import type { Episode, Series } from './schedule.ts';
@@ -68,7 +69,8 @@ export async function runSeries(
       loads: loadsOf(episode),
       twins: { kafka: of('kafka'), quorate: of('quorate') },
     };
-    problems.push(...compare(layout, episode, result, print));
+    const judge = episode.hiddenFault === undefined ? compare : comparePair;
+    problems.push(...judge(episode, result, print, layout));
     return result;
   });
   return { results, problems };
@@ -85,7 +87,19 @@ export function episodeText({ name, title, role, lengthMs }: Episode): string {
   return `${name}: ${title} (${lengthMs / 1000} s, role ${role})`;
 }
 
-function compare(layout: Layout, episode: Episode, { loads, twins }: Result, print: Print): readonly string[] {
+function comparePair(episode: Episode, { loads, twins }: Result, print: Print): readonly string[] {
+  print(['', episodeText(episode), ...tableLines(loads, twins)].join('\n'));
+  const verdicts = twins.quorate.flatMap((ours, run) => {
+    const theirs = twins.kafka[run];
+    return theirs === undefined ? [] : judgePair(loads, theirs, ours);
+  });
+  const worse = verdicts.length > 0 ? verdicts.flatMap(({ problems }) => problems) : brokenPromises(loads, twins);
+  for (const text of verdicts.flatMap(({ notes }) => notes)) print(`note: ${text}`);
+  for (const text of worse) print(`WORSE: ${text}`);
+  return worse.map((text) => `${episode.name}: ${text}`);
+}
+
+function compare(episode: Episode, { loads, twins }: Result, print: Print, layout: Layout): readonly string[] {
   // The goals are for brokers under `quorate server`. Others must only fare no worse than on Kafka.
   const goals = hasPlainBrokers(layout) ? [] : goalResults(episode, loads, twins);
   print(['', episodeText(episode), ...tableLines(loads, twins), ...goals.map(({ line }) => line)].join('\n'));

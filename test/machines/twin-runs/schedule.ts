@@ -61,8 +61,8 @@ function setupOf(own: Partial<Setup>, chosen: Partial<Setup>): Setup {
     javaSettings: both('javaSettings'),
     librdkafkaSettings: both('librdkafkaSettings'),
   };
-  const { outdated = null, device = null, roundTripMs = 0, hasLoadBalancers = false } = own;
-  const ofCase = { outdated, device, roundTripMs, hasLoadBalancers };
+  const { outdated = null, device = null, roundTripMs = 0, hasLoadBalancers = false, hasReplicaLogin = false } = own;
+  const ofCase = { outdated, device, roundTripMs, hasLoadBalancers, hasReplicaLogin };
   return { ...lists, ...ofCase, isSecured, idlePartitions, oldLogMiB, slower, moreLoads };
 }
 

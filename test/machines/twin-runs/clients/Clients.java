@@ -51,7 +51,9 @@ public class Clients {
   Object execute(String[] words) throws Exception {
     switch (words[0]) {
       case "create" -> create(words[1], words[2], pairs(words, 3));
-      case "configure" -> configure(words[1], words[2], words[3]);
+      case "configure" -> configure(new ConfigResource(ConfigResource.Type.TOPIC, words[1]), words[2], words[3]);
+      case "configure-brokers" -> configure(new ConfigResource(ConfigResource.Type.BROKER, ""), words[1], words[2]);
+      case "password" -> changePassword(words[1], words[2]);
       case "delete" -> delete(words[1]);
       case "coordinators" -> { return coordinatorLogs.create(); }
       case "fill" -> coordinatorLogs.fill(Integer.parseInt(words[2]), words[1], List.of(words[3].split(",")), List.of(words[4].split(",")));
@@ -144,9 +146,14 @@ public class Clients {
     return count;
   }
 
-  void configure(String topic, String key, String value) throws Exception {
+  void configure(ConfigResource resource, String key, String value) throws Exception {
     var change = new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET);
-    admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, topic), List.of(change))).all().get();
+    admin.incrementalAlterConfigs(Map.of(resource, List.of(change))).all().get();
+  }
+
+  void changePassword(String user, String password) throws Exception {
+    var kind = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096);
+    admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(user, kind, password))).all().get();
   }
 
   /** A message with acks=1 may be beyond the high watermark. So this writes a marker with acks=all, and reads up to it. */
