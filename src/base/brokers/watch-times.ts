@@ -120,7 +120,7 @@ assert(MODERATE_REPORT_INTERVAL_MS + TICK_MS < RECOVERY_SPREAD_MS, 'a report mus
 
 /** For this long after a report, the controller relies on a lock-out. The rest of the lease is for the commit. */
 export const LOCK_OUT_CONFIRMED_MS = LOCK_OUT_LEASE_MS - 1_000;
-/** When the connections at a blocked port are reset, counted from the change (invariant 6 of `next-step.ts`). */
+/** When the connections at a blocked port are reset, counted from the change (invariant 5 of `next-step.ts`). */
 export const LATE_LOCK_OUT_MS = { from: 250, to: 600 };
 /**
  * A node that is cut off sends its clients away for this long. By then, the clients that reach the other side have

@@ -30,7 +30,7 @@ const INVARIANTS = {
   W9: 'no controller ends',
   W10: 'a move from a sick leader loses only messages that no follower in sync had, and no lossless topic moves',
   W11: 'the leader epoch increases only with another leader or other replicas, or to drop a follower that is cut off',
-  W12: 'what a move from a sick leader cuts off is in a saved tail, if its node can read and save that',
+  W12: 'what a move from a sick leader cuts off is in a saved tail, if that is fenced, and its node can read and save that',
   W13: 'clients return only to a broker that knows which leaderships it has lost',
   W14: 'a working broker has its clients back within 3 s of the last reply to its node, or 10 s if that is cut off',
   W15: 'a fenced broker leads only until its session ends',
@@ -39,6 +39,7 @@ const INVARIANTS = {
   W18: 'what the controllers and nodes have done to a broker ends by itself when the cause is gone',
   W19: 'a node ends no connection that works, unless the broker at its other end is fenced or sidelined',
   W20: 'at a broken link, the watch changes only partitions that take no write, and no leadership crosses the link',
+  W21: 'a broker that loses leaderships while its clients are locked out is fenced',
 } as const;
 
 /** What the controllers know of the truth may be this old. */
@@ -151,8 +152,10 @@ export class Invariants {
       const loss = this.#world.messages.truncate(next);
       if (this.#hasOtherCause(old, next, before)) continue;
       if (old.producers === 'lossless' && old.leader !== next.leader) this.fail('W10', change);
+      const isFenced = after.brokers.get(old.leader)?.fenced === true;
+      if (old.leader !== next.leader && !isFenced) this.#checkUnfencedMove(old.leader, change);
       if (this.#isAtBrokenLink(old)) this.#checkCure(old, next, change);
-      else if (loss !== null) this.#checkLoss(old, loss, change);
+      else if (loss !== null) this.#checkLoss(old, loss, isFenced, change);
       this.#noteAction(change);
       const worked = this.#hasWorked(old) || this.#nowMs - (this.#interruptedMs.get(name) ?? 0) < STALE_MS;
       if (worked) this.#world.counters.add('check.W1');
@@ -248,7 +251,7 @@ export class Invariants {
     if (silentMs > SESSION_MS + CURE_MS + STALE_MS) this.fail('W15', describePartition(partition));
   }
 
-  #checkLoss({ isr }: PartitionView, { writer, count, isSaved, holders }: Loss, change: string): void {
+  #checkLoss({ isr }: PartitionView, { writer, count, isSaved, holders }: Loss, isFenced: boolean, change: string): void {
     const { plan, truth, counters } = this.#world;
     const what = `${count} messages are lost: ${change}`;
     const faults = truth.recent(AFTERMATH_MS);
@@ -265,9 +268,17 @@ export class Invariants {
     const holder = holders.find((id) => isr.includes(id) && canReport(id));
     if (holder !== undefined) this.fail('W10', `${what}, although broker ${holder} had more`);
     const isReadable = !truth.isDeviceHung(writer) && !truth.has(writer, 'lostMachine');
-    if (plan.story !== 'oneSick' || plan.savingFails === true || !isReadable) return;
+    if (plan.story !== 'oneSick' || plan.savingFails === true || !isReadable || !isFenced) return;
     counters.add('check.W12');
     if (!isSaved) this.fail('W12', what);
+  }
+
+  #checkUnfencedMove(id: number, change: string): void {
+    const { plan, brokers, counters } = this.#world;
+    // With several faults, the lock-out may be left over from an earlier one.
+    if (plan.story !== 'oneSick' || this.wasCutOff(id)) return;
+    counters.add('check.W21');
+    if (brokers.get(id)?.isLockedOut === true) this.fail('W21', change);
   }
 
   #cureMsOf({ kind, node, peer }: Fault): number {

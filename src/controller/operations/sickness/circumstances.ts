@@ -125,6 +125,7 @@ export function circumstancesOf(
       brokers.some((sighting) => sighting.brokerId === nodeId && weigh(sighting, true) !== null),
     isRunning,
     isFetchOverdue: (brokerId) => isFetchOverdue(context, brokerId, nowMs),
+    silentMs: (brokerId) => silentMs(context, brokerId, nowMs),
     lifelessMs,
     hasMissedSession: (brokerId) => hasMissedSession(context, memory.past, brokerId, nowMs),
     hasStayedPrompt: (brokerId) => memory.past.hasStayedPrompt(brokerId, nowMs),

@@ -54,7 +54,7 @@ export function findOnLinks(views: Views, around: Circumstances): Finding {
   const evidence = { views, worst, isBlocked: worst.isStall && countFailures(links) > 0 };
   if (!worst.isStall) return slowLink(evidence);
   if (views.incoming.length === 0 || views.defenders.length > 0) return brokenLink(evidence, around);
-  return around.isFetchOverdue(views.brokerId) ? lostBroker(evidence) : unreachableBroker(evidence, around);
+  return around.isFetchOverdue(views.brokerId) ? lostBroker(evidence, around) : unreachableBroker(evidence, around);
 }
 
 /** Probes succeed, but slowly. */
@@ -93,14 +93,17 @@ function unreachableBroker(evidence: Evidence, around: Circumstances): Finding {
   };
 }
 
-/** Neither another node nor the active controller hears anything of the broker. */
-function lostBroker(evidence: Evidence): Finding {
-  const { worst, isBlocked } = evidence;
+/**
+ * Neither another node nor the active controller hears anything of the broker. Both must have lasted, because one link
+ * may have failed long before the others.
+ */
+function lostBroker(evidence: Evidence, around: Circumstances): Finding {
+  const { views, worst, isBlocked } = evidence;
   const common = commonFinding('LOST', evidence);
   return {
     ...common,
     seen: [...common.seen, 'The active controller gets no requests from it.'],
-    isCertain: worst.value >= 1,
+    isCertain: worst.value >= 1 && around.silentMs(views.brokerId) >= around.blockedPortMs,
     mandate: isBlocked ? 'MOVES' : 'AFTER_LOCK_OUT', // invariant 3
     isDown: isBlocked,
     mayServeBrokers: false,

@@ -25,7 +25,7 @@ export interface Leadership extends ComparedLog {
 export interface ComparisonOrder {
   readonly orderId: number;
   readonly leaderId: number;
-  /** False: the leader's node is lost or cannot lock clients out, so only the followers' logs are read. */
+  /** False: the leader's clients are not locked out, so only the followers' logs are read. */
   readonly readsLeader: boolean;
 }
 

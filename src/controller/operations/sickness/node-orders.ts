@@ -2,8 +2,8 @@
  * What a node must do about sick brokers. The orders travel in the replies to its reports.
  *
  * Invariants:
- * 1. Clients are locked out while the leader's logs are compared, while a fenced broker hangs, and after a move from a
- *    blocked port.
+ * 1. Clients are locked out while the leader's logs are compared, while a fenced broker hangs, and after a fencing
+ *    for a blocked port.
  * 2. Afterwards the node learns which metadata its broker must have applied first. A controller that does not know the
  *    change names all of its log.
  * 3. The other brokers' connections are ended only when their requests have another broker to go to.
@@ -52,9 +52,9 @@ export function nodeOrders(decision: Decision, { nodeId, lockOutId }: WatchRepor
 
 /** Invariant 1. */
 function mustLockOut({ state, now }: Decision, { brokerId, removal, mandate, finding }: SickCase): boolean {
-  if (finding.blocked === 'CLIENTS') return mandate !== 'NOTHING' && needsLateLockOut(removal, now.monotonicMs);
   if (removal.comparison?.readsLeader === true) return true;
-  return mandate !== 'NOTHING' && isHang(finding) && state.brokers.get(brokerId)?.fenced === true;
+  if (mandate === 'NOTHING' || state.brokers.get(brokerId)?.fenced !== true) return false;
+  return isHang(finding) || (finding.blocked === 'CLIENTS' && needsLateLockOut(removal, now.monotonicMs));
 }
 
 /** The node sees no fault, so it reports rarely. The order waits for it until the clients time out by themselves. */

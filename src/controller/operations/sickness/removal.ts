@@ -8,7 +8,6 @@
  */
 import { assertNever } from '../../../base/assert.ts';
 import type { LogComparison } from './log-comparison.ts';
-import type { Mandate } from './symptoms.ts';
 
 /** The gap between two surveys while a removal is under way. */
 const POLL_MS = 100;
@@ -16,15 +15,6 @@ const POLL_MS = 100;
 const REST_MS = 1_000;
 const AT_ONCE = 0;
 const LONG_AGO = Number.NEGATIVE_INFINITY;
-
-/** The conditions under which the logs were compared. Under the same ones, clients are not locked out again. */
-export interface Attempt {
-  readonly mandate: Mandate;
-  readonly couldFence: boolean;
-  readonly isDown: boolean;
-  /** How many leaderships the broker has kept. */
-  readonly kept: number;
-}
 
 /**
  * `acting`: there may be a step to take. `comparing`: the same, and the nodes have the orders of this comparison.
@@ -35,12 +25,12 @@ type Phase =
   | { readonly kind: 'comparing'; readonly comparison: LogComparison }
   | { readonly kind: 'resting' };
 
-/** A survey ends with `workRemains`, or with `nothingToDo` under the present `conditions`. */
+/** A survey ends with `workRemains` or `nothingToDo`. */
 export type RemovalEvent =
   | { readonly kind: 'newEvidence' }
   | { readonly kind: 'surveyBegan'; readonly nowMs: number }
   | { readonly kind: 'workRemains'; readonly nowMs: number }
-  | { readonly kind: 'nothingToDo'; readonly conditions: Attempt }
+  | { readonly kind: 'nothingToDo' }
   | { readonly kind: 'comparisonBegan'; readonly comparison: LogComparison }
   | { readonly kind: 'comparisonBroke' };
 
@@ -49,7 +39,6 @@ export class Removal {
   /** Whether there is evidence that no survey has seen from its beginning. */
   #hasNewEvidence = true;
   #nextSurveyMs = AT_ONCE;
-  #attempt: Attempt | null = null;
   #changedMs = LONG_AGO;
   #lockedOutMs = LONG_AGO;
   #changeOffset: number | null = null;
@@ -66,11 +55,6 @@ export class Removal {
   /** While there is one that reads the leader's logs, the broker's node must keep its clients out. */
   get comparison(): LogComparison | null {
     return this.#phase.kind === 'comparing' ? this.#phase.comparison : null;
-  }
-
-  /** The last one that has ended. */
-  get attempt(): Attempt | null {
-    return this.#attempt;
   }
 
   /** When the broker last lost partitions. */
@@ -107,8 +91,6 @@ export class Removal {
           if (this.#phase.kind === 'resting') this.#phase = { kind: 'acting' };
           return; // invariant 2
         }
-        if (event.conditions.mandate === 'NOTHING') this.#attempt = null;
-        else if (this.#phase.kind === 'comparing') this.#attempt = event.conditions;
         this.#phase = { kind: 'resting' }; // invariant 1
         return;
       case 'comparisonBegan':

@@ -136,7 +136,7 @@ export class SickBrokers implements SicknessView {
     this.#past.noteReport(report, nowMs);
     const isDelayed = hasDelay(report) || report.lockOutId !== undefined;
     const sick = this.caseOf(report.nodeId);
-    if (sick !== null && report.lockOutId !== undefined) sick.removal.noteReportedLockOut(nowMs);
+    if (sick !== null && report.lockOutId !== undefined) sick.noteLockOut(report.lockOutId, nowMs);
     // The reply has the orders for the node. They must not be older than what the node has just seen.
     if ((sick?.isSidelined === true && isHang(sick.finding)) || (isDelayed && nowMs >= this.#notBeforeMs))
       this.examine(now);

@@ -69,6 +69,8 @@ export class SickCase {
   /** Whether the last examination has found any sign that the broker stands still. */
   #isPaused: boolean;
   #hasLongBeenWell = false;
+  /** The last one that its node has reported. */
+  #lockOutId: number | null = null;
   #end: 'notOrdered' | 'due' | 'ordered' = 'notOrdered';
 
   constructor(context: Context, brokerEpoch: number, finding: Finding, treatment: Treatment, now: Now) {
@@ -168,6 +170,13 @@ export class SickCase {
     this.#treatment = { stage: this.#treatment.stage, stayWellMs: 0 };
     if (this.stage === 'SIDELINED') this.stepBack.notePromotion(this.#finding);
     this.removal.advance({ kind: 'newEvidence' });
+  }
+
+  /** Only a lock-out that has taken effect counts as a measure. One that has failed may be ordered again. */
+  noteLockOut(id: number, nowMs: number): void {
+    if (id !== this.#lockOutId) this.stepBack.noteMeasure('lockOut', this.#finding);
+    this.#lockOutId = id;
+    this.removal.noteReportedLockOut(nowMs);
   }
 
   noteSurvey(dependents: Dependents): void {

@@ -14,7 +14,7 @@ import type { ControllerContext, Decision } from '../context.ts';
 import { silentMs, wouldServe } from './circumstances.ts';
 import type { Dependents } from './dependents.ts';
 import { LogComparison } from './log-comparison.ts';
-import { attemptOf, nextStep, readsLeader, type Step } from './next-step.ts';
+import { nextStep, readsLeader, type Step } from './next-step.ts';
 import type { SickCase } from './sick-case.ts';
 import { cureSteps, removalSteps, unfencingSteps } from './sick-changes.ts';
 import type { Measure } from './step-back.ts';
@@ -81,16 +81,15 @@ export class Sidelining {
     const last = sick.dependents;
     if (broker.fenced && (last?.wasFenced !== true || last.leads > found.leads))
       removal.noteChangeOffset(decision.nextOffset - 1);
-    const measure = measureOf(nextStep(decision, sick, found), found);
+    const measure = measureOf(decision, sick, found);
     if (measure !== null) sick.stepBack.giveUpIfRepeated(measure, sick.finding);
     // If the controller has just given up, this is another step.
     const step = nextStep(decision, sick, found);
     sick.noteSurvey(found);
-    if (step === 'rest') removal.advance({ kind: 'nothingToDo', conditions: attemptOf(sick, found) });
+    if (step === 'rest') removal.advance({ kind: 'nothingToDo' });
     else removal.advance({ kind: 'workRemains', nowMs });
     switch (step) {
       case 'compare':
-        if (measure !== null) sick.stepBack.noteMeasure(measure, sick.finding);
         this.#beginComparison(decision, sick, found);
         return null;
       case 'saveTails':
@@ -110,23 +109,24 @@ export class Sidelining {
     }
   }
 
-  #beginComparison(decision: Decision, sick: SickCase, { leaderships }: Dependents): void {
+  #beginComparison(decision: Decision, sick: SickCase, found: Dependents): void {
     const { sickness, now } = decision;
     const { reports } = sickness;
     const { brokerId, removal } = sick;
-    const locksOut = readsLeader(decision, sick);
+    const locksOut = readsLeader(decision, sick, found);
     const order = { leaderId: brokerId, readsLeader: locksOut, orderId: reports.takeOrderId(now) };
-    const comparison = new LogComparison(order, leaderships, (id) => reports.canReadEnds(id), now.monotonicMs);
+    const comparison = new LogComparison(order, found.leaderships, (id) => reports.canReadEnds(id), now.monotonicMs);
     removal.advance({ kind: 'comparisonBegan', comparison });
     if (locksOut && !reports.isLockedOut(brokerId)) removal.noteNewLockOut();
   }
 }
 
 /** The lock-out of a broker that is fenced already belongs to that fencing. */
-function measureOf(step: Step, { wasFenced }: Dependents): Measure | null {
+function measureOf(decision: Decision, sick: SickCase, found: Dependents): Measure | null {
+  const step = nextStep(decision, sick, found);
   if (step === 'fence') return 'fencing';
   if (step === 'cure') return 'cure';
-  return step === 'compare' && !wasFenced ? 'lockOut' : null;
+  return step === 'compare' && !found.wasFenced && readsLeader(decision, sick, found) ? 'lockOut' : null;
 }
 
 function mustUnfence(decision: Decision, broker: BrokerRegistration, sick: SickCase): boolean {

@@ -153,8 +153,10 @@ test('takes the last leaderships when the next process registers, because that m
 test.each([...DOWN, 'port'] as const)('%s: the follower with the longest log leads', (kind) => {
   const nodes = after(kind, ({ behind }) => behind.add(2));
   expect(nodes.layout.slice(0, 2)).toEqual(['3: 2,3', '3: 2,3']);
-  expect(nodes.saved.map(({ topic, fromOffset }) => [topic, fromOffset])).toEqual(kind === 'lost' ? [] : [['t0', 10]]);
-  expect(nodes.lockOuts).toEqual(kind === 'lost' ? [] : [1]);
+  // At the blocked port, t3 needs the broker. So it is not fenced, and its clients stay.
+  const isHung = kind === 'frozen' || kind === 'hung-disk';
+  expect(nodes.saved.map(({ topic, fromOffset }) => [topic, fromOffset])).toEqual(isHung ? [['t0', 10]] : []);
+  expect(nodes.lockOuts).toEqual(isHung ? [1] : []);
 });
 
 test('elects the longest follower if the logs of the leader cannot be read, and says that messages may be lost', () => {
@@ -187,10 +189,12 @@ test('moves the leaderships of a hung disk without a lock-out only after half a 
   expect(nodes.layout).toEqual(MOVED);
 });
 
-test('locks the clients out only once if the broker cannot be fenced', () => {
+test('locks no client out if the broker cannot be fenced', () => {
   const nodes = after('port', makeT0Lossless);
   nodes.pass(20_000);
-  expect([nodes.lockOuts, nodes.isLockedOut(1), nodes.fenced]).toEqual([[1], false, []]);
+  expect(nodes.layout[1]).toBe('2: 2,3');
+  expect(nodes.fenced).toEqual([]);
+  expect(nodes.lockOuts).toEqual([]);
 });
 
 test('takes a hung broker out right after pauses of the two others', () => {

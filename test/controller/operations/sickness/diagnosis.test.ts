@@ -20,6 +20,7 @@ const USUAL: Circumstances = {
   checksDisks: () => true,
   isRunning: () => true,
   isFetchOverdue: () => false,
+  silentMs: () => 0,
   lifelessMs: () => 0,
   hasMissedSession: () => false,
   hasStayedPrompt: () => true,
@@ -33,6 +34,7 @@ const USUAL: Circumstances = {
 const SILENT: Around = {
   isFetchOverdue: (id) => id === 1,
   wasFetchOverdue: (id) => id === 1,
+  silentMs: (id) => (id === 1 ? 60_000 : 0),
   lifelessMs: (id) => (id === 1 ? 60_000 : 0),
 };
 const OVERLOAD: Around = { stallMs: 6_000, unreachableMs: () => 6_000 };
@@ -451,4 +453,17 @@ describe('a port for clients', () => {
     ['is not blocked if its broker is silent', atPort(OPEN, CLOSED, CLOSED), SILENT, []],
     ['is not blocked if it is slow', atPort(OPEN, SLOW, SLOW), {}, []],
   ])('%s', expectFindings);
+});
+
+test.each([
+  [1_199, false],
+  [1_200, true],
+])('an old failure of one link shows a lost broker after a silence of %i ms: %s', (silentMs, isCertain) => {
+  const old = sighting(1, { waitingMs: 60_000, isUnreachable: true });
+  expectFindings(
+    '',
+    [controllerSees(9, old)],
+    { ...SILENT, silentMs: () => silentMs },
+    [{ symptom: 'LOST', isCertain }],
+  );
 });

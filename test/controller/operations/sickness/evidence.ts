@@ -7,7 +7,6 @@ import {
   type Partitions,
 } from '../../../../src/controller/operations/sickness/dependents.ts';
 import { type Leadership, LogComparison } from '../../../../src/controller/operations/sickness/log-comparison.ts';
-import { attemptOf } from '../../../../src/controller/operations/sickness/next-step.ts';
 import type { SickCase } from '../../../../src/controller/operations/sickness/sick-case.ts';
 import { type Finding, observation, type Symptom } from '../../../../src/controller/operations/sickness/symptoms.ts';
 import type { WatchReport } from '../../../../src/controller/operations/sickness/watch-report.ts';
@@ -84,7 +83,7 @@ export function beginComparison({ removal }: Pick<SickCase, 'removal'>, comparis
 export function bringToRest(sick: SickCase, nowMs: number, found: Dependents = dependents()): void {
   sick.removal.advance({ kind: 'surveyBegan', nowMs });
   sick.noteSurvey(found);
-  sick.removal.advance({ kind: 'nothingToDo', conditions: attemptOf(sick, found) });
+  sick.removal.advance({ kind: 'nothingToDo' });
 }
 
 /** The order with the id 7 to compare the logs of {@link LEADERSHIP}, which broker 1 has. */

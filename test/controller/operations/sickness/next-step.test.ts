@@ -1,12 +1,10 @@
 import { expect, test } from 'vitest';
 import type { Dependents } from '../../../../src/controller/operations/sickness/dependents.ts';
 import {
-  attemptOf,
   nextStep,
   readsLeader,
   type Step,
 } from '../../../../src/controller/operations/sickness/next-step.ts';
-import type { Attempt } from '../../../../src/controller/operations/sickness/removal.ts';
 import type { Finding, Symptom } from '../../../../src/controller/operations/sickness/symptoms.ts';
 import { beginComparison, comparisonAt, dependents, finding, LEADERSHIP, ONE_PARTITION, report } from './evidence.ts';
 import { SickScene } from './scene.ts';
@@ -76,7 +74,7 @@ test('takes no leadership from a hung broker whose node cannot lock clients out'
 
 test('does not count on the node of a lost broker', () => {
   const scene = new SickScene();
-  expect(readsLeader(scene.decision, scene.sideline(finding('LOST')))).toBe(false);
+  expect(readsLeader(scene.decision, scene.sideline(finding('LOST')), dependents(LEADS))).toBe(false);
 });
 
 test.each<[Symptom, Step]>([
@@ -91,18 +89,15 @@ test.each<[Symptom, Step]>([
   expect(nextStep(scene.decision, sick, dependents(LEADS))).toBe(step);
 });
 
-test('locks clients out again only if the conditions have changed, or the broker is fenced', () => {
+test.each<[string, Finding, Partial<Dependents>, boolean]>([
+  ['is about to be fenced', finding('UNREACHABLE'), {}, true],
+  ['is fenced', finding('UNREACHABLE'), { ...NEEDED, wasFenced: true }, true],
+  ['is needed', finding('UNREACHABLE'), NEEDED, false],
+  ['leads a lossless topic', finding('UNREACHABLE'), { lossless: ONE_PARTITION }, false],
+  ['the other brokers may reach', finding('UNREACHABLE', { mayServeBrokers: true }), {}, false],
+])('locks clients out only for a fencing: a broker that %s', (_, found, counts, locksOut) => {
   const scene = new SickScene();
-  const sick = scene.sideline(finding('FROZEN'));
-  const stepAfter = (earlier: Partial<Attempt>, wasFenced = false): Step => {
-    sick.removal.advance({ kind: 'surveyBegan', nowMs: scene.nowMs });
-    beginComparison(sick, comparisonAt(scene.nowMs));
-    sick.removal.advance({ kind: 'nothingToDo', conditions: { ...attemptOf(sick, dependents(LEADS)), ...earlier } });
-    return nextStep(scene.decision, sick, dependents({ ...LEADS, wasFenced }));
-  };
-  expect([stepAfter({}), stepAfter({ kept: 2 }), stepAfter({}, true)]).toEqual(['rest', 'rest', 'compare']);
-  for (const earlier of [{ kept: 0 }, { mandate: 'MOVES' }, { couldFence: false }, { isDown: false }] as const)
-    expect(stepAfter(earlier)).toBe('compare');
+  expect(readsLeader(scene.decision, scene.sideline(found), dependents({ ...LEADS, ...counts }))).toBe(locksOut);
 });
 
 test.each([

@@ -66,9 +66,10 @@ test('passes on the orders of a comparison, beside another one that has none for
 test.each([
   ['briefly if the node has confirmed that', 250, [250, 599]],
   ['until they time out if the node has only confirmed an earlier lock-out', 249, [250, 599, 600, 29_999]],
-])('after a move from their blocked port, locks the clients out %s', (_, confirmedMs, lockedOutMs) => {
+])('after a fencing for their blocked port, locks the clients out %s', (_, confirmedMs, lockedOutMs) => {
   const scene = new SickScene();
   const sick = scene.sideline(finding('UNREACHABLE', { blocked: 'CLIENTS' }));
+  scene.fence(1);
   sick.removal.noteChange(scene.nowMs);
   sick.removal.noteReportedLockOut(scene.nowMs + confirmedMs);
   const locksOutAfter = (ms: number): boolean => {
@@ -78,6 +79,12 @@ test.each([
   expect([249, 250, 599, 600, 29_999, 30_000].filter(locksOutAfter)).toEqual(lockedOutMs);
   sick.update(null, 1, scene.now);
   expect(locksOutAfter(250)).toBe(false);
+});
+
+test('locks no client out after a move from their blocked port without a fencing', () => {
+  const scene = new SickScene();
+  scene.sideline(finding('UNREACHABLE', { blocked: 'CLIENTS' })).removal.noteChange(scene.nowMs - 300);
+  expect(locksOut(scene)).toBe(false);
 });
 
 test('lets clients in when the broker has applied the change, or the whole log if the change is not known', () => {

@@ -114,16 +114,14 @@ test('compares again if clients got in meanwhile', () => {
   expect([run.sick.removal.comparison?.isBroken, run.scene.layout]).toEqual([false, ['1: 1,2,3']]);
 });
 
-test('repeats a failed lock-out only after the symptom was gone', () => {
+test('orders a failed lock-out again, and does not step back for it', () => {
   const run = running(finding('FROZEN'), [{}]);
-  const { scene, sick } = run;
-  for (const ms of [0, 2_000, 1_000]) workAfter(run, ms);
-  expect(sick.removal.comparison).toBeNull();
-  for (const found of [null, finding('FROZEN')]) {
-    sick.update(found, 1, scene.now);
-    run.work();
+  for (let tries = 0; tries < 5; tries++) {
+    workAfter(run, 1_000);
+    expect(run.sick.removal.comparison).not.toBeNull();
+    workAfter(run, 2_000);
+    expect(run.sick.removal.comparison).toBeNull();
   }
-  expect(sick.removal.comparison).not.toBeNull();
 });
 
 test('locks the clients out as soon as the node is able to', () => {
@@ -193,10 +191,11 @@ describe('a measure', () => {
     readonly isCompared?: true;
   }
   const STEPS: [string, Measure[], Partial<PartitionRecord>[], Circumstances][] = [
-    ['a comparison', ['lockOut'], [{}], {}],
+    ['a lock-out that has taken effect', ['lockOut'], [{}], {}],
     ['a comparison after the fencing', [], [{}], { isFenced: true }],
     ['a fencing', ['fencing'], [FOLLOWS], {}],
     ['a cure at a broken link', ['cure'], [FOLLOWS], { symptom: 'LINK_BROKEN' }],
+    ['a comparison without a fencing', [], [{}, ONLY_COPY], {}],
     ['a move of a leadership', [], [{}, ONLY_COPY], { isCompared: true }],
     ['a rest', [], [ONLY_COPY], {}],
   ];
@@ -212,6 +211,8 @@ describe('a measure', () => {
         if (isCompared) beginComparison(sick, comparisonAt(0));
         for (let i = 0; i < tries; i++) sick.stepBack.noteMeasure(measure, sick.finding);
         work();
+        // The node repeats the id of its lock-out in each report.
+        if (counted.includes('lockOut')) for (const nowMs of [0, 100]) sick.noteLockOut(1, nowMs);
         return sick;
       };
       for (const measure of MEASURES) {
