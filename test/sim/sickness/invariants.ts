@@ -251,7 +251,12 @@ export class Invariants {
     if (silentMs > SESSION_MS + CURE_MS + STALE_MS) this.fail('W15', describePartition(partition));
   }
 
-  #checkLoss({ isr }: PartitionView, { writer, count, isSaved, holders }: Loss, isFenced: boolean, change: string): void {
+  #checkLoss(
+    { isr }: PartitionView,
+    { writer, count, isSaved, holders }: Loss,
+    isFenced: boolean,
+    change: string,
+  ): void {
     const { plan, truth, counters } = this.#world;
     const what = `${count} messages are lost: ${change}`;
     const faults = truth.recent(AFTERMATH_MS);

@@ -460,10 +460,7 @@ test.each([
   [1_200, true],
 ])('an old failure of one link shows a lost broker after a silence of %i ms: %s', (silentMs, isCertain) => {
   const old = sighting(1, { waitingMs: 60_000, isUnreachable: true });
-  expectFindings(
-    '',
-    [controllerSees(9, old)],
-    { ...SILENT, silentMs: () => silentMs },
-    [{ symptom: 'LOST', isCertain }],
-  );
+  expectFindings('', [controllerSees(9, old)], { ...SILENT, silentMs: () => silentMs }, [
+    { symptom: 'LOST', isCertain },
+  ]);
 });

@@ -1,10 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Dependents } from '../../../../src/controller/operations/sickness/dependents.ts';
-import {
-  nextStep,
-  readsLeader,
-  type Step,
-} from '../../../../src/controller/operations/sickness/next-step.ts';
+import { nextStep, readsLeader, type Step } from '../../../../src/controller/operations/sickness/next-step.ts';
 import type { Finding, Symptom } from '../../../../src/controller/operations/sickness/symptoms.ts';
 import { beginComparison, comparisonAt, dependents, finding, LEADERSHIP, ONE_PARTITION, report } from './evidence.ts';
 import { SickScene } from './scene.ts';
