@@ -14,7 +14,7 @@ import type { ControllerContext, Decision } from '../context.ts';
 import { silentMs, wouldServe } from './circumstances.ts';
 import type { Dependents } from './dependents.ts';
 import { LogComparison } from './log-comparison.ts';
-import { nextStep, readsLeader, type Step } from './next-step.ts';
+import { nextStep, readsLeader } from './next-step.ts';
 import type { SickCase } from './sick-case.ts';
 import { cureSteps, removalSteps, unfencingSteps } from './sick-changes.ts';
 import type { Measure } from './step-back.ts';
