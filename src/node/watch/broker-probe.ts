@@ -11,8 +11,8 @@
  * 5. A broker is unreachable only from a connection that fails until one that is accepted.
  * 6. TLS handshakes swamp a slow broker. So a fresh connection begins one only if no other is in use, or if it is the
  *    first that is accepted after the broker was unreachable. The others only show that the link works.
- * 7. After a slow response, a fresh connection gets more time. Otherwise a slow link would look like a lost machine,
- *    and the many attempts would slow it further.
+ * 7. After a slow response, a fresh connection gets more time. Otherwise a slow link would look like a lost machine.
+ *    While responses stay slow, probes are as rare, because they would slow the link further.
  */
 import { MAY_BE_LOCKED_OUT_MS, PROBE_GAP_MS, SLOW_PROBE_MS } from '../../base/brokers/watch-times.ts';
 import type { PingEnding } from '../../brokers/probe/ping-connection.ts';
@@ -201,7 +201,8 @@ export class BrokerProbe {
   #noteResponse(attempt: Attempt, ip: string, throttleMs: number): void {
     for (const other of this.#attempts) if (other !== attempt) this.#drop(other);
     this.#heardMs = this.#context.clock.nowMs();
-    this.#redialMs = waitedMs(attempt, this.#heardMs) <= SLOW_PROBE_MS ? PROBE_GAP_MS : MAX_REDIAL_MS;
+    const isSlow = waitedMs(attempt, this.#heardMs) > SLOW_PROBE_MS;
+    this.#redialMs = isSlow ? MAX_REDIAL_MS : PROBE_GAP_MS;
     attempt.sentMs = null;
     attempt.isInHandshake = false;
     this.#closesSinceMs = null;
@@ -212,7 +213,8 @@ export class BrokerProbe {
     this.#isKnown = true;
     this.#hasResponded = true;
     this.#isUnreachable = false;
-    this.#dueMs = this.#heardMs + Math.max(this.broker.gapMs, Math.min(throttleMs, MAX_THROTTLE_MS));
+    const gapMs = isSlow && this.#meter.delay(this.#heardMs).slowForMs > 0 ? MAX_REDIAL_MS : this.broker.gapMs;
+    this.#dueMs = this.#heardMs + Math.max(gapMs, Math.min(throttleMs, MAX_THROTTLE_MS));
     this.#context.noteSuccess(this.#meter);
   }
 

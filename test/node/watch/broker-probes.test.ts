@@ -13,6 +13,7 @@ import { ManualContext } from './manual-context.ts';
 import { PingedBroker } from './pinged-broker.ts';
 
 const INTERVAL_MS = 2 * TICK_MS;
+const SLOW_GAP_MS = 3_000;
 
 async function probing(server: Server, securityProtocol: SecurityProtocol = 'PLAINTEXT') {
   const listener = { name: 'REPLICAS', securityProtocol, ...(await listening(server)) };
@@ -99,6 +100,23 @@ test('keeps the first connection for a late response, and opens few more to a fr
 });
 
 test.each([
+  { delaysMs: [5_000], gapMs: 300 },
+  { delaysMs: [260, 260], gapMs: SLOW_GAP_MS },
+  { delaysMs: [260, 260, 0], gapMs: 300 },
+])('after responses that took $delaysMs ms, the next probe begins after $gapMs ms', async ({ delaysMs, gapMs }) => {
+  const { context, tick, succeed, seen } = await probing(createServer(new PingedBroker().accept));
+  await succeed();
+  for (const delayMs of delaysMs) {
+    const before = context.successes;
+    tick(SLOW_GAP_MS);
+    context.nowMs += delayMs;
+    await until(() => context.successes > before, 'the slow response');
+  }
+  for (const ms of [gapMs - 1, 1, 10]) tick(ms);
+  expect(seen()[0]?.waitingMs).toBe(10);
+});
+
+test.each([
   { delaysMs: [0], timeoutMs: 300 },
   { delaysMs: [250], timeoutMs: 300 },
   { delaysMs: [260], timeoutMs: 3_000 },
@@ -110,12 +128,12 @@ test.each([
   await succeed();
   for (const delayMs of delaysMs) {
     const before = context.successes;
-    tick();
+    tick(SLOW_GAP_MS);
     // Nothing is read between two ticks, so the response comes this much later.
     tick(delayMs);
     await until(() => context.successes > before, 'the slow response');
   }
-  tick();
+  tick(SLOW_GAP_MS);
   // The second connection begins now. This test does not let it be accepted.
   tick(timeoutMs);
   tick(timeoutMs - 1);
