@@ -75,9 +75,14 @@ export function isFetchOverdue(context: Pick<LifeContext, 'sessions'>, brokerId:
   return silentMs(context, brokerId, nowMs) >= FETCH_OVERDUE_MS;
 }
 
+/** For how long this controller has been active without a fetch or a heartbeat of the broker. */
+function missedForMs(context: LifeContext, past: RecentPast, brokerId: number, nowMs: number): number {
+  return Math.min(silentMs(context, brokerId, nowMs), nowMs - past.sinceMs);
+}
+
 /** Kafka's controllers have fenced such a broker. A new active controller of Quorate may wait longer for it. */
 export function hasMissedSession(context: LifeContext, past: RecentPast, brokerId: number, nowMs: number): boolean {
-  return Math.min(silentMs(context, brokerId, nowMs), nowMs - past.sinceMs) >= context.options.brokerSessionTimeoutMs;
+  return missedForMs(context, past, brokerId, nowMs) >= context.options.brokerSessionTimeoutMs;
 }
 
 export function circumstancesOf(
@@ -125,7 +130,7 @@ export function circumstancesOf(
       brokers.some((sighting) => sighting.brokerId === nodeId && weigh(sighting, true) !== null),
     isRunning,
     isFetchOverdue: (brokerId) => isFetchOverdue(context, brokerId, nowMs),
-    silentMs: (brokerId) => silentMs(context, brokerId, nowMs),
+    missedForMs: (brokerId) => missedForMs(context, memory.past, brokerId, nowMs),
     lifelessMs,
     hasMissedSession: (brokerId) => hasMissedSession(context, memory.past, brokerId, nowMs),
     hasStayedPrompt: (brokerId) => memory.past.hasStayedPrompt(brokerId, nowMs),

@@ -103,7 +103,7 @@ function lostBroker(evidence: Evidence, around: Circumstances): Finding {
   return {
     ...common,
     seen: [...common.seen, 'The active controller gets no requests from it.'],
-    isCertain: worst.value >= 1 && around.silentMs(views.brokerId) >= around.blockedPortMs,
+    isCertain: worst.value >= 1 && around.missedForMs(views.brokerId) >= around.blockedPortMs,
     mandate: isBlocked ? 'MOVES' : 'AFTER_LOCK_OUT', // invariant 3
     isDown: isBlocked,
     mayServeBrokers: false,

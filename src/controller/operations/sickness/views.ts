@@ -26,8 +26,8 @@ export interface Circumstances {
   isRunning(brokerId: number): boolean;
   /** Whether the controller has stopped getting its fetches and heartbeats. */
   isFetchOverdue(brokerId: number): boolean;
-  /** The time since its last fetch or heartbeat. It is infinite if this controller has had none. */
-  silentMs(brokerId: number): number;
+  /** For how long this controller has been active without a fetch or a heartbeat of it. */
+  missedForMs(brokerId: number): number;
   /** For how long it has been silent although it knows this controller. */
   lifelessMs(brokerId: number): number;
   /** Whether this controller has heard nothing of it for a whole session. */

@@ -20,7 +20,7 @@ const USUAL: Circumstances = {
   checksDisks: () => true,
   isRunning: () => true,
   isFetchOverdue: () => false,
-  silentMs: () => 0,
+  missedForMs: () => 0,
   lifelessMs: () => 0,
   hasMissedSession: () => false,
   hasStayedPrompt: () => true,
@@ -34,7 +34,7 @@ const USUAL: Circumstances = {
 const SILENT: Around = {
   isFetchOverdue: (id) => id === 1,
   wasFetchOverdue: (id) => id === 1,
-  silentMs: (id) => (id === 1 ? 60_000 : 0),
+  missedForMs: (id) => (id === 1 ? 60_000 : 0),
   lifelessMs: (id) => (id === 1 ? 60_000 : 0),
 };
 const OVERLOAD: Around = { stallMs: 6_000, unreachableMs: () => 6_000 };
@@ -458,9 +458,9 @@ describe('a port for clients', () => {
 test.each([
   [1_199, false],
   [1_200, true],
-])('an old failure of one link shows a lost broker after a silence of %i ms: %s', (silentMs, isCertain) => {
+])('an old failure of one link shows a lost broker after a silence of %i ms: %s', (missedForMs, isCertain) => {
   const old = sighting(1, { waitingMs: 60_000, isUnreachable: true });
-  expectFindings('', [controllerSees(9, old)], { ...SILENT, silentMs: () => silentMs }, [
+  expectFindings('', [controllerSees(9, old)], { ...SILENT, missedForMs: () => missedForMs }, [
     { symptom: 'LOST', isCertain },
   ]);
 });
