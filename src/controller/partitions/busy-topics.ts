@@ -1,6 +1,6 @@
 /**
  * The topics that get the most messages, as this controller's own node sees them. When a broker with many partitions
- * fails or stops, theirs change first. This is soft state, which standby controllers keep too.
+ * crashes or stops, theirs change first. This is soft state, which standby controllers keep too.
  *
  * Invariants:
  * 1. It permits no change. With a wrong or old list, a partition changes later, but no later than on Kafka.

@@ -178,49 +178,11 @@ describe('a stopping broker with many partitions', () => {
   });
 });
 
-describe('a sick broker with many partitions', () => {
-  function untilFirstChange(nodes: ReportingNodes): void {
-    for (let steps = 0; steps < 50 && left(nodes).length === 0; steps++) nodes.pass(100);
-  }
-
-  test('leaves the busy topics first, and the others after the head start', () => {
-    const nodes = nodesWith(MANY, ['t15', 't16']);
-    nodes.inject({ kind: 'frozen', node: 1 });
-    untilFirstChange(nodes);
-    nodes.pass(HEAD_START_MS - 100);
-    expect(left(nodes)).toEqual(['t15', 't16']);
-    nodes.pass(1_500);
-    expect(left(nodes)).toHaveLength(MANY.length);
-  });
-
-  test('keeps its clients out until it has left the others too, if it wakes up during the head start', () => {
-    const nodes = nodesWith(MANY, ['t15', 't16']);
-    nodes.inject({ kind: 'frozen', node: 1 });
-    untilFirstChange(nodes);
-    nodes.mend();
-    nodes.pass(HEAD_START_MS, () => expect(nodes.isLockedOut(1)).toBe(true));
-    nodes.pass(500);
-    expect([left(nodes).length, nodes.fenced, nodes.isLockedOut(1)]).toEqual([MANY.length, [], false]);
-  });
-
-  test('gives a quiet partition to its longest follower, also if another controller takes over during the head start', () => {
-    const nodes = nodesWith(MANY, ['t16']);
-    nodes.behind.add(2);
-    nodes.inject({ kind: 'frozen', node: 1 });
-    untilFirstChange(nodes);
-    nodes.world.controller.deactivate();
-    nodes.world.activate();
-    nodes.pass(1_000);
-    expect([nodes.layout[0], left(nodes).length]).toEqual(['3: 2,3', MANY.length]);
-  });
-
-  test('has the forced move of a busy topic in its story', () => {
-    const nodes = nodesWith(MANY, ['t15']);
-    nodes.tails.add('t15');
-    nodes.inject({ kind: 'port', node: 1 });
-    nodes.pass(4_000);
-    expect(nodes.sicknessOf(1)?.done).toContain('t15-0');
-  });
+test('a sick broker with many partitions leaves all of them at once, whichever are busy', () => {
+  const nodes = nodesWith(MANY, ['t15', 't16']);
+  nodes.inject({ kind: 'frozen', node: 1 });
+  for (let steps = 0; steps < 50 && left(nodes).length === 0; steps++) nodes.pass(100);
+  expect(left(nodes)).toHaveLength(MANY.length);
 });
 
 describe('leaderships move in small steps', () => {

@@ -25,7 +25,7 @@ import { isHang } from './symptoms.ts';
 export type Step = 'compare' | 'saveTails' | 'fence' | 'move' | 'cure' | 'wait' | 'rest';
 
 export function nextStep(decision: Decision, sick: SickCase, found: Dependents): Step {
-  if (isLastChangeUnderWay(decision, sick)) return 'wait';
+  if (isResetStillToCome(decision, sick)) return 'wait';
   if (!wouldActingHelp(sick, found)) return 'rest';
   if (sick.finding.symptom === 'LINK_BROKEN') return found.curable.count > 0 ? 'cure' : 'rest';
   const preparation = nextPreparation(decision, sick, found);
@@ -39,9 +39,8 @@ export function readsLeader({ sickness }: Decision, sick: SickCase, found: Depen
   return sick.finding.symptom !== 'LOST' && endsFenced(sick, found) && sickness.reports.canLockOut(sick.brokerId);
 }
 
-/** The busy topics have their head start, or the connections at a blocked port are still to be reset (invariant 5). */
-function isLastChangeUnderWay({ departures, now }: Decision, { brokerId, finding, removal }: SickCase): boolean {
-  if (departures.isInHeadStart(brokerId)) return true;
+/** Invariant 5. */
+function isResetStillToCome({ now }: Decision, { finding, removal }: SickCase): boolean {
   return finding.blocked === 'CLIENTS' && now.monotonicMs - removal.changedMs < LATE_LOCK_OUT_MS.to;
 }
 

@@ -3,9 +3,7 @@
  *
  * Invariants:
  * 1. The rule is checked again in the unit that writes, so no ISR changes in between.
- * 2. If the broker has many partitions, the busy topics get a head start. `../brokers/departures.ts` changes the
- *    others, maybe under the next controller. So only those are left to it that need no evidence.
- * 3. A fencing also repeats the ISRs that the broker is not in. A Kafka leader may wait for it there too, and looks at
+ * 2. A fencing also repeats the ISRs that the broker is not in. A Kafka leader may wait for it there too, and looks at
  *    its high watermark again only when the partition changes.
  */
 import { timeText } from '../../../base/text/time-text.ts';
@@ -16,7 +14,6 @@ import { BatchBuilder } from '../../batch-builder.ts';
 import { registrationChange } from '../../brokers/broker-heartbeat.ts';
 import { arrivalSteps } from '../../brokers/broker-moves.ts';
 import type { Steps } from '../../outcome.ts';
-import { HEAD_START_MS } from '../../partitions/busy-topics.ts';
 import { lastBatch } from '../../partitions/row-scan.ts';
 import type { Decision } from '../context.ts';
 import { BrokenLink } from './network/broken-link.ts';
@@ -24,6 +21,9 @@ import { nextStep } from './next-step.ts';
 import type { SickCase } from './sick-case.ts';
 import { SickReplicas } from './sick-replicas.ts';
 import { survey, visitReplicas } from './survey.ts';
+
+/** From this time after the fencing, `../../brokers/departures.ts` looks after the partitions that the broker keeps. */
+const FIRST_CHECK_MS = 500;
 
 export function* removalSteps(
   decision: Decision,
@@ -38,7 +38,6 @@ export function* removalSteps(
   const replicas = new SickReplicas(decision, sick);
   const builder = new BatchBuilder(options);
   const endsFenced = step === 'fence' || broker.fenced;
-  const first = new Set(step === 'fence' ? decision.busyTopics.firstRowsOf(brokerId) : []);
   const decide = (row: number): void => {
     if (!state.partitions.isInIsr(row, brokerId)) {
       if (step === 'fence' && state.partitions.leaderOf(row) >= 0) builder.addChange(replicas.repetitionAt(row));
@@ -48,7 +47,6 @@ export function* removalSteps(
     const move = leadership === null ? null : replicas.moveOf(leadership);
     if (move?.kind === 'risky')
       sick.noteRisk(replicas.nameAt(row), move.tail !== null && removal.comparison?.hasSaved === true, now);
-    if (first.size > 0 && !first.has(row) && (move === null || replicas.isOrdinary(row, move))) return; // invariant 2
     let change: PartitionChangeRecord | null;
     if (move !== null) change = replicas.changeForMove(row, move, endsFenced);
     else change = endsFenced ? replicas.changeForFollower(row) : null;
@@ -61,7 +59,7 @@ export function* removalSteps(
     sick.stepBack.noteMeasure('fencing', sick.finding);
     const reason = `${SYMPTOM_TEXTS[sick.finding.symptom]}; it was fenced at ${timeText(now.wallMs)}`;
     sessions.noteFencing(brokerId, { cause: 'sick', reason, sinceMs: sick.sinceMs }, now.monotonicMs);
-    departures.add(brokerId, now.monotonicMs + HEAD_START_MS, first.size > 0 ? 'headStart' : 'check');
+    departures.add(brokerId, now.monotonicMs + FIRST_CHECK_MS, 'check');
     builder.add(registrationChange(broker, { fenced: true }));
   }
   yield* lastBatch(builder);

@@ -79,11 +79,6 @@ export class SickReplicas {
     return change === null ? null : { ...change, leader: change.leader ?? leader };
   }
 
-  /** Whether the election at any other fencing would choose this leader too. */
-  isOrdinary(row: number, { leader }: Move): boolean {
-    return leader === this.#acceptable.successorOf(row, this.#acceptable.isDemoted);
-  }
-
   /** The change that moves a leadership. `endsFenced`: the broker is fenced after this unit. */
   changeForMove(row: number, { leader }: Move, endsFenced: boolean): PartitionChangeRecord | null {
     const leavesIsr = endsFenced || this.canSpareSick(row); // invariant 3

@@ -77,7 +77,7 @@ export class Sidelining {
     const { removal } = sick;
     const broker = must(decision.state.brokers.get(sick.brokerId), 'a case ends with its registration');
     if (removal.comparison?.isBroken === true) removal.advance({ kind: 'comparisonBroke' });
-    // The end of its session, or of a head start, may have taken leaderships from it.
+    // The end of its session may have taken leaderships from it.
     const last = sick.dependents;
     if (broker.fenced && (last?.wasFenced !== true || last.leads > found.leads))
       removal.noteChangeOffset(decision.nextOffset - 1);

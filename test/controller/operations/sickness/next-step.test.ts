@@ -106,9 +106,3 @@ test.each([
   sick.removal.noteChange(scene.nowMs - ms);
   expect(nextStep(scene.decision, sick, dependents())).toBe(step);
 });
-
-test('waits while the busy topics have their head start', () => {
-  const scene = new SickScene();
-  scene.context.departures.add(1, scene.nowMs + 500, 'headStart');
-  expect(nextStep(scene.decision, scene.sideline(finding('LOST')), dependents(LEADS))).toBe('wait');
-});

@@ -141,23 +141,6 @@ test.each([
   expect(scene.caseOf(1)).toMatchObject({ risk });
 });
 
-test('in a head start, only busy topics change, and leaderships whose successor needs the evidence', () => {
-  const scene = sceneWith('LOST', [{}, {}, FOLLOWS], { maxChangesPerBroker: 1 });
-  scene.addTopic('busy', [{}, FOLLOWS]);
-  scene.context.busyTopics.note(['busy']);
-  compare(scene, [10, 9, 10]);
-  take(scene, 'fence');
-  expect(scene.layout).toEqual(['3: 2,3', '1: 1,2,3', '2: 1,2,3', '2: 2,3', '2: 2,3']);
-  expect(scene.context.departures.isInHeadStart(1)).toBe(true);
-});
-
-test('a move without a fencing has no head start', () => {
-  const scene = sceneWith('UNREACHABLE', [{}, {}, {}, { isr: [1, 2] }], { maxChangesPerBroker: 1 });
-  scene.addTopic('busy', [{}]);
-  scene.context.busyTopics.note(['busy']);
-  expect(take(scene, 'move')).toEqual([5]);
-});
-
 describe('while brokers 1 and 2 cannot connect to each other', () => {
   function cutWith(symptom: Symptom): SickScene {
     const scene = sceneWith(symptom, [{}, FOLLOWS, { replicas: [3, 1, 2] }, { isr: [1, 2] }]);
