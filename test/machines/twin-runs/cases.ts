@@ -47,6 +47,8 @@ export interface Setup {
   readonly isSecured: boolean;
   /** Brokers log in to each other with SCRAM. */
   readonly hasReplicaLogin: boolean;
+  /** The brokers 1 to 3 are the coordinators. Otherwise the controller chooses, so the twins may differ. */
+  readonly hasFixedCoordinators: boolean;
   /** The nodes begin with an old release of this program. Each run then gets a new cluster. */
   readonly outdated: 'kafka' | 'quorate' | null;
   /** Each has a replica on each broker. */

@@ -66,6 +66,7 @@ export interface ClientOptions {
   /** Of the Java applications' producers and consumers, as `key=value`. */
   readonly javaSettings: readonly string[];
   readonly librdkafkaSettings: readonly string[];
+  readonly hasFixedCoordinators: boolean;
   readonly logDir: string;
 }
 
@@ -189,6 +190,10 @@ export class Clients {
   }
 
   async #createCoordinators(anyTopic: string, oldLogMiB: number): Promise<void> {
+    const replicas = NODE_IDS.map((leader) => replicasFrom(leader, this.#nodes.layout).join(':')).join();
+    if (this.#options.hasFixedCoordinators)
+      for (const topic of ['__consumer_offsets', '__transaction_state'])
+        await this.java.execute('create', topic, replicas, 'cleanup.policy=compact');
     this.#coordinators = await this.java.execute('coordinators');
     const topics = [this.#coordinators.groups, this.#coordinators.transactions];
     if (topics.some((leaders) => new Set(leaders).size < NODE_IDS.length))

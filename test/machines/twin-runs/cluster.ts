@@ -30,6 +30,8 @@ const AFTERMATH_MS = 2000;
 const HIDDEN_AHEAD_MS = 3000;
 /** It is mended when all applications are prompt after the failure, or at the latest after this time. */
 const HIDDEN_AFTER_MS = 15_000;
+/** Each broker has sent a heartbeat to a new active controller by then. */
+const FIND_CONTROLLER_MS = 2500;
 const STOP_TIMEOUT_MS = 60_000;
 const PARTITIONS_PER_MIB = 10;
 const SINGLE_REPLICAS = 'single-replicas';
@@ -84,11 +86,15 @@ export class Cluster {
     this.#recovery = new Recovery(options, nodes, clients);
   }
 
-  /** The loads go on until the preferred leaders are back, because their return can cost messages too. */
-  async measure(episode: Episode): Promise<Outcome> {
+  /**
+   * The loads go on until the preferred leaders are back, because their return can cost messages too.
+   * `wantedController`: Quorate's quorum gets this leader first, so that the same nodes fail as in its twin.
+   */
+  async measure(episode: Episode, wantedController?: number): Promise<Outcome> {
     const { loads, logDir } = this.#options;
     const { machines, ids } = this.#nodes;
-    const target = await this.#prepare(episode);
+    const target = await this.#prepare(episode, wantedController);
+    const { activeController } = this.#recovery;
     const changes = (): ReturnType<typeof metadataChanges> =>
       metadataChanges(join(machines.diskOf(target.peer), 'data'));
     const before = changes();
@@ -115,6 +121,7 @@ export class Cluster {
     if (episode.hasSingleReplicas) await this.#clients.java.execute('delete', SINGLE_REPLICAS);
     return {
       figures,
+      activeController,
       stuck,
       moves: after.moves - before.moves,
       fencings: after.fencings - before.fencings,
@@ -150,12 +157,17 @@ export class Cluster {
     await this.#clients.java.execute('delete', 'one-rack');
   }
 
-  async #prepare(episode: Episode): Promise<Target> {
+  async #prepare(episode: Episode, wantedController: number | undefined): Promise<Target> {
     const { controllers, loads, hasMuchData } = this.#options;
     const { load, hasSingleReplicas, earlierPausesMs = 0 } = episode;
     if (this.#hasColdJvm) {
       await this.#recovery.warmUp();
       await this.#clients.take(loads);
+    }
+    if (wantedController !== undefined && wantedController !== this.#recovery.activeController) {
+      await operate(this.#nodes, 'quorum', 'transfer-leader', '--to', `${wantedController}`);
+      await pause(FIND_CONTROLLER_MS);
+      await this.#recovery.untilWhole();
     }
     const target = this.#nextTarget(episode);
     const paused = earlierPausesMs > 0 ? NODE_IDS.filter((node) => node !== target.node) : [];

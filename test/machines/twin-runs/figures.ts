@@ -58,6 +58,8 @@ export interface Outcome {
   readonly steps?: Steps;
   /** From the mend until all replicas were in sync. */
   readonly inSyncMs?: number;
+  /** When the case began. */
+  readonly activeController?: number;
   /** The applications that had not gone on when the hidden fault was mended. */
   readonly stuck?: readonly string[];
 }

@@ -87,6 +87,7 @@ export function drawPair(number: number): Case {
     hiddenFault,
     lengthMs: isHiccup ? draw.between(...HICCUP_MS) : LASTING_MS,
     hasReplicaLogin: true,
+    hasFixedCoordinators: true,
     slower: 2,
   };
 }

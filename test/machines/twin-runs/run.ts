@@ -47,7 +47,11 @@ export async function runSeries(
       Cluster.run({ ...nodes, ...installed, loads, hasMuchData, logDir, report }, async (cluster) => {
         const rounds = Array.from({ length: count }, () => repeated).flat();
         for (const episode of controllers === 'quorate' ? [...rounds, ...single] : rounds) {
-          const outcome = await cluster.measure(episode);
+          const runsOn = (side: Controllers): typeof measured =>
+            measured.filter((one) => one.episode === episode && one.controllers === side);
+          const isSecondOfPair = controllers === 'quorate' && episode.hiddenFault !== undefined;
+          const twin = isSecondOfPair ? runsOn('kafka')[runsOn('quorate').length] : undefined;
+          const outcome = await cluster.measure(episode, twin?.outcome.activeController);
           measured.push({ controllers, episode, outcome });
           report(`${episode.name} is over: ${runText(loadsOf(episode), outcome)}`);
         }

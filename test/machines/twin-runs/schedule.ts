@@ -61,8 +61,9 @@ function setupOf(own: Partial<Setup>, chosen: Partial<Setup>): Setup {
     javaSettings: both('javaSettings'),
     librdkafkaSettings: both('librdkafkaSettings'),
   };
-  const { outdated = null, device = null, roundTripMs = 0, hasLoadBalancers = false, hasReplicaLogin = false } = own;
-  const ofCase = { outdated, device, roundTripMs, hasLoadBalancers, hasReplicaLogin };
+  const { outdated = null, device = null, roundTripMs = 0, hasLoadBalancers = false } = own;
+  const { hasReplicaLogin = false, hasFixedCoordinators = false } = own;
+  const ofCase = { outdated, device, roundTripMs, hasLoadBalancers, hasReplicaLogin, hasFixedCoordinators };
   return { ...lists, ...ofCase, isSecured, idlePartitions, oldLogMiB, slower, moreLoads };
 }
 
