@@ -103,6 +103,8 @@ export const LOG_EVENTS = {
     "After a failed start, the node has put the present values of these configs into its Kafka broker's snapshot.",
   'kafka-broker-configs-unchecked':
     "After a failed start, the node could not compare the configs in its Kafka broker's snapshot with the stored ones.",
+  'kafka-broker-dumping':
+    'The Kafka broker of this node does not respond, and writes large blocks, as for a heap dump. The node does not kill it while that goes on.',
   'kafka-broker-ended':
     'The Kafka broker of this node has ended: how, and after how long it is started again. Without that time it was told to stop, or cannot start.',
   'kafka-broker-hung': 'The node ends its Kafka broker, because the active controller found that it hangs.',

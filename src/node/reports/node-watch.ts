@@ -5,7 +5,7 @@
  * 1. Nothing is probed until an active controller has asked for it.
  * 2. Responses that wait in a socket are read before a delay is reported.
  * 3. An order ends only the process that ran with the order's registration both before the report and after the reply,
- *    and only while the node itself still sees the stall.
+ *    and only while the node itself still sees the stall, and no heap dump is being written.
  * 4. The node does not report on its broker once that process has ended. A new active controller knows nothing of the
  *    crash, and would take the silence for a frozen broker.
  */
@@ -26,6 +26,7 @@ import { TopicKeeper } from '../broker-data/kept/topic-keeper.ts';
 import { LogEndReader } from '../broker-data/logs/log-ends.ts';
 import { StrayScan } from '../broker-data/stray-scan.ts';
 import { TailStore } from '../broker-data/tails/tail-store.ts';
+import { HeapDumpWatch } from '../supervisor/broker/heap-dump-watch.ts';
 import type { ReportedRun } from '../supervisor/restart/own-run.ts';
 import type { BrokerProbeContext } from '../watch/broker-probe.ts';
 import { BrokerProbes } from '../watch/broker-probes.ts';
@@ -36,7 +37,7 @@ import { DiskProbe } from '../watch/disk-probe.ts';
 import type { LimitWatch } from '../watch/limits/limit-watch.ts';
 import type { ListenerChecks } from '../watch/listeners/listener-checks.ts';
 import { OverloadMeter } from '../watch/overload-meter.ts';
-import { isInDoubt, isStillStalled, unreadyStall } from '../watch/own-stall.ts';
+import { isInDoubt, isOwnProbeWaiting, isStillStalled, unreadyStall } from '../watch/own-stall.ts';
 import { realNetwork } from '../watch/probe-network.ts';
 import { ProcessorLoad } from '../watch/processor-load.ts';
 import { type BrokerConnections, removalMeansOf } from '../watch/removal-means.ts';
@@ -99,6 +100,7 @@ export class NodeWatch {
   readonly #clock = new RunningClock(() => performance.now());
   readonly #load = new ProcessorLoad();
   readonly #overload = new OverloadMeter();
+  readonly #heapDump = new HeapDumpWatch((pid) => this.#options.log('warn', 'kafka-broker-dumping', { pid }));
   readonly #context: BrokerProbeContext;
   readonly #brokers: BrokerProbes;
   readonly #clientPorts: BrokerProbes;
@@ -201,7 +203,9 @@ export class NodeWatch {
     for (const disk of this.#disks) disk.tick(nowMs, isInDoubt(report, disk.sighting(nowMs)));
     this.#brokers.tick(nowMs);
     this.#voters?.tick();
-    void this.#options.limits.tick(nowMs, this.#options.broker?.runningPid() ?? null);
+    const pid = this.#options.broker?.runningPid() ?? null;
+    void this.#options.limits.tick(nowMs, pid);
+    void this.#heapDump.tick(nowMs, isOwnProbeWaiting(report) ? pid : null);
     void this.#strays.tick(nowMs, this.#options.broker?.runningEpoch() ?? null);
     this.#tails.tick(nowMs);
     this.#keeper?.tick(nowMs, this.#options.isWithKafka?.() ?? false);
@@ -325,6 +329,7 @@ export class NodeWatch {
     this.#voters?.follow(reply.voters ?? []);
     if (end === null || broker === null || end.brokerEpoch !== epochBefore) return;
     this.#afterReading(() => {
+      if (this.#heapDump.isDumping(this.#clock.nowMs())) return;
       if (broker.runningEpoch() === end.brokerEpoch && isStillStalled(this.#report())) broker.endHung(end.reason);
     });
   }

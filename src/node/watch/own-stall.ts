@@ -9,6 +9,10 @@ export function isStillStalled(report: ReportNodeCommand): boolean {
   return stallOf(report, SUSPECT_AFTER_MS, false) !== null;
 }
 
+export function isOwnProbeWaiting({ nodeId, brokers }: ReportNodeCommand): boolean {
+  return brokers.some(({ brokerId, waitingMs }) => brokerId === nodeId && waitingMs >= SUSPECT_AFTER_MS);
+}
+
 export function areDisksHung({ disks }: ReportNodeCommand): boolean {
   return allDisksHungMs(disks) >= SUSPECT_AFTER_MS;
 }

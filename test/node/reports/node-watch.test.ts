@@ -1,3 +1,4 @@
+import { spawn } from 'node:child_process';
 import { createServer } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { TICK_MS } from '../../../src/base/brokers/watch-times.ts';
@@ -25,6 +26,7 @@ async function watching() {
   controllers.ownLeader = leaderAt('a', 1);
   const node = {
     epoch: 7 as number | null,
+    pid: 90,
     mayReport: true,
     ended: [] as string[],
     isLockedOut: false,
@@ -40,7 +42,7 @@ async function watching() {
     limits: new LimitWatch(async (pid) => [{ name: 'broker-files', used: pid ?? 0, limit: 100 }]),
     broker: {
       dirs: [dir],
-      runningPid: () => 90,
+      runningPid: () => node.pid,
       runningEpoch: () => node.epoch,
       endHung: (reason) => node.ended.push(reason),
       metadataOnlyDir: null,
@@ -117,6 +119,27 @@ test('ends its broker when it is ordered to, and still sees the stall', async ()
   await tick(8);
   await reply({ end: END });
   expect(node.ended).toEqual(['it hangs']);
+});
+
+test.runIf(process.platform === 'linux')('spares a broker until its heap dump makes no more progress', async () => {
+  const { broker, node, events, reply, tick } = await watching();
+  const writer = spawn('dd', ['if=/dev/zero', 'bs=1048576'], { stdio: ['ignore', 'pipe', 'ignore'] });
+  onTestFinished(() => void writer.kill('SIGKILL'));
+  writer.stdout.resume();
+  node.pid = writer.pid ?? 0;
+  broker.isSilent = true;
+  await until(async () => {
+    await tick();
+    return events.includes('kafka-broker-dumping');
+  }, 'the dump to be noticed');
+  await tick(8, { end: END });
+  expect(node.ended).toEqual([]);
+  writer.kill('SIGSTOP');
+  await until(async () => {
+    await tick(10);
+    await reply({ end: END });
+    return node.ended.length > 0;
+  }, 'the kill');
 });
 
 test.each([
