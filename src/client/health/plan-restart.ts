@@ -9,6 +9,7 @@ import { evaluateStop, partitionsText, type StopVerdict } from './stop-verdict.t
 
 const POLL_MS = 250;
 /** A node gives up its check sooner. */
+/** The racks check in turn, so this counts from the last result. */
 const CHECKS_TIMEOUT_MS = 360_000;
 const MAX_NAMED_TOPICS = 20;
 
@@ -91,12 +92,16 @@ async function untilChecked(
   command: StartRestartCommand,
   onWait: OnWait,
 ): Promise<StartRestartReply> {
+  let progress = { awaitedCount: Number.POSITIVE_INFINITY, atMs: 0 };
   for (let waitedMs = 0; ; waitedMs += POLL_MS) {
     const reply = await admin.execute({ ...command, checksAgain: waitedMs === 0, validateOnly: true });
     const awaited = idsOf(reply.nodes.filter(({ isAwaited }) => isAwaited));
     if (awaited.length === 0) return reply;
-    if (waitedMs >= CHECKS_TIMEOUT_MS)
-      throw new QuorateError('REQUEST_TIMED_OUT', `the check of ${nodesText(awaited)} hangs; run quorate doctor there`);
+    if (awaited.length < progress.awaitedCount) progress = { awaitedCount: awaited.length, atMs: waitedMs };
+    if (waitedMs - progress.atMs >= CHECKS_TIMEOUT_MS) {
+      const what = `the check of ${nodesText(awaited)} hangs, or waits for one that does`;
+      throw new QuorateError('REQUEST_TIMED_OUT', `${what}; run quorate doctor there`);
+    }
     onWait(awaited, waitedMs);
     await pause(POLL_MS);
   }

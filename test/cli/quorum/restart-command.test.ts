@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { must } from '../../../src/base/assert.ts';
+import { planRestart, type RestartPlan } from '../../../src/client/health/plan-restart.ts';
 import { newestRestart } from '../../../src/metadata/restart-job.ts';
 import type { ReportNodeReply } from '../../../src/schema/commands/commands.ts';
+import type { StartRestartReply } from '../../../src/schema/commands/restarts.ts';
 import { checkRestartStop } from '../../../src/server/runtime/restart-checks.ts';
 import { QUORUM } from '../fake-admin.ts';
 import { KafkaWorld } from '../kafka-world.ts';
@@ -77,6 +79,30 @@ test('says that the nodes are checking, and shows each change and warning once',
   const { out, err } = await threeNodes().run('cluster restart --dry-run');
   expect(err).toContain('checking the files and the installation of nodes');
   expect(out).toContain('Change:   nodes 1, 2, 3: num.io.threads: 8 -> 4\nWarning:  nodes 1, 2, 3: a key is ignored\n');
+});
+
+test('waits for checks that take longer than the timeout together, but not for one that hangs', async () => {
+  const planWith = (checkMs: number): Promise<RestartPlan> => {
+    const cluster = threeNodes();
+    const admin = new WorldAdmin(cluster.world);
+    admin.describeQuorum = must(cluster.describeQuorum, 'the quorum is described');
+    const execute = cluster.world.run.bind(cluster.world);
+    let waitedMs = 0;
+    cluster.world.run = (command) => {
+      const result = execute(command);
+      if (command.kind !== 'StartRestart') return result;
+      const reply = result.reply as StartRestartReply;
+      const nodes = reply.nodes.map((node) => ({ ...node, isAwaited: waitedMs < node.nodeId * checkMs }));
+      return { ...result, reply: { ...reply, nodes } };
+    };
+    const pause = async (ms: number): Promise<void> => {
+      waitedMs += ms;
+    };
+    const ports = { admin, pause, requestMinimums: async () => [], isBrokerServing: async () => true };
+    return planRestart(ports, { minInsyncReplicas: 2 }, () => {});
+  };
+  expect((await planWith(200_000)).groups).toHaveLength(3);
+  await expect(planWith(400_000)).rejects.toMatchObject({ code: 'REQUEST_TIMED_OUT' });
 });
 
 test('rejects a cancellation of single nodes, or of nothing', async () => {

@@ -5,6 +5,8 @@
  * 1. A report counts only for a short time. A node without one is never taken to be ready.
  * 2. The result of a check counts only for the newest request, and for the changes that this request accepts.
  * 3. An order to restart names one run, and expires soon. So it follows closely on the check that allowed it.
+ * 4. Only the nodes of one rack check at a time, because a check takes memory and processor time from their brokers. A
+ *    node without a rack checks alone.
  */
 import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
 import type { ReportNodeReply } from '../../../schema/commands/node-reports.ts';
@@ -40,6 +42,8 @@ export class NodeRuns {
   readonly #state: ReadonlyState;
   readonly #reports = new Map<number, { readonly run: NodeRun; readonly atMs: number }>();
   readonly #checks = new Map<number, CheckOrder>();
+  /** The nodes that have been sent a request for a check, and have not reported its result. */
+  readonly #checking = new Set<number>();
   readonly #orders = new Map<number, { readonly runId: string; readonly untilMs: number }>();
   readonly #activeSinceMs: number;
 
@@ -53,9 +57,10 @@ export class NodeRuns {
     this.#reports.set(nodeId, { run: shortened(run), atMs: nowMs });
     if (this.#checks.get(nodeId)?.runId !== run.runId) this.#checks.delete(nodeId);
     const [check, order] = [this.#checks.get(nodeId), this.#orders.get(nodeId)];
+    const isDue = check !== undefined && check.checkId !== run.check?.checkId && !run.isStopping;
+    if (!isDue) this.#checking.delete(nodeId);
     return {
-      ...(check !== undefined &&
-        check.checkId !== run.check?.checkId && { checkId: check.checkId, checkTerms: check.checkTerms }),
+      ...(isDue && this.#tryBeginCheck(nodeId, nowMs) && { checkId: check.checkId, checkTerms: check.checkTerms }),
       ...(order?.runId === run.runId && nowMs <= order.untilMs && { restartRunId: order.runId }),
     };
   }
@@ -131,6 +136,17 @@ export class NodeRuns {
 
   withdrawOrders(): void {
     this.#orders.clear();
+  }
+
+  /** Invariant 4. A node that has fallen silent holds up no other. */
+  #tryBeginCheck(nodeId: number, nowMs: number): boolean {
+    const groupOf = (id: number): string | number => this.#state.brokers.get(id)?.rack || id;
+    for (const other of this.#checking) {
+      if (this.overdueMs(other, nowMs) > 0) this.#checking.delete(other);
+      else if (groupOf(other) !== groupOf(nodeId)) return false;
+    }
+    this.#checking.add(nodeId);
+    return true;
   }
 
   #resultOf(nodeId: number, check: StartCheck): CheckResult {

@@ -80,6 +80,8 @@ export class RestartWorld {
 
   start(fields: Partial<StartRestartCommand> = {}): unknown {
     this.send({ ...fields, checksAgain: true, validateOnly: true });
+    // The two racks check in turn, so the second needs two more rounds of reports.
+    for (const id of [...IDS, ...IDS]) this.#report(id);
     this.pass(1);
     return this.send(fields);
   }
