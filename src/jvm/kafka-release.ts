@@ -87,7 +87,11 @@ export function javaProblem(oldest: number = OLDEST_JAVA): string | null {
   const java = spawnSync(program, ['-version'], { encoding: 'utf8', env: withoutImplicitOptions(process.env) });
   const where = program === 'java' ? 'java on the PATH' : program;
   const need = `Kafka's brokers need Java ${oldest} or newer: install it (Debian: openjdk-17-jre-headless)`;
-  if (java.status !== 0) return `there is no ${where}. ${need}`;
+  if (systemCodeOf(java.error) === 'ENOENT') return `there is no ${where}. ${need}`;
+  if (java.status !== 0) {
+    const [error] = (java.error?.message ?? `${java.stdout}${java.stderr}`).trim().split('\n', 1);
+    return `${where} does not run (${error || 'it has ended without a message'}). ${need}`;
+  }
   const [, found = '0'] = /version "(?:1\.)?(\d+)/.exec(java.stderr) ?? [];
   return Number(found) < oldest ? `${where} is version ${found}. ${need}` : null;
 }

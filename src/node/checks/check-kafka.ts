@@ -22,7 +22,8 @@ import { releaseClassPath, releaseProblem } from '../supervisor/broker/kafka-pro
 import { hideSecrets } from '../supervisor/description/hide-secrets.ts';
 import { brokerSettings } from '../supervisor/description/node-settings.ts';
 import { type Finding, ok, problem, warning } from './doctor-finding.ts';
-import { heapProblem, isProperty, optionsProblem, runJava } from './java-trial.ts';
+import { heapProblem } from './heap-size.ts';
+import { isProperty, optionsProblem, runJava } from './java-trial.ts';
 import type { CheckRules } from './purposes.ts';
 
 /** Releases before 4.0 still run on this Java. */
@@ -59,10 +60,8 @@ export async function checkKafka(
     return [java, warning('kafka', `${what}. To use a release that you have, set KAFKA_HOME`)];
   }
   const classPath = withOwnClasses(env, await releaseClassPath(io, env));
-  const tooLarge = heapProblem(env, memoryLimit());
   return [
     java,
-    ...(tooLarge === null ? [] : [warning('java', tooLarge)]),
     ok('kafka', `the broker is Kafka ${version}${KAFKA_HOME ? ` in ${KAFKA_HOME}` : ''}`),
     ...(KAFKA_HOME ? checkScript(KAFKA_HOME, version, env) : []),
     // A rolling restart has checked the settings before it stopped the node.
@@ -70,6 +69,11 @@ export async function checkKafka(
       ? []
       : [await checkSettings(broker, classPath, env, rules)]),
   ];
+}
+
+export function checkHeap({ hasController }: NodeBroker, env: Environment): readonly Finding[] {
+  const tooLarge = heapProblem(env, memoryLimit(), hasController);
+  return tooLarge === null ? [] : [warning('java', tooLarge)];
 }
 
 function checkScript(home: string, version: string, env: Environment): readonly Finding[] {

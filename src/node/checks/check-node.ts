@@ -7,13 +7,15 @@ import { existsSync } from 'node:fs';
 import { QuorateError } from '../../base/error.ts';
 import type { Host } from '../../base/host.ts';
 import type { ConfiguredNode } from '../configured-node.ts';
+import { monitoringOptions } from '../supervisor/monitoring/monitoring-setup.ts';
 import { checkCodecDirectories } from './check-codec-directories.ts';
 import { checkDirectories } from './check-directories.ts';
-import { checkKafka } from './check-kafka.ts';
+import { checkHeap, checkKafka } from './check-kafka.ts';
 import { checkListeners } from './check-listeners.ts';
+import { checkMemoryForJava } from './check-memory.ts';
 import { checkMonitoring } from './check-monitoring.ts';
 import { checkOwnName } from './check-own-name.ts';
-import { checkPlugins } from './check-plugins.ts';
+import { checkPlugins, hasPlugins } from './check-plugins.ts';
 import { checkRestrictions } from './check-restrictions.ts';
 import { checkBrokerAtVoters, checkBrokerStores, checkControllerStores } from './check-stores.ts';
 import { type Finding, warning } from './doctor-finding.ts';
@@ -39,12 +41,27 @@ export async function checkNode(io: CheckIo, node: ConfiguredNode, purpose: Purp
   ];
   // Beside a running broker, a JVM is started only if its result matters.
   const isRefused = rules.isRestart && findings.some(({ status }) => status === 'problem');
-  if (broker !== null && !isRefused) findings.push(...(await checkKafka(io, broker, node.around.environment, rules)));
-  if (controller !== null && !isRefused)
-    findings.push(...(await checkPlugins(controller, node.around.environment, rules)));
-  if (controller !== null) findings.push(...(await checkMonitoring(controller, node.around.environment, rules)));
+  if (!isRefused) findings.push(...(await checkWithJava(io, node, rules)));
+  if (broker !== null) findings.push(...checkHeap(broker, node.around.environment));
   // Listeners often share their stores.
   return [...new Map(findings.map((finding) => [finding.message, finding])).values()];
+}
+
+async function checkWithJava(io: CheckIo, node: ConfiguredNode, rules: CheckRules): Promise<readonly Finding[]> {
+  const { controller, broker } = node;
+  const env = node.around.environment;
+  const needsJava =
+    controller === null ||
+    broker !== null ||
+    hasPlugins(controller) ||
+    (!rules.starts && monitoringOptions(controller, env) !== null);
+  const noMemory = needsJava ? await checkMemoryForJava(rules) : null;
+  if (noMemory !== null) return [noMemory];
+  return [
+    ...(broker === null ? [] : await checkKafka(io, broker, env, rules)),
+    ...(controller === null ? [] : await checkPlugins(controller, env, rules)),
+    ...(controller === null ? [] : await checkMonitoring(controller, env, rules)),
+  ];
 }
 
 /** Prints the warnings of {@link checkNode}, and throws one error with all its problems. */

@@ -1,7 +1,6 @@
 /** Runs Java for a check, beside a broker that may be running. */
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { bytesText } from '../../base/text/amount-text.ts';
 import type { Environment } from '../../config/environment/placeholders.ts';
 import {
   IMPLICIT_OPTIONS,
@@ -18,7 +17,6 @@ const VARIABLES = [...IMPLICIT_OPTIONS, ...OF_SCRIPTS];
 /** These would take the broker's ports, write to its files, or fill a second heap. */
 const INTRUSIVE =
   /^-(javaagent|agentlib|agentpath|Xrun|Xlog|Dcom\.sun\.management|XX:(\+AlwaysPreTouch|\+UseLargePages|StartFlightRecording|ArchiveClassesAtExit|On))/;
-const HEAP = /^-(?:Xmx|XX:MaxHeapSize=)(\d+)([kmgt]?)$/i;
 
 export interface JavaResult {
   /** null: it did not run, or was killed. */
@@ -33,26 +31,28 @@ export async function optionsProblem(env: Environment): Promise<string | null> {
   const missing = missingAgent(optionsIn(env, VARIABLES));
   if (missing !== undefined) return `the Java agent ${missing} does not exist: install it, or ${todo}`;
   if (optionsIn(env, VARIABLES).every((option) => isProperty(option) || INTRUSIVE.test(option))) return null;
-  const { exitCode, stdout, stderr } = await runJava(['-version'], env, new Uint8Array(), () => true);
-  if (exitCode === 0) return null;
+  const result = await runJava(['-version'], env, new Uint8Array(), () => true);
+  if (result.exitCode === 0) return null;
   // A word that is no option may be the second half of a password.
-  if (/main class|Unrecognized option: [^-]/.test(stderr))
+  if (/main class|Unrecognized option: [^-]/.test(result.stderr))
     return `a word among Java's options does not begin with a dash: ${todo}`;
-  const lines = `${stdout}\n${stderr}`.split('\n').filter((line) => line !== '' && !line.startsWith('Error: '));
-  return `Java does not start with its options (${lines
-    .slice(0, 2)
-    .join(': ')
-    .replace(/=[^\s']+/g, '=…')}): ${todo}`;
+  return `Java does not start with its options (${errorOf(result)}): ${todo}`;
 }
 
-/** Why the kernel would kill a broker that fills its heap; null: the heap fits, or no option sets it. */
-export function heapProblem(env: Environment, memoryBytes: number): string | null {
-  // The last option counts.
-  const option = optionsIn(env, VARIABLES).findLast((each) => HEAP.test(each)) ?? '';
-  const [, digits = '0', unit = ''] = HEAP.exec(option) ?? [];
-  if (Number(digits) * 1024 ** (unit === '' ? 0 : 'kmgt'.indexOf(unit.toLowerCase()) + 1) < memoryBytes) return null;
-  const what = `the broker's heap (${option}) does not fit into the ${bytesText(memoryBytes)} of this machine or container`;
-  return `${what}, so the kernel can kill the node: lower it in KAFKA_HEAP_OPTS, or give the node more memory`;
+/**
+ * Java ends if it cannot load an agent, so a small JVM tries it before the broker does. Returns Java's error, or null if
+ * the agent was loaded.
+ */
+export async function tryAgent(option: string): Promise<string | null> {
+  const result = await runJava(['-Xmx32m', '-XX:+UseSerialGC', option, '-version'], {}, new Uint8Array());
+  return result.exitCode === 0 ? null : errorOf(result);
+}
+
+/** The first lines of what a JVM has printed when it failed, without the values of options. */
+function errorOf({ stdout, stderr }: JavaResult): string {
+  const lines = `${stdout}\n${stderr}`.split('\n').filter((line) => line !== '' && !line.startsWith('Error: '));
+  const text = lines.slice(0, 2).join(': ');
+  return text === '' ? 'it has ended without a message' : text.replace(/=[^\s']+/g, '=…');
 }
 
 export function isProperty(option: string): boolean {

@@ -7,13 +7,12 @@
  * collection that waits for the disk.
  */
 
-import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { QuorateError } from '../../../base/error.ts';
 import type { Log } from '../../../base/log.ts';
 import { packageFile } from '../../../base/package-files.ts';
 import { IS_LINUX } from '../../../base/platform.ts';
-import { javaProgram } from '../../../jvm/kafka-release.ts';
+import { tryAgent } from '../../checks/java-trial.ts';
 import type { SupervisedProcess } from '../../children/child-process.ts';
 import { AgentSockets } from './sockets/agent-sockets.ts';
 import type { ChildSockets } from './sockets/child-sockets.ts';
@@ -22,7 +21,6 @@ import { PidfdSockets } from './sockets/pidfd-sockets.ts';
 import { SocketCalls } from './sockets/socket-calls.ts';
 
 const AGENT_JAR = fileURLToPath(packageFile('bin/socket-agent.jar'));
-const TRIAL_TIMEOUT_MS = 30_000;
 const WAY_OUT = 'Install Quorate with its optional packages, and allow pidfd_getfd (docs/deploy.md)';
 
 export interface SocketShutdown {
@@ -72,13 +70,9 @@ export function agentShutdown(noPidfd: string): SocketShutdown {
   return { means: 'agent', limit, javaOption: `-javaagent:${AGENT_JAR}`, socketsOf };
 }
 
-/** An agent that fails would keep the broker from starting, so another JVM tries it. */
-async function agentProblem(): Promise<string | null> {
+/** Why the socket agent cannot be used, as a clause; null: it can. */
+export async function agentProblem(): Promise<string | null> {
   if (/[\s"=]/.test(AGENT_JAR)) return `Java's options cannot name ${AGENT_JAR}, which has a blank, a quote or "="`;
-  const args = ['-Xmx32m', `-javaagent:${AGENT_JAR}=trial`, '-version'];
-  return new Promise((resolve) => {
-    execFile(javaProgram(), args, { timeout: TRIAL_TIMEOUT_MS }, (error) =>
-      resolve(error === null ? null : 'the agent does not run: it needs Java 11 with the module java.instrument'),
-    );
-  });
+  const error = await tryAgent(`-javaagent:${AGENT_JAR}=trial`);
+  return error && `the agent, which needs Java 11 with the module java.instrument, does not run (${error})`;
 }

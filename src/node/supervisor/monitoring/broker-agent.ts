@@ -7,7 +7,7 @@ import { packageFile } from '../../../base/package-files.ts';
 import type { NodeConfig } from '../../../config/config.ts';
 import type { Environment } from '../../../config/environment/placeholders.ts';
 import type { MBeanHost, MBeanUpdate } from '../../../server/metrics/mbean-feed.ts';
-import { runJava } from '../../checks/java-trial.ts';
+import { tryAgent } from '../../checks/java-trial.ts';
 import { withJavaOption } from '../broker/kafka-program.ts';
 import { hasStrimziExporter } from './monitoring-setup.ts';
 
@@ -23,7 +23,7 @@ export class BrokerAgent implements MBeanHost {
   /** null: the broker must start without the agent. */
   static async prepare(io: Pick<Host, 'err'>, config: NodeConfig, env: Environment): Promise<BrokerAgent | null> {
     if (env.BROKER_METRICS_AGENT === 'false') return null;
-    const problem = await agentProblem(env);
+    const problem = await agentProblem();
     if (problem === null) return new BrokerAgent(config, env);
     io.err(`warning: JMX lacks the controller's metrics, because ${problem}\n`);
     return null;
@@ -51,10 +51,9 @@ export class BrokerAgent implements MBeanHost {
   }
 }
 
-/** Java ends if it cannot load an agent, so another JVM tries it. */
-async function agentProblem(env: Environment): Promise<string | null> {
+async function agentProblem(): Promise<string | null> {
   if (/["=]/.test(JAR)) return `Java's options cannot name ${JAR}: install Quorate in a path without quotes and "="`;
-  const { exitCode } = await runJava(['-Xmx32m', '-XX:+UseSerialGC', OPTION, '-version'], env, new Uint8Array());
-  if (exitCode === 0) return null;
-  return `Java cannot load ${JAR}: use a Java with the module java.instrument, or install Quorate again`;
+  const error = await tryAgent(OPTION);
+  if (error === null) return null;
+  return `Java cannot load ${JAR} (${error}): use a Java with the module java.instrument, or install Quorate again`;
 }

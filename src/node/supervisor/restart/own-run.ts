@@ -5,6 +5,7 @@
  * 1. It stops only for an order that names this run, and that has not been under way for long.
  * 2. It stops only if the check has passed with the file and the installation that it has at that moment.
  * 3. The check of a plan always runs. That of a turn does not, if a recent one has passed with the same files.
+ * 4. A check starts no process unless there is memory for it. Otherwise the kernel could kill the broker.
  */
 import { randomUUID } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
@@ -14,6 +15,7 @@ import type { Environment } from '../../../config/environment/placeholders.ts';
 import { findMetadataVersion } from '../../../config/metadata-versions.ts';
 import type { ReportNodeReply } from '../../../schema/commands/node-reports.ts';
 import { type CheckTerms, limitedCheck, type NodeRun, type StartCheck } from '../../../schema/commands/node-run.ts';
+import { CHECK_BYTES, type MeasureMemory, memoryShortage } from '../../checks/check-memory.ts';
 import { hideSecrets } from '../description/hide-secrets.ts';
 import { differencesOf } from './comparison/compare-setups.ts';
 import type { NodeSetup } from './comparison/node-setup.ts';
@@ -45,6 +47,8 @@ export interface OwnRunOptions {
   readonly secrets: readonly string[];
   readonly env: Environment;
   readonly hasBroker: boolean;
+  /** Left out: it is measured. For tests. */
+  readonly freeMemory?: MeasureMemory;
 }
 
 /** The running node. */
@@ -154,10 +158,16 @@ export class OwnRun {
   }
 
   async #runCheck(checkId: number, env: Environment | string, voters: readonly string[]): Promise<StartCheck> {
-    const { program, paths, hasBroker, setup } = this.#options;
+    const { program, paths, hasBroker, setup, freeMemory } = this.#options;
     if (typeof env === 'string') {
       const what = `only systemd can apply the change of ${paths.environmentFile}, which is unreadable or in which ${env}`;
       return { checkId, problem: `${what}: restart this node with systemctl`, maxMetadataVersion: 0 };
+    }
+    // Invariant 4. The check itself looks again before it starts Java, also for a controller's plug-ins.
+    const shortage = await memoryShortage(CHECK_BYTES.program + (hasBroker ? CHECK_BYTES.java : 0), freeMemory);
+    if (shortage !== null) {
+      const problem = `its check ${shortage}: give the node more memory, or restart it by hand (docs/restart.md#by-hand)`;
+      return { checkId, problem, maxMetadataVersion: 0, isRefused: true };
     }
     const kafka = await readKafka(kafkaHomeOf(env, hasBroker, program.directory));
     const maxMetadataVersion = findMetadataVersion(kafka?.version ?? '')?.level ?? 0;

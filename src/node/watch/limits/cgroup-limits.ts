@@ -18,21 +18,25 @@ const RESOURCES = [
 
 /** A group above may have a limit too, so this returns the fullest for each resource. */
 export async function measureCgroup(root: string, pid: number): Promise<readonly LimitUse[]> {
+  const uses = (await measureEachCgroup(root, pid)).toSorted((a, b) => b.used / b.limit - a.used / a.limit);
+  return RESOURCES.flatMap(({ name }) => uses.find((use) => use.name === name) ?? []);
+}
+
+/** The limits of the process's own group, and of all groups above it. */
+export async function measureEachCgroup(root: string, pid: number): Promise<readonly LimitUse[]> {
   const membership = (await ifReadable(readFile(join(root, `proc/${pid}/cgroup`), 'utf8'))) ?? '';
-  const fullest: LimitUse[] = [];
+  const uses: LimitUse[] = [];
   for (const { name, v1, limits, file, pattern } of RESOURCES) {
     const inV1 = new RegExp(`^\\d+:${v1}:(.*)$`, 'm').exec(membership)?.[1];
     const parts = (inV1 ?? /^0::(.*)$/m.exec(membership)?.[1])?.split('/').filter((part) => part !== '');
     // A group outside of this namespace cannot be seen.
     if (parts === undefined || parts.includes('..')) continue;
     const [mount, limitFile] = inV1 === undefined ? ['', limits[1]] : [v1, limits[0]];
-    const uses: LimitUse[] = [];
     for (let depth = parts.length; depth >= 0; depth--) {
       const dir = join(root, 'sys/fs/cgroup', mount, ...parts.slice(0, depth));
       const limit = await readNumber(join(dir, limitFile));
       if (Number.isSafeInteger(limit)) uses.push(...knownUse(name, await readNumber(join(dir, file), pattern), limit));
     }
-    fullest.push(...uses.sort((a, b) => b.used / b.limit - a.used / a.limit).slice(0, 1));
   }
-  return fullest;
+  return uses;
 }

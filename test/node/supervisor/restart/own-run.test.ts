@@ -9,7 +9,9 @@ import type { CheckOutput } from '../../../../src/node/supervisor/restart/own-pr
 import { OwnRun } from '../../../../src/node/supervisor/restart/own-run.ts';
 import { writeFakeRelease } from '../broker/fake-release.ts';
 
-async function startRun() {
+const MIB = 2 ** 20;
+
+async function startRun({ freeBytes = 1024 * MIB, hasBroker = true } = {}) {
   const dir = mkdtempSync(join(tmpdir(), 'quorate-run-'));
   vi.useFakeTimers({ toFake: ['performance'] });
   onTestFinished(() => {
@@ -26,7 +28,8 @@ async function startRun() {
     paths,
     started: await readInstallation(paths),
     env: { KAFKA_HOME: dir },
-    hasBroker: true,
+    hasBroker,
+    freeMemory: async () => freeBytes,
   });
   const run = own.of({
     condition: () => ({ problem: null, isStopping: false, hasFailedStart: false }),
@@ -74,6 +77,21 @@ test('stops only for a fresh order to its own run, after a check of the files th
   expect(run.report().check).toEqual({ checkId: 2, problem: null, maxMetadataVersion: 21 });
   await run.follow(order, nowMs);
   expect(stopForRestart).toHaveBeenCalledOnce();
+});
+
+test('starts no check that does not fit into the free memory, and does not stop without it', async () => {
+  const { run, check, stopForRestart } = await startRun({ freeBytes: 64 * MIB });
+  await run.follow({ checkId: 1 }, performance.now());
+  expect(check).not.toHaveBeenCalled();
+  expect(run.report().check?.problem).toMatch(/needs 192.0 MiB of memory, and only 64.0 MiB are free.*by hand/);
+  await run.follow({ restartRunId: run.report().runId }, performance.now());
+  expect(stopForRestart).not.toHaveBeenCalled();
+});
+
+test('a node without a broker needs less memory for its check', async () => {
+  const { run, check } = await startRun({ freeBytes: 64 * MIB, hasBroker: false });
+  await run.follow({ checkId: 1 }, performance.now());
+  expect(check).toHaveBeenCalledOnce();
 });
 
 test('removes a variable that an earlier restart has added', () => {
