@@ -78,6 +78,12 @@ const RULES = {
     remedy: (value) =>
       `set TasksMax=${value} in the systemd unit, --pids-limit ${value} for a container, or the kubelet's podPidsLimit`,
   },
+  'user-threads': {
+    subject: "processes and threads of the node's user",
+    nearShare: 0.8,
+    remedy: (value) =>
+      `set LimitNPROC=${value} in the systemd unit, --ulimit nproc=${value} for a container, or ulimit -u ${value} in the shell, ${RESTART}`,
+  },
   memory: {
     subject: 'memory of the processes in the cgroup',
     isBytes: true,

@@ -1,7 +1,8 @@
-import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, closeSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, expect, onTestFinished, test } from 'vitest';
+import { loadKoffi } from '../../../src/base/native/koffi.ts';
 import { ServiceManager } from '../../../src/server/runtime/service-manager.ts';
 import { until } from '../../e2e/until.ts';
 
@@ -10,7 +11,7 @@ const said = join(folder, 'said');
 const linesOf = (): string[] => (existsSync(said) ? readFileSync(said, 'utf8').trim().split('\n') : []);
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-test('notifies systemd that the controller is ready, alive, and stopping', async () => {
+test('runs systemd-notify if it cannot send the messages itself', async () => {
   writeFileSync(join(folder, 'systemd-notify'), `#!/bin/sh\necho "$*" >>${said}\n`);
   chmodSync(join(folder, 'systemd-notify'), 0o755);
   const problems: unknown[] = [];
@@ -24,6 +25,42 @@ test('notifies systemd that the controller is ready, alive, and stopping', async
   expect([...new Set(linesOf())]).toEqual(['--ready', 'WATCHDOG=1 --ready', 'STOPPING=1']);
   expect(problems).toEqual([]);
 });
+
+/** Stands for systemd. The returned function gives all messages so far. */
+function listenForDatagrams(address: string): () => readonly string[] {
+  const [AF_UNIX, SOCK_DGRAM, MSG_DONTWAIT] = [1, 2, 0x40];
+  const libc = loadKoffi().load(null);
+  const socket = libc.func('int socket(int, int, int)')(AF_UNIX, SOCK_DGRAM, 0);
+  onTestFinished(() => closeSync(socket));
+  const name = Buffer.from(`\0\0${address.replace(/^@/, '\0')}`);
+  name.writeUInt16LE(AF_UNIX);
+  expect(libc.func('int bind(int, void *, int)')(socket, name, name.length)).toBe(0);
+  const receive = libc.func('long recv(int, void *, size_t, int)');
+  const messages: string[] = [];
+  return () => {
+    for (const bytes = Buffer.alloc(256); ; ) {
+      const length = receive(socket, bytes, bytes.length, MSG_DONTWAIT);
+      if (length < 0) return messages;
+      messages.push(bytes.toString('utf8', 0, length));
+    }
+  };
+}
+
+test.runIf(process.platform === 'linux').each(['a path', 'an abstract name'])(
+  'notifies systemd at %s without starting a process',
+  async (kind) => {
+    const dir = mkdtempSync(join(tmpdir(), 'quorate-notify-'));
+    onTestFinished(() => rmSync(dir, { recursive: true }));
+    const address = kind === 'a path' ? join(dir, 'socket') : `@${dir}`;
+    const received = listenForDatagrams(address);
+    const manager = new ServiceManager(() => {}, { PATH: dir, NOTIFY_SOCKET: address, WATCHDOG_USEC: '40000' });
+    manager.update(null);
+    await until(() => received().length > 2, 'a sign of life');
+    manager.stopping();
+    await until(() => received().includes('STOPPING=1'), 'the last message');
+    expect([...new Set(received())]).toEqual(['STATUS=ready', 'READY=1', 'WATCHDOG=1\nREADY=1', 'STOPPING=1']);
+  },
+);
 
 test('starts nothing without systemd, and logs once per message if systemd-notify is missing', async () => {
   const problems: string[] = [];

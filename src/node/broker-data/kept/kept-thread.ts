@@ -1,7 +1,7 @@
-/** Runs the jobs on kept files in a thread, which exists only while there is work. */
+/** Runs the jobs on kept files in a thread, which exists only while there is work, unless it is told to stay. */
 import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
-import { messageOf } from '../../../base/error.ts';
+import { messageOf, systemCodeOf } from '../../../base/error.ts';
 import { packageFile } from '../../../base/package-files.ts';
 import type { JobRequest, JobResponse, JobRunner, Jobs } from './kept-jobs.ts';
 
@@ -14,6 +14,20 @@ export class KeptThread implements JobRunner {
   readonly #waiting: ((response: JobResponse) => void)[] = [];
   #worker: Worker | null = null;
   #idleTimer: NodeJS.Timeout | undefined;
+  #mustStay = false;
+  #hasFailed = false;
+
+  /** Whether the last thread could not be started, or has ended with an error. */
+  get hasFailed(): boolean {
+    return this.#hasFailed;
+  }
+
+  /** Starts the thread now, and keeps it. A job then runs even if the node has reached a limit of threads. */
+  stay(): void {
+    this.#mustStay = true;
+    clearTimeout(this.#idleTimer);
+    this.#worker ??= this.#start();
+  }
 
   run<N extends keyof Jobs>(name: N, ...args: Parameters<Jobs[N]>): Promise<ReturnType<Jobs[N]>> {
     return new Promise((resolve, reject) => {
@@ -35,14 +49,31 @@ export class KeptThread implements JobRunner {
   }
 
   #start(): Worker {
-    const worker = new Worker(PROGRAM, { execArgv: [] });
-    worker.on('error', (thrown) => worker === this.#worker && this.close(messageOf(thrown)));
+    const worker = this.#newWorker();
+    this.#hasFailed = false;
+    worker.on('error', (thrown) => {
+      if (worker !== this.#worker) return;
+      this.#hasFailed = true;
+      void this.close(messageOf(thrown));
+    });
     worker.on('message', (response: JobResponse) => {
       if (worker !== this.#worker) return;
       this.#waiting.shift()?.(response);
-      if (this.#waiting.length === 0) this.#idleTimer = setTimeout(() => this.close(), IDLE_MS).unref();
+      if (this.#waiting.length === 0 && !this.#mustStay)
+        this.#idleTimer = setTimeout(() => this.close(), IDLE_MS).unref();
     });
     worker.unref();
     return worker;
+  }
+
+  #newWorker(): Worker {
+    try {
+      return new Worker(PROGRAM, { execArgv: [] });
+    } catch (thrown) {
+      this.#hasFailed = true;
+      if (systemCodeOf(thrown) !== 'ERR_WORKER_INIT_FAILED') throw thrown;
+      const todo = 'raise its limit of processes and threads (LimitNPROC, TasksMax, or that of the container)';
+      throw new Error(`the node cannot start a thread (${messageOf(thrown)}): ${todo}`);
+    }
   }
 }

@@ -6,6 +6,8 @@
  * 2. The node reports and removes nothing before it has read its manifests.
  * 3. A purge is reported as complete only when its manifest is on the disk, and the links are gone. So a node that
  *    starts again does not keep the topic a second time.
+ * 4. The thread that makes the links runs before a topic is deleted. Without it, the node reports that it cannot keep
+ *    topics, so that no deletion promises an undo.
  */
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -24,12 +26,12 @@ import { CoordinatorReading } from './coordinator-reading.ts';
 import { KeptCopies } from './kept-copies.ts';
 import { diskSize, KeptDirectory } from './kept-directory.ts';
 import { AGES_FILE, type KeptFile, keptFilesAmong, type LinkedLog, type Manifest } from './kept-files.ts';
-import type { JobRunner } from './kept-jobs.ts';
 import { missingBytesOf, topicsToRelease } from './kept-space.ts';
 import { KeptThread } from './kept-thread.ts';
 import { RestoreTasks } from './restore-tasks.ts';
 
 const INTERVAL_MS = 500;
+const THREAD_RETRY_MS = 10_000;
 /** The broker needs some milliseconds to give up each folder, and links and flushes beside that would slow it down. */
 const HEAD_START_MS = { perPartition: 5, max: 10_000 };
 const MAX_LOGGED_NAMES = 10;
@@ -51,7 +53,7 @@ export class TopicKeeper {
   readonly #checkpoints: BrokerCheckpoints;
   readonly #dirs: readonly KeptDirectory[];
   /** Three, because the links must be made before Kafka removes its folders, however long the other work takes. */
-  readonly #jobs: Readonly<Record<'keeping' | 'reading' | 'restoring', JobRunner>>;
+  readonly #jobs: Readonly<Record<'keeping' | 'reading' | 'restoring', KeptThread>>;
   readonly #reading: CoordinatorReading;
   readonly #restores: RestoreTasks;
   /** The purged topics whose manifests are not on the disk yet, with the error of the last attempt. */
@@ -68,6 +70,7 @@ export class TopicKeeper {
   #isClosed = false;
   readonly #underWay = new Set<Promise<void>>();
   #dueMs = 0;
+  #threadDueMs = 0;
   /** By the work during which it came. */
   readonly #lastErrors = new Map<string, string>();
   /** Resolves when the manifests have been read. */
@@ -109,7 +112,8 @@ export class TopicKeeper {
   /** undefined: invariant 2. */
   compose(): KeptReport | undefined {
     if (!this.#isLoaded) return undefined;
-    return { ...this.#copies.compose(), ...(this.#dirs.some(({ cannotKeep }) => cannotKeep) && { cannotKeep: true }) };
+    const cannotKeep = this.#jobs.keeping.hasFailed || this.#dirs.some((dir) => dir.cannotKeep);
+    return { ...this.#copies.compose(), ...(cannotKeep && { cannotKeep: true }) };
   }
 
   follow(report: KeptReport, orders: KeptOrders): void {
@@ -132,6 +136,7 @@ export class TopicKeeper {
   tick(nowMs: number, isWithKafka: boolean): void {
     if (!this.#isLoaded || this.#isClosed || nowMs < this.#dueMs) return;
     this.#dueMs = nowMs + INTERVAL_MS;
+    if (this.#keepMs > 0 && !isWithKafka) this.#prepareThread(nowMs);
     if (this.#copies.size > 0) {
       this.#expire(isWithKafka);
       this.#begin(this.#link(nowMs));
@@ -157,6 +162,17 @@ export class TopicKeeper {
   #begin(work: Promise<void>): void {
     const tracked: Promise<void> = work.finally(() => this.#underWay.delete(tracked));
     this.#underWay.add(tracked);
+  }
+
+  /** Invariant 4. */
+  #prepareThread(nowMs: number): void {
+    if (nowMs < this.#threadDueMs) return;
+    this.#threadDueMs = nowMs + THREAD_RETRY_MS;
+    try {
+      this.#jobs.keeping.stay();
+    } catch (thrown) {
+      this.#logError('the start', thrown);
+    }
   }
 
   async #load(): Promise<void> {

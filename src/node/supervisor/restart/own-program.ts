@@ -4,14 +4,13 @@
  */
 import { execFile } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { setTimeout as pause } from 'node:timers/promises';
 import { getSystemErrorName } from 'node:util';
 import { messageOf, QuorateError } from '../../../base/error.ts';
+import { loadKoffi } from '../../../base/native/koffi.ts';
 import type { Environment } from '../../../config/environment/placeholders.ts';
 import type { StartCheck } from '../../../schema/commands/node-run.ts';
 import { finishStandardStreams } from '../../../server/runtime/standard-stream.ts';
-import type { Koffi } from '../broker/sockets/socket-calls.ts';
 import { hideSecrets } from '../description/hide-secrets.ts';
 import type { Comparison } from './comparison/compare-setups.ts';
 import { CAN_RESTART, type CheckRequest, COMPARISON, PROTOCOL } from './restart-check.ts';
@@ -124,7 +123,7 @@ async function untilChildless(): Promise<void> {
 
 /** Node has its own from 22.15 on. */
 function execveOfKoffi(): Execve {
-  const koffi = createRequire(import.meta.url)('koffi') as Koffi;
+  const koffi = loadKoffi();
   const fcntl = koffi.load(null).func('int fcntl(int, int, ...)');
   const execve = koffi.load(null).func('int execve(const char *, const char **, const char **)');
   return (file, args, env) => {

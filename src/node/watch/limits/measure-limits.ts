@@ -13,6 +13,7 @@ import type { LimitName, LimitUse } from '../../../schema/machine-limits.ts';
 import { measureCgroup } from './cgroup-limits.ts';
 import { jvmHeapOf } from './jvm-heap.ts';
 import { ifReadable, knownUse, readNumber } from './kernel-files.ts';
+import { measureUserThreads } from './user-threads.ts';
 
 /** Linux returns at most a page of maps for each read. */
 const MAP_BYTES_AT_ONCE = 4096;
@@ -31,6 +32,7 @@ export async function measureLimits({ controller, broker }: NodePids, root = '/'
     ...(broker === null ? [] : await measureBroker(root, broker)),
     ...(controller === null ? [] : await measureFiles('controller-files', join(root, `proc/${controller}`))),
     ...(either === null ? [] : await measureCgroup(root, either)),
+    ...(either === null ? [] : await measureUserThreads(root, either)),
   ];
 }
 

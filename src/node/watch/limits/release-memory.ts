@@ -5,10 +5,9 @@
  * glibc's environment variables could limit that too, but the broker would inherit them.
  */
 
-import { createRequire } from 'node:module';
+import { loadKoffi } from '../../../base/native/koffi.ts';
 import { IS_LINUX } from '../../../base/platform.ts';
 import { onTick } from '../../../server/runtime/loop/shared-tick.ts';
-import type { Koffi } from '../../supervisor/broker/sockets/socket-calls.ts';
 
 const INTERVAL_MS = 10_000;
 
@@ -21,7 +20,7 @@ export function keepReleasingMemory(): () => void {
 function loadMallocTrim(): ((keptBytes: number) => number) | null {
   if (!IS_LINUX) return null;
   try {
-    return (createRequire(import.meta.url)('koffi') as Koffi).load(null).func('int malloc_trim(size_t)');
+    return loadKoffi().load(null).func('int malloc_trim(size_t)');
   } catch {
     // koffi is optional, and only glibc has this function. The node then keeps the memory for its own later use.
     return null;

@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Worker } from 'node:worker_threads';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { must } from '../../../../src/base/assert.ts';
 import { ONE_UUID, TWO_UUID, type Uuid } from '../../../../src/base/uuid.ts';
@@ -98,6 +99,50 @@ test('a node whose thread fails at the start removes nothing, and tries again', 
   await next.keeper.loaded;
   expect(next.events).toEqual(['topic-not-kept']);
   expect(next.report().copies).toMatchObject([{ state: 'KEPT', partitions: [0] }]);
+});
+
+/** The threads that are started from now on. */
+function newThreads(): readonly Worker[] {
+  const threads: Worker[] = [];
+  const note = (thread: Worker): number => threads.push(thread);
+  process.on('worker', note);
+  onTestFinished(() => void process.off('worker', note));
+  return threads;
+}
+
+test('the thread that keeps a topic runs before the deletion', async () => {
+  const threads = newThreads();
+  const dir = newDirectory();
+  const node = new Node(dir);
+  await node.runUntil(() => threads.length > 0, 'the thread');
+  writeFolder(dir, `orders-0${GIVEN_UP}-delete`);
+  await node.runUntil(() => node.heard.get(OLD_ID)?.state === 'KEPT', 'the links', { keep: [deleted('orders')] });
+  expect(threads).toHaveLength(1);
+});
+
+test('a thread that is told to stay does not end when it has no work', async () => {
+  const threads = newThreads();
+  const jobs = new KeptThread();
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => {
+    vi.useRealTimers();
+    return jobs.close();
+  });
+  jobs.stay();
+  await jobs.run('loadManifests', []);
+  vi.advanceTimersByTime(60_000);
+  await jobs.run('loadManifests', []);
+  expect(threads).toHaveLength(1);
+});
+
+test('a node reports that it cannot keep topics until it has a thread again', async () => {
+  const threads = newThreads();
+  const node = new Node(newDirectory());
+  await node.runUntil(() => threads.length > 0, 'the thread');
+  threads[0]?.emit('error', new Error('no memory'));
+  expect(node.report().cannotKeep).toBe(true);
+  await node.runUntil(() => threads.length === 2, 'another thread');
+  expect(node.report().cannotKeep).toBeUndefined();
 });
 
 test('the broker gets a head start of at most ten seconds when many partitions are deleted', async () => {

@@ -46,6 +46,7 @@ test.each([
   ['broker-heap', 850 * MIB, 1000 * MIB, '-Xmx2000m'],
   ['controller-files', 2868, 4096, 'ulimit -n 8192'],
   ['controller-heap', 384 * MIB, 512 * MIB, '--max-old-space-size=1024'],
+  ['user-threads', 80, 100, 'LimitNPROC=200'],
   ['threads', 80, 100, 'TasksMax=200'],
   ['memory', 900 * MIB, 1000 * MIB, 'MemoryMax=2000M'],
 ])('warns of %s from %d of %d on, and advises %s', (name, used, limit, advice) => {
@@ -99,6 +100,20 @@ test.each([
     'proc/7/cgroup': '4:memory:/docker/1f\n0::/\n',
     'sys/fs/cgroup/memory/memory.limit_in_bytes': limit,
     'sys/fs/cgroup/memory/memory.stat': 'rss 1\ntotal_rss 100\n',
+  });
+  expect(await measure()).toEqual(expected);
+});
+
+test.each([
+  [1000, [{ name: 'user-threads', used: 90, limit: 100 }]],
+  [0, []],
+])('counts the threads of all processes of user %d, if the limit applies to that user', async (user, expected) => {
+  write({
+    'proc/7/limits': 'Max processes             100                  200                  processes\n',
+    'proc/7/status': `Uid:\t${user}\t5\t5\t5\nThreads:\t80\n`,
+    'proc/8/status': `Uid:\t${user}\t5\t5\t5\nThreads:\t10\n`,
+    'proc/9/status': 'Uid:\t5\t5\t5\t5\nThreads:\t300\n',
+    'proc/self/status': `Uid:\t${user}\t5\t5\t5\nThreads:\t10\n`,
   });
   expect(await measure()).toEqual(expected);
 });

@@ -1,6 +1,5 @@
-import { createRequire } from 'node:module';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import type { Koffi } from '../../../../src/node/supervisor/broker/sockets/socket-calls.ts';
+import { loadKoffi } from '../../../../src/base/native/koffi.ts';
 import { keepReleasingMemory } from '../../../../src/node/watch/limits/release-memory.ts';
 
 const BLOCK = 'x'.repeat(64 * 1024);
@@ -9,7 +8,7 @@ const BLOCKS = 1_000;
 test.runIf(process.platform === 'linux')('returns freed memory that lies between blocks in use', () => {
   vi.useFakeTimers();
   const stop = keepReleasingMemory();
-  const libc = (createRequire(import.meta.url)('koffi') as Koffi).load(null);
+  const libc = loadKoffi().load(null);
   const [copy, free] = [libc.func('void *strdup(const char *)'), libc.func('void free(void *)')];
   const pairs = Array.from({ length: BLOCKS }, () => ({ freed: copy(BLOCK), kept: copy(BLOCK) }));
   onTestFinished(() => {

@@ -1,8 +1,8 @@
 /** The system calls on sockets that Node lacks. They are made through koffi, an optional dependency. */
 import { closeSync, constants } from 'node:fs';
-import { createRequire } from 'node:module';
 import { getSystemErrorName } from 'node:util';
 import { QuorateError } from '../../../../base/error.ts';
+import { loadKoffi } from '../../../../base/native/koffi.ts';
 import { type SocketAddress, socketAddressOf } from './socket-address.ts';
 
 /** The same on all processors that Node runs on. */
@@ -29,24 +29,10 @@ const OPTIONS = {
 } as const;
 
 type Option = keyof typeof OPTIONS;
-type NativeFunction = (...args: readonly (number | string | object | null)[]) => number;
-
-/** What is used of koffi. Its own types are missing where it is not installed. */
-export interface Koffi {
-  load(path: null): {
-    func(declaration: string): NativeFunction;
-    func(name: string, result: string, parameters: readonly unknown[]): NativeFunction;
-  };
-  struct(fields: Readonly<Record<string, string>>): unknown;
-  pointer(type: unknown): unknown;
-  sizeof(type: unknown): number;
-  /** Any later call into Node may overwrite it. */
-  errno(): number;
-}
 
 /** Loads koffi when it is created, because later its disk may hang. */
 export class SocketCalls {
-  readonly #koffi = createRequire(import.meta.url)('koffi') as Koffi;
+  readonly #koffi = loadKoffi();
   readonly #libc = this.#koffi.load(null);
   readonly #syscall = this.#libc.func('long syscall(long, ...)');
   readonly #socket = this.#libc.func('int socket(int, int, int)');
