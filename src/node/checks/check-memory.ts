@@ -17,8 +17,8 @@ export type MeasureMemory = () => Promise<number | null>;
 export const CHECK_BYTES = { program: 64 * MIB, java: 128 * MIB } as const;
 
 /**
- * The bytes that a new process can get before the kernel kills one, on the machine or in a cgroup. null: the system does
- * not show that. `root`: the directory that has `proc` and `sys`.
+ * The bytes that a new process can get before the kernel kills one, on the machine or in a cgroup. null: the system
+ * does not show that. `root`: the directory that has `proc` and `sys`.
  */
 export async function measureFreeMemory(root = '/', pid: number = process.pid): Promise<number | null> {
   const availableKib = await readNumber(join(root, 'proc/meminfo'), /^MemAvailable:\s+(\d+)/m);
@@ -38,7 +38,7 @@ export async function memoryShortage(
   return `needs ${bytesText(neededBytes)} of memory, and only ${bytesText(freeBytes)} are free, so the kernel could kill the node`;
 }
 
-/** Why no JVM may be started for a check; null: one may. A command that acts on the result must not go on without it. */
+/** Why no JVM may be started for a check; null: one may. A command that relies on the check must not go on. */
 export async function checkMemoryForJava(rules: CheckRules, measure?: MeasureMemory): Promise<Finding | null> {
   const shortage = isDown(rules) ? null : await memoryShortage(CHECK_BYTES.java, measure);
   if (shortage === null) return null;

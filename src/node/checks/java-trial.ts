@@ -40,8 +40,8 @@ export async function optionsProblem(env: Environment): Promise<string | null> {
 }
 
 /**
- * Java ends if it cannot load an agent, so a small JVM tries it before the broker does. Returns Java's error, or null if
- * the agent was loaded.
+ * Java ends if it cannot load an agent, so a small JVM tries it before the broker does. Returns Java's error, or null
+ * if the agent was loaded.
  */
 export async function tryAgent(option: string): Promise<string | null> {
   const result = await runJava(['-Xmx32m', '-XX:+UseSerialGC', option, '-version'], {}, new Uint8Array());

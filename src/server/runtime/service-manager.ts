@@ -7,7 +7,7 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { messageOf } from '../../base/error.ts';
 import type { NodeLogger } from './logger.ts';
-import { type DatagramSender, loadDatagramSender } from './output/unix-datagram.ts';
+import { type DatagramSender, loadDatagramSender } from './native/unix-datagram.ts';
 
 const READY = 'READY=1';
 

@@ -2,7 +2,7 @@ import { chmodSync, closeSync, existsSync, mkdtempSync, readFileSync, rmSync, wr
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, onTestFinished, test } from 'vitest';
-import { loadKoffi } from '../../../src/base/native/koffi.ts';
+import { loadKoffi } from '../../../src/server/runtime/native/koffi.ts';
 import { ServiceManager } from '../../../src/server/runtime/service-manager.ts';
 import { until } from '../../e2e/until.ts';
 

@@ -5,9 +5,9 @@
  * glibc's environment variables could limit that too, but the broker would inherit them.
  */
 
-import { loadKoffi } from '../../../base/native/koffi.ts';
 import { IS_LINUX } from '../../../base/platform.ts';
 import { onTick } from '../../../server/runtime/loop/shared-tick.ts';
+import { loadKoffi } from '../../../server/runtime/native/koffi.ts';
 
 const INTERVAL_MS = 10_000;
 

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { loadKoffi } from '../../../../src/base/native/koffi.ts';
 import { keepReleasingMemory } from '../../../../src/node/watch/limits/release-memory.ts';
+import { loadKoffi } from '../../../../src/server/runtime/native/koffi.ts';
 
 const BLOCK = 'x'.repeat(64 * 1024);
 const BLOCKS = 1_000;

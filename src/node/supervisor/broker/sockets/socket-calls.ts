@@ -2,7 +2,7 @@
 import { closeSync, constants } from 'node:fs';
 import { getSystemErrorName } from 'node:util';
 import { QuorateError } from '../../../../base/error.ts';
-import { loadKoffi } from '../../../../base/native/koffi.ts';
+import { loadKoffi } from '../../../../server/runtime/native/koffi.ts';
 import { type SocketAddress, socketAddressOf } from './socket-address.ts';
 
 /** The same on all processors that Node runs on. */

@@ -1,14 +1,14 @@
 /** Sends datagrams to a Unix socket, which Node cannot do by itself. This needs no new process or thread. */
 import { closeSync } from 'node:fs';
-import { loadKoffi } from '../../../base/native/koffi.ts';
 import { IS_LINUX } from '../../../base/platform.ts';
+import { loadKoffi } from './koffi.ts';
 
 const AF_UNIX = 1;
 const SOCK_DGRAM = 2;
 const SOCK_NONBLOCK = 0o4000;
 const SOCK_CLOEXEC = 0o2000000;
 
-/** `address`: a path, or an abstract name after `@`. Returns whether the text was sent. Never waits for the receiver. */
+/** `address`: a path, or an abstract name after `@`. Returns whether the text was sent. Never waits. */
 export type DatagramSender = (address: string, text: string) => boolean;
 
 /** null: this is not Linux, or koffi is missing. */
