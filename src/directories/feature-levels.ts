@@ -1,7 +1,6 @@
 /** Reads feature levels from the command line: `name=level`, or a release of Kafka. */
 
 import { usageError } from '../base/common-errors.ts';
-import { DEFAULT_METADATA_VERSION, findMetadataVersion, metadataVersionName } from '../config/metadata-versions.ts';
 import {
   ELIGIBLE_LEADER_REPLICAS,
   ELR_FEATURE,
@@ -11,6 +10,12 @@ import {
   OLDEST_METADATA_VERSION,
   SUPPORTED_FEATURES,
 } from '../metadata/features.ts';
+import {
+  DEFAULT_METADATA_VERSION,
+  findMetadataVersion,
+  levelText,
+  metadataVersionName,
+} from '../metadata/metadata-versions.ts';
 
 /** Reads `name=level`. Each feature may occur once. */
 export function readFeatures(texts: readonly string[]): ReadonlyMap<string, number> {
@@ -36,7 +41,7 @@ export function firstLevels(
   const metadataVersion = byFeature ?? version;
   const levels = new Map([[METADATA_VERSION, metadataVersion], ...levelsOfRelease(metadataVersion), ...given]);
   if ((levels.get(ELR_FEATURE) ?? 0) > 0 && metadataVersion < ELIGIBLE_LEADER_REPLICAS) {
-    const needed = `metadata.version ${ELIGIBLE_LEADER_REPLICAS} (${metadataVersionName(ELIGIBLE_LEADER_REPLICAS)})`;
+    const needed = `metadata.version ${levelText(METADATA_VERSION, ELIGIBLE_LEADER_REPLICAS)}`;
     throw usageError(`${ELR_FEATURE} needs ${needed} or later. Give --release-version 4.0 or a later one`);
   }
   return levels;

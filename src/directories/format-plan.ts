@@ -12,9 +12,9 @@ import type { Random } from '../base/random.ts';
 import { isReservedDirectoryId, parseUuid, randomUuid, type Uuid, uuidProblem } from '../base/uuid.ts';
 import { type Address, addressText, parseAddress } from '../config/address.ts';
 import { type NodeConfig, QUORATE } from '../config/config.ts';
-import { DEFAULT_METADATA_VERSION } from '../config/metadata-versions.ts';
 import { listItems } from '../config/plain-data.ts';
 import { METADATA_VERSION } from '../metadata/features.ts';
+import { DEFAULT_METADATA_VERSION } from '../metadata/metadata-versions.ts';
 import { SUPPORTED_KRAFT_VERSIONS, type Voter } from '../raft/membership/voters.ts';
 import { firstLevels } from './feature-levels.ts';
 

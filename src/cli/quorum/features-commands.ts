@@ -3,9 +3,9 @@
 import { usageError } from '../../base/common-errors.ts';
 import { MAX_INT32 } from '../../base/ids.ts';
 import { mayTurnOnElr, updateFeatures } from '../../client/minimums/common-minimum.ts';
-import { metadataVersionName } from '../../config/metadata-versions.ts';
 import { readFeatures, readRelease } from '../../directories/feature-levels.ts';
 import { ELR_FEATURE, levelsOfRelease, METADATA_VERSION } from '../../metadata/features.ts';
+import { metadataVersionName } from '../../metadata/metadata-versions.ts';
 import type { FeatureDescription, FeatureUpgradeType } from '../../schema/commands/features.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, group, type OptionsOf } from '../command.ts';

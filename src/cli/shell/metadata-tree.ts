@@ -6,11 +6,11 @@
 import { timeText } from '../../base/text/time-text.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import type { ShownMetadata, ShownVoter } from '../../client/metadata-source.ts';
-import { metadataVersionName } from '../../config/metadata-versions.ts';
 import { demotedBrokerIds } from '../../metadata/demotions.ts';
 import { METADATA_VERSION, QUORATE_VERSION } from '../../metadata/features.ts';
 import { partitionView } from '../../metadata/image-readers.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
+import { metadataVersionName } from '../../metadata/metadata-versions.ts';
 import { decommissionedBrokerIds, jobsNewestFirst } from '../../metadata/moves/move-tables.ts';
 import { CONFIG_RESOURCE_TYPES, type ConfigResourceType } from '../../metadata/records.ts';
 import { newestRestart } from '../../metadata/restart-job.ts';

@@ -1,7 +1,7 @@
 /** Summarizes metadata for people. */
 import { counted } from '../../base/text/sentences.ts';
-import { metadataVersionName } from '../../config/metadata-versions.ts';
 import type { ReplayedDirectory } from '../../engine/storage/replayed-directory.ts';
+import { metadataVersionName } from '../../metadata/metadata-versions.ts';
 import { summaryOf } from '../../metadata/state-summary.ts';
 
 export function contentText(state: Parameters<typeof summaryOf>[0]): string {

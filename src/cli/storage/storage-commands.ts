@@ -1,8 +1,8 @@
 /** `quorate storage …`: works like Kafka's storage tool, offline, on directories of this machine. */
 
 import { randomUuid } from '../../base/uuid.ts';
-import { metadataVersionName } from '../../config/metadata-versions.ts';
 import type { FormatPlan } from '../../directories/format-plan.ts';
+import { metadataVersionName } from '../../metadata/metadata-versions.ts';
 import { formatDirectories } from '../../node/maintenance/storage/format-directories.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, group, type OptionsOf, offline } from '../command.ts';

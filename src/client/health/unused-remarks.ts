@@ -1,6 +1,6 @@
 /** Says what a cluster could have, but does not use: features of Kafka, and `quorate server` on its brokers. Pure. */
 import { firstNames } from '../../base/text/sentences.ts';
-import { metadataVersionName } from '../../config/metadata-versions.ts';
+import { metadataVersionName } from '../../metadata/metadata-versions.ts';
 import type { BrokerDescription, CheckHealthReply } from '../../schema/commands/commands.ts';
 
 const MAX_NAMED = 20;

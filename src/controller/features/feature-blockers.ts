@@ -1,5 +1,7 @@
 /** Finds brokers and controllers that do not support a feature level, and what to do about each. */
+
 import { METADATA_VERSION, NEWEST_QUORATE_VERSION, QUORATE_VERSION } from '../../metadata/features.ts';
+import { levelText } from '../../metadata/metadata-versions.ts';
 import type { ControllerContext, OtherController } from '../context.ts';
 import { supportedRange } from './broker-features.ts';
 
@@ -19,7 +21,7 @@ export function blockersOf(
     const lacking = [...levels].flatMap(([feature, level]) => {
       const supported = supportedRange(broker, feature);
       if (supported === null || (level >= supported.minVersion && level <= supported.maxVersion)) return [];
-      return [`${feature} ${supported.minVersion} to ${supported.maxVersion}`];
+      return [`${feature} ${levelText(feature, supported.minVersion)} to ${levelText(feature, supported.maxVersion)}`];
     });
     const { brokerId: id } = broker;
     const isOwnLevel = lacking.some((range) => range.startsWith(QUORATE_VERSION));
@@ -47,5 +49,5 @@ function controllerProblem(controller: OtherController, feature: string, level: 
     ? `, or, if it is gone, run: quorate quorum remove-controller --controller-id ${id}${directory}`
     : '';
   if (newest === null) return `controller ${id} has not contacted the leader (start it${gone})`;
-  return `controller ${id} supports ${feature} up to ${newest} (upgrade it${gone})`;
+  return `controller ${id} supports ${feature} up to ${levelText(feature, newest)} (upgrade it${gone})`;
 }

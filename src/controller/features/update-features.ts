@@ -6,6 +6,7 @@
  * Metadata that a lower level cannot express is removed in the same unit: first with records of the higher level, which
  * brokers still read, then the new levels follow.
  */
+
 import { type Failure, failure } from '../../base/error.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
 import {
@@ -19,6 +20,7 @@ import {
   QUORATE_VERSION,
   SUPPORTED_FEATURES,
 } from '../../metadata/features.ts';
+import { levelText } from '../../metadata/metadata-versions.ts';
 import { MIN_INSYNC_REPLICAS } from '../../metadata/min-isr.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { ConfigRecord, MetadataRecord } from '../../metadata/records.ts';
@@ -116,26 +118,28 @@ function updateProblem(
   decision: Decision,
   { feature, maxVersionLevel: level, upgradeType }: FeatureUpdate,
 ): Failure | null {
+  const text = (each: number): string => levelText(feature, each);
   const refuse = (why: string): Failure =>
-    failure('INVALID_UPDATE_VERSION', `${feature} cannot be set to level ${level}: ${why}`);
+    failure('INVALID_UPDATE_VERSION', `${feature} cannot be set to level ${text(level)}: ${why}`);
   if (feature === QUORATE_VERSION && level < decision.state.features.levelOf(feature))
     return refuse('it cannot be lowered, because the log and the snapshots may have records of the higher level');
   const range = SUPPORTED_FEATURES.get(feature);
   if (range === undefined) return refuse(`the controllers know ${[...SUPPORTED_FEATURES.keys()].join(', ')}`);
   if (!(Number.isInteger(level) && level >= range.min && level <= range.max)) {
-    const levels = range.min === range.max ? `only level ${range.min}` : `levels ${range.min} to ${range.max}`;
+    const levels =
+      range.min === range.max ? `only level ${range.min}` : `levels ${text(range.min)} to ${text(range.max)}`;
     return refuse(`the controllers support ${levels}`);
   }
   const { features } = decision.state;
   const current = feature === KRAFT_VERSION ? decision.options.kraftVersion : features.levelOf(feature);
   if (level < current && upgradeType === 'UPGRADE')
-    return refuse(`it is at ${current}; ask for a downgrade to lower it`);
+    return refuse(`it is at ${text(current)}; ask for a downgrade to lower it`);
   if (level > current && upgradeType !== 'UPGRADE')
-    return refuse(`it is at ${current}; ask for an upgrade to raise it`);
+    return refuse(`it is at ${text(current)}; ask for an upgrade to raise it`);
   const isLossy = feature === METADATA_VERSION && level < current && changesMetadata(level, current);
   if (isLossy && upgradeType !== 'UNSAFE_DOWNGRADE') {
     return refuse(
-      `it is at ${current}, and metadata might be lost; an unsafe downgrade removes what level ${level} lacks`,
+      `it is at ${text(current)}, and metadata might be lost; an unsafe downgrade removes what level ${level} lacks`,
     );
   }
   const ranges = isLossy && level < ADDRESS_RANGES ? countRangeAcls(decision) : 0;
@@ -148,7 +152,7 @@ function supportProblem(decision: Decision, after: ReadonlyMap<string, number>):
   const changed = [...after].filter(([name, level]) => decision.state.features.levelOf(name) !== level);
   const blockers = blockersOf(decision, new Map(changed));
   if (blockers.length === 0) return null;
-  const levels = changed.map(([name, level]) => `${name} ${level}`).join(', ');
+  const levels = changed.map(([name, level]) => `${name} ${levelText(name, level)}`).join(', ');
   return failure('INVALID_UPDATE_VERSION', `not all nodes support ${levels}: ${blockers.join('; ')}`);
 }
 
@@ -162,7 +166,8 @@ function countRangeAcls({ state }: Decision): number {
 function dependencyProblem(levels: ReadonlyMap<string, number>): Failure | null {
   for (const [feature, { name, level }] of Object.entries(NEEDS)) {
     if ((levels.get(feature) ?? 0) === 0 || (levels.get(name) ?? 0) >= level) continue;
-    const what = `${feature} needs ${name} ${level} or later, but the level would be ${levels.get(name) ?? 0}`;
+    const planned = levelText(name, levels.get(name) ?? 0);
+    const what = `${feature} needs ${name} ${levelText(name, level)} or later, but the level would be ${planned}`;
     return failure('INVALID_UPDATE_VERSION', `${what}; change both with the same request`);
   }
   return null;

@@ -6,8 +6,8 @@ import { isFailure } from '../../base/error.ts';
 import { naturalOrder } from '../../base/text/natural-order.ts';
 import type { ConfigReport } from '../../brokers/config-reader.ts';
 import { effectiveConfigs, isDynamic } from '../../brokers/effective-configs.ts';
-import { metadataVersionName } from '../../config/metadata-versions.ts';
 import { METADATA_VERSION } from '../../metadata/features.ts';
+import { metadataVersionName } from '../../metadata/metadata-versions.ts';
 import type { Acl } from '../../metadata/security/security-records.ts';
 import type { ConfigResource, ConfigSource } from '../../schema/commands/commands.ts';
 import type {

@@ -178,7 +178,11 @@ test('only a password that exists is lost', () => {
 
 test.each([
   ['metadata.version', 22, []],
-  ['metadata.version', 23, [expect.stringMatching(/^metadata.version: 20 to 23. Only an unsafe downgrade/)]],
+  [
+    'metadata.version',
+    23,
+    [expect.stringMatching(/^metadata.version: 20 \(3.8-IV0\) to 23 \(4.0-IV1\). Only an unsafe downgrade/)],
+  ],
   ['quorate.version', 1, [expect.stringMatching(/^quorate.version: 0 to 1. It cannot be lowered/)]],
   ['group.version', 1, []],
 ])('an upgrade of %s to %i is a loss only if it cannot be undone', (feature, maxVersionLevel, losses) => {

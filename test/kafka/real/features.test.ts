@@ -67,7 +67,7 @@ describe.skipIf(kafkaProblem() !== null)('feature levels under real brokers', ()
     cluster = await KafkaProcesses.start(1);
     await Promise.all([cluster.startBroker(101), cluster.startBroker(102, { version: '3.9.2' })]);
     const refusal = await features('upgrade', '--release-version', '4.4').catch((thrown) => String(thrown.stdout));
-    expect(refusal).toContain('broker 102 supports metadata.version 1 to 21');
+    expect(refusal).toContain('broker 102 supports metadata.version 1 (3.0-IV1) to 21 (3.9-IV0)');
     expect(await features('describe')).toMatch(/metadata\.version .*FinalizedVersionLevel: 3\.9-IV0 /);
     expect(cluster.isRunning('broker-102')).toBe(true);
   });

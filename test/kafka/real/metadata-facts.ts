@@ -4,8 +4,8 @@ import { promisify } from 'node:util';
 import { must } from '../../../src/base/assert.ts';
 import { succeeded } from '../../../src/base/error.ts';
 import type { AdminClient } from '../../../src/client/admin-client.ts';
-import { metadataVersionName } from '../../../src/config/metadata-versions.ts';
 import { kafkaClassPath } from '../../../src/jvm/kafka-release.ts';
+import { metadataVersionName } from '../../../src/metadata/metadata-versions.ts';
 
 const PARTITION = [
   ...(['replicas', 'directories', 'isr', 'removingReplicas', 'addingReplicas', 'elr', 'lastKnownElr'] as const),

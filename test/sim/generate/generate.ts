@@ -5,7 +5,7 @@
  */
 
 import { type Random, SeededRandom } from '../../../src/base/random.ts';
-import { DEFAULT_METADATA_VERSION } from '../../../src/config/metadata-versions.ts';
+import { DEFAULT_METADATA_VERSION } from '../../../src/metadata/metadata-versions.ts';
 import {
   controllerIds,
   DEFAULT_CONFIG,

@@ -4,7 +4,6 @@ import { usageError } from '../../../base/common-errors.ts';
 import type { Random } from '../../../base/random.ts';
 import type { NodeConfig } from '../../../config/config.ts';
 import type { KafkaBroker } from '../../../config/kafka/kafka-broker.ts';
-import { findMetadataVersion, metadataVersionName } from '../../../config/metadata-versions.ts';
 import { readFeatures } from '../../../directories/feature-levels.ts';
 import { LocalFiles } from '../../../directories/file-tree.ts';
 import { inDirectory } from '../../../directories/format-node.ts';
@@ -16,6 +15,7 @@ import {
   NEWEST_QUORATE_VERSION,
   QUORATE_VERSION,
 } from '../../../metadata/features.ts';
+import { findMetadataVersion, metadataVersionName } from '../../../metadata/metadata-versions.ts';
 import type { RecordOf } from '../../../metadata/records.ts';
 import { guardState } from '../../../migration/adoption/kafka-guard.ts';
 import { type KafkaBootstrap, readKafkaBootstrap } from '../../../migration/kafka-files/kafka-bootstrap.ts';

@@ -12,7 +12,6 @@ import { type CredentialOptions, clientCredentials } from '../../../client/crede
 import { orWhy } from '../../../client/health/survey.ts';
 import type { NodeConfig } from '../../../config/config.ts';
 import { loadKafkaBroker } from '../../../config/kafka/kafka-broker.ts';
-import { DEFAULT_METADATA_VERSION } from '../../../config/metadata-versions.ts';
 import { checkIdentity, checkWritable, inDirectory } from '../../../directories/format-node.ts';
 import { otherControllers } from '../../../directories/live-quorum.ts';
 import { repairRefusal } from '../../../directories/repair-verdict.ts';
@@ -22,6 +21,7 @@ import { NodeDisk } from '../../../engine/storage/node-disk.ts';
 import { planRepair, type RepairPlan, repairDirectory } from '../../../engine/storage/repair-directory.ts';
 import { replayDirectory } from '../../../engine/storage/replayed-directory.ts';
 import { type Verification, verifyDirectory } from '../../../engine/storage/verify-directory.ts';
+import { DEFAULT_METADATA_VERSION } from '../../../metadata/metadata-versions.ts';
 import { localLayout } from '../../../migration/adoption/node-layout.ts';
 import { refuseStandIn } from '../../../migration/adoption/stand-in-files.ts';
 import type { VoterSet } from '../../../raft/membership/voters.ts';

@@ -12,7 +12,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { messageOf } from '../../../base/error.ts';
 import type { Log } from '../../../base/log.ts';
 import type { Environment } from '../../../config/environment/placeholders.ts';
-import { findMetadataVersion } from '../../../config/metadata-versions.ts';
+import { findMetadataVersion } from '../../../metadata/metadata-versions.ts';
 import type { ReportNodeReply } from '../../../schema/commands/node-reports.ts';
 import { type CheckTerms, limitedCheck, type NodeRun, type StartCheck } from '../../../schema/commands/node-run.ts';
 import { CHECK_BYTES, type MeasureMemory, memoryShortage } from '../../checks/check-memory.ts';

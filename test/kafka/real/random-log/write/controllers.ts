@@ -4,8 +4,8 @@ import { once } from 'node:events';
 import { closeSync, cpSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { metadataVersionName } from '../../../../../src/config/metadata-versions.ts';
 import { javaProgram, kafkaClassPath } from '../../../../../src/jvm/kafka-release.ts';
+import { metadataVersionName } from '../../../../../src/metadata/metadata-versions.ts';
 import { freePorts } from '../../../../e2e/cluster.ts';
 import { CLUSTER_ID, JVM, type RunPlan, VOTER_IDS, voterDirectory } from '../run-plan.ts';
 

@@ -1,4 +1,5 @@
 /** The levels of metadata.version, and their names in Kafka's releases. */
+import { METADATA_VERSION } from './features.ts';
 
 export interface MetadataVersion {
   readonly level: number;
@@ -48,6 +49,12 @@ export const DEFAULT_METADATA_VERSION = 21;
 
 export function metadataVersionName(level: number): string {
   return METADATA_VERSIONS[level - 1]?.name ?? `unknown level ${level}`;
+}
+
+/** For messages, such as `21 (3.9-IV0)`. Only the levels of metadata.version have names. */
+export function levelText(feature: string, level: number): string {
+  const name = feature === METADATA_VERSION ? METADATA_VERSIONS[level - 1]?.name : undefined;
+  return name === undefined ? String(level) : `${level} (${name})`;
 }
 
 /** Finds the level of `3.9-IV0`, or the last level of a release such as `3.9`; null: unknown. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { findMetadataVersion, metadataVersionName } from '../../src/config/metadata-versions.ts';
 import { NEWEST_METADATA_VERSION } from '../../src/metadata/features.ts';
+import { findMetadataVersion, metadataVersionName } from '../../src/metadata/metadata-versions.ts';
 
 test.each([
   ['3.0-IV1', 1],
