@@ -172,7 +172,7 @@ test('the list marks what a node still keeps of a topic that was restored', asyn
   expect(err).toContain('no node reports kept files for broker 3');
 });
 
-test('a deletion says that the messages are still there', async () => {
+test('a deletion says that the messages are still there, and names the topic by its id', async () => {
   const admin = new FakeAdmin({
     DeleteTopics: () => ({
       kind: 'DeleteTopics',
@@ -182,7 +182,8 @@ test('a deletion says that the messages are still there', async () => {
   });
   const { err } = await runOn(admin, 'topics delete --topic orders --yes');
   expect(err).toContain('The messages are still on the disks. The nodes keep them for 6 hours');
-  expect(err).toContain('quorate topics restore --topic orders');
+  expect(err).toContain(`quorate topics restore --topic orders --topic-id=${TOPIC_ID}\n`);
+  expect(err).toContain(`quorate topics purge --topic orders --topic-id=${TOPIC_ID}\n`);
 });
 
 test('a deletion that no restore can undo asks first, and promises no undo', async () => {
@@ -208,4 +209,13 @@ test('a purge asks at a terminal, and says how many topics have had the name', a
   const { err } = await run(args, { inputs: 'n', openAdmin: async () => admin });
   expect(err).toContain('the 2 deleted topics with this name can never be restored');
   expect(admin.asked).toMatchObject([{ kind: 'PurgeTopic', validateOnly: true }]);
+});
+
+test('a purge gives no size before the nodes have reported one', async () => {
+  const topics = [{ ...TOPIC, keptPartitions: 0, bytes: 0 }];
+  const admin = new FakeAdmin({
+    PurgeTopic: () => ({ kind: 'PurgeTopic', topics, remainingBrokerIds: [], silentBrokerIds: [] }),
+  });
+  const { out } = await runOn(admin, 'topics purge --topic orders --dry-run');
+  expect(out).toBe('Would remove the kept files of orders.\n');
 });

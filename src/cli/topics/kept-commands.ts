@@ -6,7 +6,7 @@ import { counted, firstNames, sentence } from '../../base/text/sentences.ts';
 import { shellWord } from '../../base/text/shell-word.ts';
 import { textTable } from '../../base/text/text-table.ts';
 import { timeText } from '../../base/text/time-text.ts';
-import { parseUuid, uuidProblem } from '../../base/uuid.ts';
+import { parseUuid, type Uuid, uuidProblem } from '../../base/uuid.ts';
 import { groupRequests, logRequests } from '../../client/broker-requests.ts';
 import { restoredLines } from '../../client/kept/group-lines.ts';
 import { type KeptSelector, listKept, purgeKept } from '../../client/kept/kept-topics.ts';
@@ -53,9 +53,14 @@ export const KEPT_COMMANDS = [
   command('purge', 'remove the kept files of a deleted topic now', PURGE, purge),
 ] as const;
 
-/** For the output of a deletion. */
-export function keptNotice(names: readonly string[], keptForMs: number, notKept: readonly string[] = []): string {
-  const topic = `--topic ${names.length === 1 ? shellWord(names[0] ?? '') : 'NAME'}`;
+/** For the output of a deletion. The commands have the id, because an earlier topic of that name may be kept too. */
+export function keptNotice(
+  deleted: readonly { readonly name: string | null; readonly topicId: Uuid | null }[],
+  keptForMs: number,
+  notKept: readonly string[] = [],
+): string {
+  const only = deleted.length === 1 ? deleted[0] : undefined;
+  const topic = `--topic ${shellWord(only?.name ?? 'NAME')}${only?.topicId ? ` --topic-id=${only.topicId}` : ''}`;
   const time = `for ${timeSpanText(keptForMs)}, unless they need the space.`;
   const isWhole = notKept.length === 0;
   const lines = [
@@ -149,8 +154,9 @@ async function purge({ io, print }: CliContext, options: OptionsOf<typeof PURGE>
   await withAdmin(io, options, async (admin) => {
     const dryRun = options.dryRun === true;
     const plan = await purgeKept(hostOf(io), admin, selector, true);
-    const size = bytesText(plan.topics.reduce((sum, { bytes }) => sum + bytes, 0));
-    const what = `the kept files of ${selector.name} (${size})`;
+    // Just after a deletion, the nodes have not reported the size yet.
+    const bytes = plan.topics.reduce((sum, topic) => sum + topic.bytes, 0);
+    const what = `the kept files of ${selector.name}${bytes === 0 ? '' : ` (${bytesText(bytes)})`}`;
     const isOnlyNotice = io.ask === null && !io.mustConfirm;
     const count = plan.topics.length;
     const which = count === 1 ? 'it' : `the ${count} deleted topics with this name`;

@@ -246,7 +246,8 @@ async function remove({ io, print }: CliContext, options: OptionsOf<typeof REMOV
     if (isPattern && error === null) io.err(`deleted ${done.length} topic(s): ${done.join(', ')}\n`);
     if (done.length > 0 && outputFormat(options) === 'text') {
       if (!isPattern) io.err(`Deleted topic ${options.topic}.\n`);
-      if (keptForMs !== undefined) io.err(keptNotice(done, keptForMs, notKept));
+      const deleted = topics.filter(({ failure }) => failure === null);
+      if (keptForMs !== undefined) io.err(keptNotice(deleted, keptForMs, notKept));
     }
     if (done.length > 0 || error === null)
       print({ deleted: done, ...(keptForMs && { keptForMs }), ...(notKept && { notKept }) }, () => []);

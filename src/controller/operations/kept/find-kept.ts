@@ -4,6 +4,7 @@ import { KEEP_DELETED_TOPICS } from '../../../base/settings/kept-topics.ts';
 import { bytesText, timeSpanText } from '../../../base/text/amount-text.ts';
 import { timeText } from '../../../base/text/time-text.ts';
 import type { Uuid } from '../../../base/uuid.ts';
+import { compareDeletions } from '../../../schema/commands/reports/kept-reports.ts';
 import type { Decision } from '../context.ts';
 import { keepMs, maxKeptTopics } from './kept-limits.ts';
 import type { KeptEntry } from './kept-table.ts';
@@ -29,11 +30,15 @@ export function findKept(decision: Decision, selector: Selector & { readonly new
   const [only] = entries;
   if (only === undefined) return notKept(decision, selector);
   if (entries.length === 1) return only;
-  const choices = entries
-    .map((entry) => kept.describe(entry, now))
-    .map(({ topicId, deletedMs, bytes }) => `${topicId} (deleted at ${timeText(deletedMs)}, ${bytesText(bytes)})`);
+  const choices = entries.sort((a, b) => compareDeletions(b.topic, a.topic)).map((each) => choiceText(decision, each));
   const what = `${entries.length} deleted topics were called '${selector.name}'`;
   return failure('INVALID_REQUEST', `${what}. Choose one by its topic id (--topic-id): ${choices.join(', ')}`);
+}
+
+function choiceText({ kept, now }: Decision, entry: KeptEntry): string {
+  const { topicId, deletedMs, bytes } = kept.describe(entry, now);
+  const size = kept.unfinished(entry, now.monotonicMs).length > 0 ? 'size not known yet' : bytesText(bytes);
+  return `${topicId} (deleted at ${timeText(deletedMs)}, ${size}${kept.wasRestored(entry) ? ', restored before' : ''})`;
 }
 
 export function notKept({ state }: Decision, { name, topicId }: Selector): Failure {

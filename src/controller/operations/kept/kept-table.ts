@@ -220,6 +220,11 @@ export class KeptTable {
     return staged.filter(({ topicId }) => this.#state.topics.byId(topicId) !== undefined);
   }
 
+  /** Whether a topic was restored from this one, even if that has been deleted too. */
+  wasRestored({ copies }: KeptEntry): boolean {
+    return [...copies.values()].some(({ staged }) => staged && (!staged.isPending || this.wasCreated(staged.topicId)));
+  }
+
   uncheckedRestores(now: Now): number {
     return this.entries(now).filter((entry) => this.#uncheckedFrom(entry) !== undefined).length;
   }

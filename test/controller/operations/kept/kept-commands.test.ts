@@ -81,9 +81,17 @@ test.each([
 ] as const)('demands an id if a second topic with the name %s', (_, fields) => {
   const term = new KeptTerm();
   term.reportFromAll(copyOf(FIRST), copyOf(SECOND, fields));
-  const message = expect.stringMatching(`--topic-id.*${FIRST.topicId}.*${SECOND.topicId}`);
+  const message = expect.stringMatching(`--topic-id.*${SECOND.topicId}.*${FIRST.topicId}`);
   expect(find(term)).toMatchObject({ code: 'INVALID_REQUEST', message });
   expect(find(term, SECOND.topicId)).toMatchObject({ topic: SECOND });
+});
+
+test('says which of two topics was restored before, and gives no size before the nodes have reported it', () => {
+  const term = new KeptTerm();
+  // The restored topic has been deleted again.
+  term.reportFromAll(copyOf(FIRST, stagedAs('orders')), copyOf(SECOND, { state: 'KEEPING', partitions: [], bytes: 0 }));
+  const choices = `${SECOND.topicId} \\(.*Z, size not known yet\\), ${FIRST.topicId} \\(.*Z, 300 B, restored before\\)$`;
+  expect(find(term)).toMatchObject({ message: expect.stringMatching(choices) });
 });
 
 test('chooses a topic without files only to finish its restore', () => {
