@@ -8,8 +8,7 @@ import { describeBrokers, describeImpact, observeNodes, type StopCheckPorts } fr
 import { evaluateStop, partitionsText, type StopVerdict } from './stop-verdict.ts';
 
 const POLL_MS = 250;
-/** A node gives up its check sooner. */
-/** The racks check in turn, so this counts from the last result. */
+/** A node gives up its check sooner. The racks check in turn, so this counts from the last result. */
 const CHECKS_TIMEOUT_MS = 360_000;
 const MAX_NAMED_TOPICS = 20;
 
