@@ -1,11 +1,13 @@
 /** `quorate cluster ok-to-stop`: says whether nodes can stop now without harm. Exit code 0: yes, 10: no. */
 
 import { InvalidArgumentError } from '@commander-js/extra-typings';
+import { usageError } from '../../base/common-errors.ts';
 import { MAX_INT32 } from '../../base/ids.ts';
 import { type BrokerQueryOptions, requestMinimums } from '../../client/broker-requests.ts';
 import { checkStop } from '../../client/health/check-stop.ts';
 import { type AcceptedTopics, parseAcceptedTopics } from '../../client/health/harm-problems.ts';
 import type { StopCheckPorts } from '../../client/health/observe-nodes.ts';
+import { nodesOfRack } from '../../client/health/racks/nodes-of-rack.ts';
 import { awaitedMessage, partitionsText, type StopVerdict } from '../../client/health/stop-verdict.ts';
 import type { HarmedPartitions } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
@@ -30,7 +32,8 @@ export const ACCEPT_NO_SPARE_OPTION = option(
 );
 
 const OPTIONS = [
-  option('--id <ids...>', 'the brokers and controllers that would stop together', gatherIds).makeOptionMandatory(),
+  option('--id <ids...>', 'the brokers and controllers that would stop together', gatherIds),
+  option('--rack <name>', 'in place of --id: all brokers and voters of this rack'),
   WAIT,
   ACCEPT_NO_SPARE_OPTION,
   MIN_INSYNC_REPLICAS_OPTION,
@@ -68,15 +71,23 @@ export function stopCheckPorts(
 }
 
 async function okToStop({ io, print, exitWith }: CliContext, options: OptionsOf<typeof OPTIONS>): Promise<void> {
+  const { id: givenIds = [], rack } = options;
+  if (rack === undefined && givenIds.length === 0) throw usageError('name the nodes that stop with --id or --rack');
+  if (rack !== undefined && givenIds.length > 0) throw usageError('give --id or --rack, not both');
   const check = (): Promise<StopVerdict> =>
-    withAdmin(io, options, (admin) => checkStop(stopCheckPorts(io, admin, options), options.id, options));
+    withAdmin(io, options, async (admin) => {
+      const ports = stopCheckPorts(io, admin, options);
+      return checkStop(ports, rack === undefined ? givenIds : await nodesOfRack(ports, rack), options);
+    });
   const verdict = await repeatCheck(io, options.wait, check, ({ problems }) => awaitedMessage(problems));
-  print(verdict, () => verdictLines(verdict));
+  print(verdict, () => verdictLines(verdict, rack));
   if (!verdict.okToStop) exitWith(EXIT_CODES.unhealthy);
 }
 
-function verdictLines({ okToStop: isOk, problems, remarks, voters, topics, acceptedTopics }: StopVerdict): string[] {
+function verdictLines(verdict: StopVerdict, rack: string | undefined): string[] {
+  const { okToStop: isOk, nodeIds, problems, remarks, voters, topics, acceptedTopics } = verdict;
   const lines: [label: string, text: string][] = [['OK to stop:', isOk ? 'yes' : 'no']];
+  if (rack !== undefined) lines.push(['Nodes:', `${nodeIds.join(', ')} (rack ${rack})`]);
   for (const { message, remedy } of problems) lines.push(['Problem:', message], ['  To do:', remedy]);
   for (const remark of remarks) lines.push(['Remark:', remark]);
   lines.push([

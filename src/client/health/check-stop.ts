@@ -3,7 +3,7 @@ import { QuorateError } from '../../base/error.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import type { QuorumDescription } from '../../schema/descriptions.ts';
 import type { AcceptedTopics } from './harm-problems.ts';
-import { describeBrokers, describeImpact, observeNodes, type StopCheckPorts } from './observe-nodes.ts';
+import { beginCheck, describeImpact, observeNodes, type StopCheckPorts } from './observe-nodes.ts';
 import { evaluateStop, type StopVerdict } from './stop-verdict.ts';
 import { voterStates } from './voter-states.ts';
 
@@ -13,17 +13,24 @@ export interface StopOptions {
   readonly acceptNoSpare?: AcceptedTopics | undefined;
 }
 
+interface CheckOptions extends StopOptions {
+  /** False: the caller repeats the check, so it need not wait until a new active controller has heard the brokers. */
+  readonly awaitsHeartbeats?: boolean;
+}
+
 /** Throws INVALID_ARGUMENT for an id that no broker or controller has, and the client's error if no leader responds. */
 export async function checkStop(
   ports: StopCheckPorts,
   nodeIds: readonly number[],
-  { minInsyncReplicas: givenMinimum, acceptNoSpare }: StopOptions = {},
+  { minInsyncReplicas: givenMinimum, acceptNoSpare, awaitsHeartbeats = true }: CheckOptions = {},
 ): Promise<StopVerdict> {
   const { admin } = ports;
-  const first = await admin.describeQuorum();
-  const registered = await describeBrokers(admin);
+  const stops = ({ brokerId }: BrokerDescription): boolean => nodeIds.includes(brokerId);
+  const { first, registered } = await beginCheck(ports, (all) =>
+    awaitsHeartbeats && all.some(stops) ? all.filter((broker) => !stops(broker)) : [],
+  );
   rejectUnknownIds(nodeIds, first, registered);
-  const stopsBroker = registered.some(({ brokerId }) => nodeIds.includes(brokerId));
+  const stopsBroker = registered.some(stops);
   const findings = await observeNodes(ports, {
     first,
     registered,

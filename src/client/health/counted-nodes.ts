@@ -126,6 +126,11 @@ export function hasMissedHeartbeats(
   return !fenced && (silentMs === null || silentMs > HEARTBEATS_MISSED_MS);
 }
 
+/** A new active controller knows nothing about a broker until its next heartbeat. */
+export function isUnheard({ fenced, msSinceLastContact }: BrokerDescription, quorum: QuorumDescription): boolean {
+  return !quorum.ledByKafka && !fenced && msSinceLastContact === null;
+}
+
 /** A combined node fetches as a voter. A broker with a new directory is listed twice for a while. */
 function msSinceFetch(id: number, quorum: QuorumDescription): number | null {
   const replicas = [...quorum.voters, ...quorum.observers].filter((replica) => replica.id === id);

@@ -5,7 +5,9 @@
  * Invariants:
  * 1. Brokers are checked before the partitions are read. So the ISRs are not older than the process that responded.
  * 2. All descriptions of the quorum in one check have the same epoch and the same voters.
+ * 3. A check begins after the wait for heartbeats. So a voter that dies during that wait does not count.
  */
+import { HEARTBEATS_MISSED_MS } from '../../base/brokers/broker-silence.ts';
 import { QuorateError, succeeded } from '../../base/error.ts';
 import { brokerKindOf } from '../../metadata/brokers.ts';
 import type { BrokerMinimum } from '../../metadata/min-isr.ts';
@@ -17,12 +19,14 @@ import {
   caughtUpVoterIds,
   hasMissedHeartbeats,
   impactQuery,
+  isUnheard,
   type NodeFindings,
 } from './counted-nodes.ts';
 import type { HealthAdmin } from './health-admin.ts';
 import { SILENT_MS } from './voter-states.ts';
 
 const FETCH_POLL_MS = 50;
+const HEARTBEAT_POLL_MS = 250;
 const NO_IMPACT: DescribeStopImpactReply = {
   kind: 'DescribeStopImpact',
   offlinePartitions: 0,
@@ -42,10 +46,13 @@ export interface StopCheckPorts {
   pause(ms: number): Promise<void>;
 }
 
-export interface Observation {
-  /** The quorum and the brokers when the check began. */
+/** The quorum and the brokers when the check began. */
+export interface Beginning {
   readonly first: QuorumDescription;
   readonly registered: readonly BrokerDescription[];
+}
+
+export interface Observation extends Beginning {
   /** The voters that get some time to catch up. */
   readonly awaitedIds: readonly number[];
   /** Whether the verdict may depend on this broker. Others are left alone. */
@@ -53,6 +60,23 @@ export interface Observation {
   /** Whether Kafka's brokers must respond at their own listeners. Otherwise their heartbeats are enough. */
   readonly probesBrokers: boolean;
   readonly asksMinimums: boolean;
+}
+
+/**
+ * After a change of the active controller, this waits until the brokers that `needed` selects have sent a heartbeat, or
+ * have missed two (invariant 3).
+ */
+export async function beginCheck(
+  { admin, pause }: StopCheckPorts,
+  needed: (registered: readonly BrokerDescription[]) => readonly BrokerDescription[],
+): Promise<Beginning> {
+  for (let waitedMs = 0; ; waitedMs += HEARTBEAT_POLL_MS) {
+    const first = await admin.describeQuorum();
+    const registered = await describeBrokers(admin);
+    const isAwaited = needed(registered).some((broker) => isUnheard(broker, first));
+    if (!isAwaited || waitedMs >= HEARTBEATS_MISSED_MS) return { first, registered };
+    await pause(HEARTBEAT_POLL_MS);
+  }
 }
 
 /** Throws NOT_CONTROLLER if the quorum changes meanwhile (invariant 2). */

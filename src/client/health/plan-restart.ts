@@ -4,7 +4,7 @@ import { firstNames } from '../../base/text/sentences.ts';
 import { idsOf, nodesText } from '../../metadata/restart-job.ts';
 import type { PlannedNode, StartRestartCommand, StartRestartReply } from '../../schema/commands/restarts.ts';
 import type { StopOptions } from './check-stop.ts';
-import { describeBrokers, describeImpact, observeNodes, type StopCheckPorts } from './observe-nodes.ts';
+import { beginCheck, describeImpact, observeNodes, type StopCheckPorts } from './observe-nodes.ts';
 import { evaluateStop, partitionsText, type StopVerdict } from './stop-verdict.ts';
 
 const POLL_MS = 250;
@@ -53,10 +53,10 @@ export async function planRestart(ports: StopCheckPorts, choice: RestartChoice, 
   const { nodes, raisesQuorateVersion } = await untilChecked(ports, command, onWait);
   const numbers = [...new Set(nodes.map(({ group }) => group))];
   const groups = numbers.map((number) => nodes.filter(({ group }) => group === number));
-  const first = await admin.describeQuorum();
+  const { first, registered } = await beginCheck(ports, (all) => all);
   const findings = await observeNodes(ports, {
     first,
-    registered: await describeBrokers(admin),
+    registered,
     awaitedIds: first.voters.map(({ id }) => id),
     isNeeded: () => true,
     probesBrokers: false,

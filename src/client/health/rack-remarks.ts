@@ -24,18 +24,27 @@ export function rackRemarks(
 
 /**
  * A voter is in the rack that it names, or in that of the Kafka broker with its id. The ids of native brokers say
- * nothing about their nodes.
+ * nothing about their nodes. null: it is not known.
  */
+export function rackOfVoter(
+  id: number,
+  brokers: readonly BrokerDescription[],
+  named: readonly ControllerRack[],
+): string | null {
+  const node =
+    named.find(({ nodeId }) => nodeId === id) ??
+    brokers.find((broker) => broker.brokerId === id && brokerKindOf(broker) === 'kafka');
+  return node?.rack ?? null;
+}
+
 function quorumRemarks(
   brokers: readonly BrokerDescription[],
   named: readonly ControllerRack[],
   voterIds: readonly number[],
 ): string[] {
   const voters = voterIds.flatMap((id) => {
-    const node =
-      named.find(({ nodeId }) => nodeId === id) ??
-      brokers.find((broker) => broker.brokerId === id && brokerKindOf(broker) === 'kafka');
-    return node === undefined ? [] : { id, rack: node.rack };
+    const rack = rackOfVoter(id, brokers, named);
+    return rack === null ? [] : { id, rack };
   });
   return [...new Set(voters.map(({ rack }) => rack))].flatMap((rack) => {
     const lost = voters.flatMap((voter) => (voter.rack === rack ? voter.id : []));

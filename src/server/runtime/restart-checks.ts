@@ -40,7 +40,8 @@ export async function checkRestartStop(
     ]);
   const acceptNoSpare = terms.acceptsAllTopics ? 'all' : terms.acceptedTopics;
   const { movablePartitions } = await leadershipsOf(admin, runningIds);
-  const { problems } = await checkStop({ admin, requestMinimums, isBrokerServing, pause }, nodeIds, { acceptNoSpare });
+  const options = { acceptNoSpare, awaitsHeartbeats: false } as const;
+  const { problems } = await checkStop({ admin, requestMinimums, isBrokerServing, pause }, nodeIds, options);
   const problem = problems.find(({ isLasting }) => isLasting) ?? problems[0];
   if (problem === undefined) return { kind: 'yes', movablePartitions };
   // The remedy names topics, which not every reader of the job may know.

@@ -109,11 +109,35 @@ test('does not count on a broker that falls silent during the check', async () =
 });
 
 test('does not count on a broker that a new active controller has not heard from', async () => {
+  const check = afterFailOver();
+  check.pass(0, [1, 2]);
+  expect(await check.run()).toMatchObject(WITHOUT_BROKER_3);
+});
+
+function afterFailOver(): Check {
   const check = new Check();
   check.world.controller.deactivate();
   check.world.activate();
-  check.pass(0, [1, 2]);
-  expect(await check.run()).toMatchObject(WITHOUT_BROKER_3);
+  return check;
+}
+
+test("waits for the brokers' first heartbeats at a new active controller", async () => {
+  const check = afterFailOver();
+  const heardAtMs = check.world.nowMs + 2_000;
+  check.pause = async (ms) => check.pass(ms, check.world.nowMs < heardAtMs ? [] : [2, 3]);
+  expect(await check.run()).toMatchObject({ okToStop: true, remarks: [] });
+});
+
+test('does not count on a voter that dies during the wait for heartbeats', async () => {
+  const check = afterFailOver();
+  check.pause = async (ms) => {
+    check.pass(ms, [2, 3]);
+    const voters = quorumWith().voters.map((voter) =>
+      voter.id === 3 ? voter : { ...voter, lastFetchTimestampMs: NOW_MS + 250 },
+    );
+    check.admin.describeQuorum = async () => ({ ...quorumWith(), voters });
+  };
+  expect(await check.run()).toMatchObject({ okToStop: false, voters: { remaining: [2] } });
 });
 
 test('uses the highest min.insync.replicas of the brokers that stay, because any of them may lead', async () => {
