@@ -15,6 +15,7 @@
 import { assertNever } from '../../base/assert.ts';
 import { type Failure, failure, isFailure } from '../../base/error.ts';
 import { filledItemsOf } from '../../base/settings/config-values.ts';
+import { CORDONED_LOG_DIRS } from '../../base/settings/cordoned-dirs.ts';
 import { type ConfigsView, DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
 import { CORDONED_DIRECTORIES } from '../../metadata/features.ts';
 import { MIN_INSYNC_REPLICAS, MINIMUM_FROM_FILE } from '../../metadata/min-isr.ts';
@@ -47,8 +48,6 @@ import { groupConflict, groupRangeOf, otherConfigProblem } from './other-configs
 import { elrEnabled, UNCLEAN_LEADER_ELECTION } from './replication-rules.ts';
 import { newTopicConfigProblem } from './topic-configs.ts';
 import { topicConfigConflict } from './topic-conflicts.ts';
-
-const CORDONED_LOG_DIRS = 'cordoned.log.dirs';
 
 type Alteration = AlterConfigsCommand | IncrementalAlterConfigsCommand;
 type AlteredResource = (AlterConfigsReply | IncrementalAlterConfigsReply)['resources'][number];

@@ -8,6 +8,8 @@ export interface CheckTerms {
   readonly acceptedKeys: readonly string[];
   /** The number of registered brokers. */
   readonly brokerCount: number;
+  /** The stored `cordoned.log.dirs` of the node's broker. Left out: it has none. */
+  readonly cordonedLogDirs?: string | undefined;
 }
 
 /** Whether a node could start with the file and the installation that it has now. */
@@ -78,7 +80,11 @@ export function limitedCheck({ problem, differences, warnings, ...rest }: StartC
   };
 }
 
-export const checkTerms = message<CheckTerms>({ acceptedKeys: [1, repeated(string)], brokerCount: [2, uint32] });
+export const checkTerms = message<CheckTerms>({
+  acceptedKeys: [1, repeated(string)],
+  brokerCount: [2, uint32],
+  cordonedLogDirs: [3, absentAs(undefined, string)],
+});
 
 /** A list that release 0.4.0 does not send. */
 export const optionalTexts = absentAs(undefined, wrappedList(string));

@@ -8,6 +8,7 @@
  * 4. Only the nodes of one rack check at a time, because a check takes memory and processor time from their brokers. A
  *    node without a rack checks alone.
  */
+import { CORDONED_LOG_DIRS } from '../../../base/settings/cordoned-dirs.ts';
 import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
 import type { ReportNodeReply } from '../../../schema/commands/node-reports.ts';
 import {
@@ -116,7 +117,7 @@ export class NodeRuns {
     const asked = this.#checks.get(nodeId);
     if (asked === undefined || (acceptedKeys && acceptedKeys.join() !== asked.checkTerms?.acceptedKeys.join())) {
       const checkId = Math.max(Math.floor(now.wallMs), (check?.checkId ?? 0) + 1, (asked?.checkId ?? 0) + 1);
-      const checkTerms = acceptedKeys && { acceptedKeys, brokerCount: this.#state.brokers.size };
+      const checkTerms = acceptedKeys && this.#termsOf(nodeId, acceptedKeys);
       this.#checks.set(nodeId, { runId, checkId, checkTerms });
       return null;
     }
@@ -147,6 +148,12 @@ export class NodeRuns {
     }
     this.#checking.add(nodeId);
     return true;
+  }
+
+  #termsOf(nodeId: number, acceptedKeys: readonly string[]): CheckTerms {
+    const { brokers, configs } = this.#state;
+    const cordonedLogDirs = configs.valueOf('BROKER', String(nodeId), CORDONED_LOG_DIRS);
+    return { acceptedKeys, brokerCount: brokers.size, ...(cordonedLogDirs !== null && { cordonedLogDirs }) };
   }
 
   #resultOf(nodeId: number, check: StartCheck): CheckResult {

@@ -23,6 +23,8 @@ export class FakeNode {
   /** The setting whose change must be accepted. */
   riskyKey: string | null = null;
   acceptedKeys: readonly string[] = [];
+  /** From the last request for a check. */
+  cordonedLogDirs: string | undefined;
   readonly listeners = new FakeListenerChecks();
 }
 
@@ -133,6 +135,7 @@ export class RestartWorld {
     const { checkId, checkTerms, restartRunId, listeners } = world.run(sent).reply as ReportNodeReply;
     node.listeners.follow(listeners, world.nowMs, (other) => this.node(other).address.inRun);
     node.acceptedKeys = checkTerms?.acceptedKeys ?? node.acceptedKeys;
+    if (checkTerms !== undefined) node.cordonedLogDirs = checkTerms.cordonedLogDirs;
     const isRefused = node.riskyKey !== null && !node.acceptedKeys.includes(node.riskyKey);
     const refusal = isRefused && { problem: node.riskyKey, isRefused };
     if (checkId !== undefined) node.run = { ...node.run, check: { checkId, ...node.check, ...refusal } };

@@ -6,7 +6,7 @@ import { MAX_SILENCE_MS } from '../../../../src/controller/operations/restart/re
 import { demotedBrokerIds, demotionOf } from '../../../../src/metadata/demotions.ts';
 import type { DescribeRestartReply } from '../../../../src/schema/commands/commands.ts';
 import { hiding } from '../../access/clients.ts';
-import { demotion } from '../../requests.ts';
+import { changeSettings, demotion } from '../../requests.ts';
 import { partitionsNamed } from '../moves/move-world.ts';
 import { IDS, RestartWorld } from './restart-world.ts';
 
@@ -159,6 +159,17 @@ test('gives a broker that logs no error any time to catch up', () => {
   nodes.catchesUp = false;
   nodes.pass(400);
   expect([nodes.job?.state, nodes.stopped]).toEqual(['RUNNING', [1]]);
+});
+
+test("sends a node its broker's stored cordon for the check of a plan", () => {
+  const nodes = new RestartWorld();
+  const updates = [{ feature: 'metadata.version', maxVersionLevel: 30, upgradeType: 'UPGRADE' } as const];
+  nodes.world.run({ kind: 'UpdateFeatures', updates, validateOnly: false });
+  const broker = { resourceType: 'BROKER', resourceName: '2' } as const;
+  expect(changeSettings(nodes.world, broker, { 'cordoned.log.dirs': '/disk/b' })).toBeNull();
+  nodes.start({ acceptedKeys: [], validateOnly: true });
+  expect(nodes.node(2).cordonedLogDirs).toBe('/disk/b');
+  expect(nodes.node(1).cordonedLogDirs).toBeUndefined();
 });
 
 test('accepts a risky change through a fail-over, but not because of an earlier dry run', () => {

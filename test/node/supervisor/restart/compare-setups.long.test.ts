@@ -85,6 +85,20 @@ function compare(
   return compareSetups(setupOf(running), setupOf([...running, ...edits]), CLUSTER, accepted);
 }
 
+test('refuses to drop a directory that is still cordoned, and names the command that removes its cordon', async () => {
+  const withDisks = (...names: readonly string[]): NodeSetup =>
+    setupOf([['/data', ['/data', ...names.map((name) => join(dir, name))].join()]]);
+  const refusalsFor = async (cordonedLogDirs: string): Promise<readonly string[]> =>
+    (await compareSetups(withDisks('b', 'c'), withDisks('c'), { ...CLUSTER, cordonedLogDirs }, [])).refusals;
+  expect(await refusalsFor(`${dir}/b`)).toEqual([
+    expect.stringMatching(/^cordoned.log.dirs: .*\/b, .*alter --broker 1 --delete-config cordoned.log.dirs/),
+  ]);
+  expect(await refusalsFor(`${dir}/b, ${dir}/c`)).toEqual([
+    expect.stringContaining(`--add-config 'cordoned.log.dirs=[${dir}/c]'`),
+  ]);
+  for (const harmless of ['*', `${dir}/c`, `${dir}/removed-earlier`]) expect(await refusalsFor(harmless)).toEqual([]);
+});
+
 test.each<[string, readonly Edit[], (readonly Edit[])?]>([
   ['more threads and a rack', ['num.io.threads=16\nbroker.rack=a']],
   ['a shorter retention', ['log.retention.hours=72']],

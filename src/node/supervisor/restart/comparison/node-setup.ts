@@ -19,6 +19,8 @@ export interface NodeSetup {
   /** Directories are without links. */
   readonly metadataDir: string;
   readonly logDirs: readonly string[];
+  /** The same as the broker gets them, with links. Release 0.8.0 and earlier ones do not send them. */
+  readonly logDirNames?: readonly string[];
   readonly backupDir: string | null;
   /** The names of the files in Kafka's `libs`; null: KAFKA_HOME is not used. */
   readonly jars: readonly string[] | null;
@@ -67,6 +69,8 @@ export interface Stores {
 export interface Circumstances {
   /** 0: it is not known. */
   readonly brokerCount: number;
+  /** The stored value of that config for this broker. Left out: it has none. */
+  readonly cordonedLogDirs?: string | undefined;
   /** host:port of the voters, as the log has them. Empty for a node without a controller. */
   readonly voters: readonly string[];
   hasPartitions(dir: string): boolean;

@@ -58,6 +58,7 @@ export function readSetup(node: ConfiguredNode, wallMs: number): NodeSetup {
     values: Object.fromEntries(file?.written().map(({ key, value }) => [key, file.value(key) ?? value.trim()]) ?? []),
     metadataDir: withoutLinks(controller === null ? broker.dirs[0] : controller.dir),
     logDirs: broker?.logDirs.map(withoutLinks) ?? [],
+    logDirNames: broker?.logDirs ?? [],
     backupDir: controller?.backup.dir ?? null,
     jars: home === null ? null : ifPresent(() => readdirSync(join(home, 'libs'))),
     http: (controller ?? broker).http,
