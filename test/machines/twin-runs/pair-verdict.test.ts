@@ -2,11 +2,11 @@ import { expect, test } from 'vitest';
 import { CALM } from './calm-figures.ts';
 import type { Figures, Outcome } from './figures.ts';
 import { STEADY_LOADS } from './loads.ts';
-import { judgePair, type PairVerdict } from './pair-verdict.ts';
+import { evaluatePair, type PairVerdict } from './pair-verdict.ts';
 
 type Run = Partial<Figures> & { readonly isStuck?: true };
 
-function judge(name: string, kafka: Run, quorate: Run): PairVerdict {
+function evaluate(name: string, kafka: Run, quorate: Run): PairVerdict {
   const outcomeOf = ({ isStuck, ...figures }: Run): Outcome => ({
     figures: { [name]: { ...CALM, ...figures } },
     stuck: isStuck ? [name] : [],
@@ -14,7 +14,7 @@ function judge(name: string, kafka: Run, quorate: Run): PairVerdict {
     fencings: 0,
   });
   const loads = STEADY_LOADS.filter((load) => load.name === name);
-  return judgePair(loads, outcomeOf(kafka), outcomeOf(quorate));
+  return evaluatePair(loads, outcomeOf(kafka), outcomeOf(quorate));
 }
 
 test.each<[string, Run, Run, RegExp]>([
@@ -24,18 +24,18 @@ test.each<[string, Run, Run, RegExp]>([
   ['a torn transaction, even if Kafka has one too', { torn: 1 }, { torn: 1 }, /1 torn/],
   ['a loss with acks=all, even if Kafka has one too', { lost: 2 }, { lost: 1 }, /lost 1 messages with acks=all/],
 ])('fails for %s', (_, kafka, quorate, problem) => {
-  expect(judge('java-transactions', kafka, quorate).problems).toEqual([expect.stringMatching(problem)]);
+  expect(evaluate('java-transactions', kafka, quorate).problems).toEqual([expect.stringMatching(problem)]);
 });
 
 test('passes a wait that is 3 s longer, and an application that is stuck on both', () => {
-  const verdict = judge('java-default', { longestMs: 1000, isStuck: true }, { longestMs: 4000, isStuck: true });
+  const verdict = evaluate('java-default', { longestMs: 1000, isStuck: true }, { longestMs: 4000, isStuck: true });
   expect(verdict).toEqual({ problems: [], notes: [] });
 });
 
 test('only notes a loss with acks=1, and only if Kafka loses less', () => {
-  expect(judge('java-acks1', { lost: 2 }, { lost: 3 })).toEqual({
+  expect(evaluate('java-acks1', { lost: 2 }, { lost: 3 })).toEqual({
     problems: [],
     notes: [expect.stringContaining('lost 3 messages')],
   });
-  expect(judge('java-acks1', { lost: 3 }, { lost: 3 }).notes).toEqual([]);
+  expect(evaluate('java-acks1', { lost: 3 }, { lost: 3 }).notes).toEqual([]);
 });

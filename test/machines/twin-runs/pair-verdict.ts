@@ -1,4 +1,4 @@
-/** Judges one run of a pair of faults on Quorate by one on Kafka. */
+/** Compares one run of a pair of faults on Quorate with one on Kafka. */
 import type { Figures, Outcome } from './figures.ts';
 import { acksOf, type Load } from './loads.ts';
 
@@ -7,11 +7,11 @@ const MARGIN_MS = 3000;
 export interface PairVerdict {
   /** They fail the run. */
   readonly problems: readonly string[];
-  /** Losses with acks=1 that Kafka does not have. Somebody must explain each. */
+  /** Losses with acks=1 that Kafka does not have. They do not fail the run. */
   readonly notes: readonly string[];
 }
 
-export function judgePair(loads: readonly Load[], kafka: Outcome, quorate: Outcome): PairVerdict {
+export function evaluatePair(loads: readonly Load[], kafka: Outcome, quorate: Outcome): PairVerdict {
   const problems: string[] = [];
   const notes: string[] = [];
   for (const load of loads) {

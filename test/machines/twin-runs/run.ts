@@ -9,7 +9,7 @@ import type { Outcome } from './figures.ts';
 import { goalResults } from './goals.ts';
 import type { Load } from './loads.ts';
 import type { Options } from './options.ts';
-import { judgePair } from './pair-verdict.ts';
+import { evaluatePair } from './pair-verdict.ts';
 import { findingText, type Result, runText, tableLines } from './report.ts';
 import { withOldRelease } from './restart-procedures.ts';
 import type { Episode, Series } from './schedule.ts';
@@ -73,8 +73,8 @@ export async function runSeries(
       loads: loadsOf(episode),
       twins: { kafka: of('kafka'), quorate: of('quorate') },
     };
-    const judge = episode.hiddenFault === undefined ? compare : comparePair;
-    problems.push(...judge(episode, result, print, layout));
+    const evaluate = episode.hiddenFault === undefined ? compare : comparePair;
+    problems.push(...evaluate(episode, result, print, layout));
     return result;
   });
   return { results, problems };
@@ -95,7 +95,7 @@ function comparePair(episode: Episode, { loads, twins }: Result, print: Print): 
   print(['', episodeText(episode), ...tableLines(loads, twins)].join('\n'));
   const verdicts = twins.quorate.flatMap((ours, run) => {
     const theirs = twins.kafka[run];
-    return theirs === undefined ? [] : judgePair(loads, theirs, ours);
+    return theirs === undefined ? [] : evaluatePair(loads, theirs, ours);
   });
   const worse = verdicts.length > 0 ? verdicts.flatMap(({ problems }) => problems) : brokenPromises(loads, twins);
   for (const text of verdicts.flatMap(({ notes }) => notes)) print(`note: ${text}`);
