@@ -11,6 +11,7 @@ import { until } from './until.ts';
 
 const CHROMIUM = findChromium();
 const WIDTHS: readonly number[] = [1_280, 390];
+const DISK_WARNING = 'broker 104 is running out of disk space: 8.0 GiB (8%) free in /data, full in about 5 h';
 /** The path of each page, and what it shows once it has loaded, by the name of its picture. */
 const PAGES: Readonly<Record<string, readonly [path: string, content: string]>> = {
   overview: ['/', '.trend canvas'],
@@ -70,6 +71,8 @@ describe.skipIf(CHROMIUM === null)('console', () => {
       cluster.lags.set(4, 212);
       cluster.fenceBroker(103);
       cluster.sidelineBroker(105);
+      cluster.warnings = [DISK_WARNING];
+      cluster.notes = ['broker 106 is shutting down'];
       cluster.hasLab = true;
       const { server, context } = await open(cluster, width);
       const page = await context.newPage();
@@ -92,6 +95,42 @@ describe.skipIf(CHROMIUM === null)('console', () => {
       expect([...found, ...browser.errors]).toEqual([]);
     });
   }
+
+  test('gives a warning its own colour, and shows all reasons only on the overview', async () => {
+    const cluster = new MockCluster({ controllers: 3, topics: 0 });
+    cluster.warnings = [DISK_WARNING];
+    const { server, context } = await open(cluster, 1_280);
+    const page = await context.newPage();
+    const colorOf = (selector: string): Promise<string> =>
+      page.evaluate(`getComputedStyle(document.querySelector('${selector}')).color`);
+    await page.goto(server.url);
+    await page.locator('.verdict li.warn').waitFor();
+    await takePicture(page, 'warning-1280-light');
+    const ofWarning = await colorOf('.verdict strong');
+    expect(await colorOf('.verdict li.warn')).toBe(ofWarning);
+    expect([await colorOf('body'), await colorOf('.teller')]).not.toContain(ofWarning);
+    cluster.fenceBroker(102);
+    await page.reload();
+    await page.locator('.verdict li.ill').waitFor();
+    expect(await colorOf('.verdict strong')).not.toBe(ofWarning);
+    expect(await page.locator('.verdict li').count()).toBe(2);
+    await page.getByRole('navigation').getByRole('link', { name: 'Quorum' }).click();
+    await page.getByRole('link', { name: 'See all on the overview' }).waitFor();
+    expect(await page.locator('.verdict li').count()).toBe(1);
+  });
+
+  test('draws the bar of a disk that needs space in the colour of warnings', async () => {
+    const { server, context } = await open(new MockCluster({ controllers: 3, brokers: 4 }), 1_280);
+    const page = await context.newPage();
+    const barColorOf = async (brokerId: number): Promise<string> => {
+      await page.goto(`${server.url}/brokers/${brokerId}?view=partitions`);
+      await page.locator('main progress').waitFor();
+      return page.evaluate(`getComputedStyle(document.querySelector('main progress')).accentColor`);
+    };
+    const usual = await barColorOf(102);
+    expect(await barColorOf(104)).not.toBe(usual);
+    await takePicture(page, 'full-disk-1280-light');
+  });
 
   test('shows names with markup, right-to-left text or great length unchanged', async () => {
     const { server, context } = await open(new MockCluster({ controllers: 3 }), 1_280);
@@ -276,7 +315,7 @@ describe.skipIf(CHROMIUM === null)('console', () => {
     const other = page.getByRole('button', { name: 'kill controller-3' });
     const before = await other.boundingBox();
     await page.getByRole('button', { name: `kill controller-${cluster.leaderId}` }).click();
-    await page.locator('.verdict.ill .reasons').first().waitFor();
+    await page.locator('.verdict.ill :is(.explanation, .reasons)').first().waitFor();
     expect(await other.boundingBox()).toEqual(before);
   });
 

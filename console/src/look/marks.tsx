@@ -72,13 +72,15 @@ export function Fence(): JSX.Element {
   );
 }
 
-export type Severity = 'well' | 'ill' | 'unsure';
+export type Severity = 'well' | 'warn' | 'ill' | 'unsure' | 'note';
 
-/** A tick, an exclamation mark in a triangle, a question mark. */
+/** A tick, an exclamation mark in a circle or in a triangle, a question mark, a dash. */
 export function SeverityIcon({ severity }: { readonly severity: Severity }): JSX.Element {
   return (
     <svg class={`sign mood ${severity}`} viewBox="0 0 16 16" aria-hidden="true">
       {severity === 'well' && <path d="M2.5 8.5 6.3 12.3 13.5 4" />}
+      {severity === 'warn' && <path d="M8 1.4a6.6 6.6 0 1 0 0 13.2A6.6 6.6 0 0 0 8 1.4zM8 4.4v4.4M8 10.2v1.4" />}
+      {severity === 'note' && <path d="M4.5 8h7" />}
       {severity === 'ill' && <path d="M8 1.8 14.8 14H1.2zM8 6v4M8 11.6v1" />}
       {severity === 'unsure' && <path d="M5 5.4C5 1.4 11 1.6 11 5.2 11 7.6 8 7.6 8 10M8 12.4v1.2" />}
     </svg>

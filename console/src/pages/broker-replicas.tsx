@@ -8,6 +8,7 @@ import { Changing, Failure } from '../look/bits.tsx';
 import { Pager, pathWithQuery } from '../look/filters.tsx';
 import { type Column, numbers, Table } from '../look/table.tsx';
 import { size } from '../words/amounts.ts';
+import { useSpaceLook } from './broker-space.tsx';
 import { PartitionLink } from './topic-bits.tsx';
 
 const DIRECTORIES: readonly Column<LogDirectory>[] = [
@@ -58,10 +59,11 @@ export function BrokerReplicas({ broker: { id, kind } }: { readonly broker: Brok
 }
 
 function Volume({ path, volume }: LogDirectory): JSX.Element {
+  const look = useSpaceLook(path);
   if (volume === null) return <>not known</>;
   const { totalBytes, freeBytes } = volume;
   return (
-    <span class="progress">
+    <span class={`progress ${look}`}>
       {size(freeBytes)} free of {size(totalBytes)}
       <progress aria-label={`Used space of ${path}`} value={totalBytes - freeBytes} max={totalBytes} />
     </span>

@@ -1,5 +1,6 @@
 /** The free space of a broker, as the active controller knows it. */
-import type { JSX } from 'preact';
+import { createContext, type JSX } from 'preact';
+import { useContext } from 'preact/hooks';
 import type { DirectorySpace, DiskSpace } from '../../../src/schema/commands/disk-space.ts';
 import {
   directoryText,
@@ -44,6 +45,15 @@ export function SpaceFacts({ space }: { readonly space: DiskSpace }): JSX.Elemen
       </dd>
     </>
   );
+}
+
+/** The space of the broker whose page is shown. */
+export const ShownSpace = createContext<DiskSpace | undefined>(undefined);
+
+/** The class that gives a directory of that broker the colour of warnings, if it needs space. */
+export function useSpaceLook(path: string): string {
+  const directory = useContext(ShownSpace)?.directories.find((each) => each.path === path);
+  return (directory && lookOf(directory)) ?? '';
 }
 
 function lookOf(directory: DirectorySpace): string | undefined {

@@ -13,7 +13,7 @@ import { counted, duration } from '../words/amounts.ts';
 import { sentence } from '../words/verdict.ts';
 import { BrokerMaintenance } from './broker-maintenance.tsx';
 import { BrokerReplicas } from './broker-replicas.tsx';
-import { FREE_SPACE, SpaceFacts } from './broker-space.tsx';
+import { FREE_SPACE, ShownSpace, SpaceFacts } from './broker-space.tsx';
 import { AllSettings } from './settings.tsx';
 import { WhyBroker } from './why.tsx';
 
@@ -133,7 +133,11 @@ function OneBroker({ id }: { readonly id: string }): JSX.Element {
             <Choices label="View" name="view" choices={VIEWS} />
           </div>
           {view === 'settings' && <AllSettings resourceType="BROKER" resourceName={id} />}
-          {view === 'partitions' && <BrokerReplicas broker={data.broker} />}
+          {view === 'partitions' && (
+            <ShownSpace.Provider value={data.broker.diskSpace}>
+              <BrokerReplicas broker={data.broker} />
+            </ShownSpace.Provider>
+          )}
           {view !== 'settings' && view !== 'partitions' && <Detail detail={data} />}
         </>
       )}

@@ -74,7 +74,7 @@ export function Frame(): JSX.Element {
       </a>
       <Navigation first={first} overview={overview} />
       <KafkaNotice />
-      <VerdictLine overview={overview} isBrief={first !== ''} />
+      <VerdictLine overview={overview} isBrief={first !== '' && first !== 'lab'} />
       <main id="main" ref={main} tabIndex={-1} class={goneMs.value === null || first === 'lab' ? '' : 'old'}>
         <Page overview={overview} key={place} />
       </main>

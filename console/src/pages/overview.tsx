@@ -1,4 +1,4 @@
-/** The overview: problems first and largest, then the leader and recent performance. */
+/** The overview: below the verdict with all its reasons, the sick brokers, the leader and recent performance. */
 import type { JSX } from 'preact';
 import type { LogPage, Overview, Quorum } from '../../../src/server/console/api.ts';
 import { useResponse } from '../live/responses.ts';
@@ -7,8 +7,8 @@ import { Changing, Since, Summary, Time, Title } from '../look/bits.tsx';
 import { Controller } from '../look/marks.tsx';
 import { LogLine } from '../picture/log-line.tsx';
 import { Trend } from '../picture/trend.tsx';
-import { type Alert, alertsOf } from '../words/alerts.ts';
 import { count, counted, shortTime } from '../words/amounts.ts';
+import { rateLegend, timeLegend } from '../words/legends.ts';
 import { SickBrokers } from './sick-brokers.tsx';
 
 const JUST_WRITTEN = 6;
@@ -24,7 +24,6 @@ export function OverviewPage({ overview }: { readonly overview: Overview | null 
     <>
       <Title command={overview?.command}>Overview</Title>
       {overview !== null && <SickBrokers verdict={overview.verdict} />}
-      {overview !== null && <Alerts alerts={alertsOf(overview)} />}
       {overview !== null && isSteady && (
         <p class="lead">
           <Leader overview={overview} />
@@ -39,17 +38,19 @@ export function OverviewPage({ overview }: { readonly overview: Overview | null 
           <Trend
             title="Records committed"
             wallMs={samples.wallMs}
-            series={[{ name: 'a second', values: samples.commitsPerSecond, color: '--accent' }]}
+            series={[{ legend: rateLegend, values: samples.commitsPerSecond, color: '--accent' }]}
             format={(value) => count(Math.round(value))}
           />
           {isController && (
             <Trend
               key={isLeader}
-              title="99th percentile"
+              title="Duration, 99th percentile"
               wallMs={samples.wallMs}
               series={[
-                ...(isLeader ? [{ name: 'commit', values: samples.commitP99Ms, color: '--accent' } as const] : []),
-                { name: 'flush', values: samples.flushP99Ms, color: '--soft' },
+                ...(isLeader
+                  ? [{ legend: timeLegend('commit'), values: samples.commitP99Ms, color: '--accent' } as const]
+                  : []),
+                { legend: timeLegend('flush'), values: samples.flushP99Ms, color: '--soft' },
               ]}
               format={shortTime}
             />
@@ -75,25 +76,6 @@ function Leader({ overview: { leader, voters, asOf } }: { readonly overview: Ove
         </>
       )}
     </>
-  );
-}
-
-function Alerts({ alerts }: { readonly alerts: readonly Alert[] }): JSX.Element | null {
-  if (alerts.length === 0) return null;
-  return (
-    <ul class="alerts">
-      {alerts.map(({ count: value, what, meaning, href, tone }) => (
-        <li key={href} class={tone}>
-          <a href={href}>
-            <b>
-              <Changing value={value}>{count(value)}</Changing>
-            </b>{' '}
-            {what}
-          </a>
-          <p>{meaning}</p>
-        </li>
-      ))}
-    </ul>
   );
 }
 

@@ -6,35 +6,41 @@ import { get } from '../live/responses.ts';
 import { goneMs, isLoggedOut, refusal, tick } from '../live/ticks.ts';
 import { Changing } from '../look/bits.tsx';
 import { Controller, SeverityIcon } from '../look/marks.tsx';
-import { type Alert, nameOf } from '../words/alerts.ts';
 import { count, counted } from '../words/amounts.ts';
-import { headlineOf, LOGGED_OUT, refusedHeadline, sentence } from '../words/verdict.ts';
+import { headlineOf, LOGGED_OUT, type Reason, refusedHeadline } from '../words/verdict.ts';
 
-const MAX_SHOWN = 4;
+const MAX_SHOWN = 8;
 
 /** For screen readers. It changes only with the verdict, not every second. */
-const ANNOUNCED = { well: 'The cluster is healthy.', ill: 'The cluster has problems.', unsure: '' };
+const ANNOUNCED = {
+  well: 'The cluster is healthy.',
+  warn: 'The cluster is healthy, but has warnings.',
+  ill: 'The cluster has problems.',
+  unsure: '',
+};
+/** For screen readers, in place of the symbol. */
+const KINDS = { ill: 'Problem: ', warn: 'Warning: ', note: 'Note: ' };
 
-/** `isBrief`: on a narrow screen, show one line that links to the overview. */
+/** `isBrief`: below the headline, which links to the overview, show only the worst problem or warning. */
 export function VerdictLine(props: { readonly overview: Overview | null; readonly isBrief: boolean }): JSX.Element {
-  const { overview, isBrief } = props;
   const isOut = isLoggedOut.value;
   const refused = refusal.value && refusedHeadline(refusal.value.message);
-  const { severity, text, reasons, alerts } = isOut
+  const isBrief = props.isBrief && !isOut && refused === null;
+  const { severity, text, explanation, reasons } = isOut
     ? LOGGED_OUT
-    : (refused ?? headlineOf(overview, tick.value, goneMs.value));
+    : (refused ?? headlineOf(props.overview, tick.value, goneMs.value));
   const isGone = goneMs.value !== null;
   useEffect(() => {
     // The stream of events does not say why it ended, but the status of this response does.
     if (isGone) void get('/api/overview');
   }, [isGone]);
-  const remarks = severity === 'unsure' ? [] : (overview?.verdict?.remarks ?? []).map(sentence);
+  const needsAction = severity === 'ill' || severity === 'warn';
   return (
-    <section class={`verdict ${severity} ${isBrief && !isOut && refused === null ? 'brief' : ''}`} aria-label="Verdict">
+    <section class={`verdict ${severity} ${isBrief ? 'brief' : ''}`} aria-label="Verdict">
       <SeverityIcon severity={severity} />
       <div class="says">
         <strong>
-          {isBrief && severity === 'ill' ? (
+          {isBrief && needsAction ? (
             <a class="to-overview" href="/">
               {text}
             </a>
@@ -45,55 +51,68 @@ export function VerdictLine(props: { readonly overview: Overview | null; readonl
         <span class="hidden" role="status">
           {ANNOUNCED[severity]}
         </span>
-        {isBrief && <AlertLinks alerts={alerts} />}
-        <Sentences texts={reasons} kind="reasons" />
+        {explanation !== undefined && <p class="explanation">{explanation}</p>}
         {isOut && (
           <button type="button" onClick={() => location.reload()}>
             Log in again
           </button>
         )}
-        <Sentences texts={remarks} kind="remarks" />
+        {!isBrief && <AllReasons reasons={reasons} />}
+        {isBrief && needsAction && explanation === undefined && <WorstReason reasons={reasons} />}
       </div>
       <Leadership />
     </section>
   );
 }
 
-function AlertLinks({ alerts }: { readonly alerts: readonly Alert[] }): JSX.Element | null {
-  if (alerts.length === 0) return null;
-  return (
-    <ul class="reasons in-a-row">
-      {alerts.map((alert) => (
-        <li key={alert.href}>
-          <a href={alert.href}>{nameOf(alert)}</a>
-        </li>
-      ))}
-    </ul>
-  );
-}
-
-/** Shows the first sentences, and the others on request, so that forty fenced brokers do not hide the page. */
-function Sentences(props: { readonly texts: readonly string[]; readonly kind: string }): JSX.Element | null {
-  const { texts, kind } = props;
-  if (texts.length === 0) return null;
-  const list = (some: readonly string[]): JSX.Element => (
-    <ul class={kind}>
-      {some.map((text) => (
-        <li key={text}>{text}</li>
-      ))}
-    </ul>
-  );
-  const rest = texts.length > MAX_SHOWN + 1 ? texts.slice(MAX_SHOWN) : [];
+/** Shows the first reasons, and the others on request, so that forty of them do not hide the page. */
+function AllReasons({ reasons }: { readonly reasons: readonly Reason[] }): JSX.Element | null {
+  if (reasons.length === 0) return null;
+  const rest = reasons.length > MAX_SHOWN + 1 ? reasons.slice(MAX_SHOWN) : [];
   return (
     <>
-      {list(texts.slice(0, texts.length - rest.length))}
+      <Reasons reasons={reasons.slice(0, reasons.length - rest.length)} />
       {rest.length > 0 && (
         <details>
           <summary>{counted(rest.length, 'more', 'more')}</summary>
-          {list(rest)}
+          <Reasons reasons={rest} />
         </details>
       )}
     </>
+  );
+}
+
+/** One line, which the style sheet cuts off. */
+function WorstReason({ reasons }: { readonly reasons: readonly Reason[] }): JSX.Element {
+  return (
+    <div class="worst">
+      <Reasons reasons={reasons.slice(0, 1)} />
+      <a href="/">{reasons.length === 1 ? 'See the overview' : 'See all on the overview'}</a>
+    </div>
+  );
+}
+
+function Reasons({ reasons }: { readonly reasons: readonly Reason[] }): JSX.Element {
+  return (
+    <ul class="reasons">
+      {reasons.map(({ severity, link, text }) => (
+        <li key={link?.href ?? text} class={severity}>
+          <SeverityIcon severity={severity} />
+          <span class="words">
+            <span class="hidden">{KINDS[severity]}</span>
+            {link !== undefined && (
+              <>
+                <a class="to-list" href={link.href}>
+                  <Changing value={link.name}>{link.name}</Changing>
+                </a>
+                .{' '}
+              </>
+            )}
+            {text}
+          </span>
+        </li>
+      ))}
+    </ul>
   );
 }
 

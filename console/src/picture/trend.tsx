@@ -4,11 +4,12 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import uPlot from 'uplot';
 import 'uplot/dist/uPlot.min.css';
 import { useWidth } from '../look/width.ts';
+import type { Legend } from '../words/legends.ts';
 import { minuteTime, preciseTime } from '../words/times.ts';
 import { roundUp } from './round-up.ts';
 
 export interface TrendSeries {
-  readonly name: string;
+  readonly legend: Legend;
   readonly values: readonly (number | null)[];
   /** A colour of the style sheet. */
   readonly color: '--accent' | '--soft';
@@ -18,6 +19,7 @@ export interface TrendProps {
   readonly title: string;
   readonly wallMs: readonly number[];
   readonly series: readonly TrendSeries[];
+  /** For the axis. */
   readonly format: (value: number) => string;
 }
 
@@ -53,10 +55,10 @@ export function Trend({ title, wallMs, series, format }: TrendProps): JSX.Elemen
     <figure class="trend">
       <figcaption>
         <span class="what">{title}</span>
-        {series.map(({ name, values, color }) => (
-          <span key={name} class={color === '--accent' ? 'value first' : 'value'}>
+        {series.map(({ legend, values, color }) => (
+          <span key={color} class={color === '--accent' ? 'value first' : 'value'}>
             <i aria-hidden="true" />
-            {name} <b>{textOf(values[index], format)}</b>
+            <b>{legend(values[index] ?? null)}</b>
           </span>
         ))}
         <span class="when">{pointed === null || at === undefined ? '' : preciseTime(at)}</span>
@@ -64,10 +66,6 @@ export function Trend({ title, wallMs, series, format }: TrendProps): JSX.Elemen
       <div ref={box} class="plot" />
     </figure>
   );
-}
-
-function textOf(value: number | null | undefined, format: (value: number) => string): string {
-  return value === null || value === undefined ? 'none' : format(value);
 }
 
 function optionsOf(

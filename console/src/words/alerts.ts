@@ -1,4 +1,5 @@
 /** Problems of partitions and brokers, the worst first. Pure. */
+import type { HealthProblemCode } from '../../../src/client/health/health-problems.ts';
 import type { Overview, PartitionRow } from '../../../src/server/console/api.ts';
 import { counted } from './amounts.ts';
 
@@ -14,13 +15,13 @@ export const PROBLEMS: readonly (readonly [name: Problem, text: string, tone: st
 ];
 
 export interface Alert {
+  readonly code: HealthProblemCode;
   readonly count: number;
   /** Follows the count: `partitions offline`. */
   readonly what: string;
   readonly meaning: string;
   /** Lists the partitions or brokers concerned. */
   readonly href: string;
-  readonly tone: 'bad' | 'warn';
 }
 
 /** Problems of the verdict that are left out, because the counts of the overview are newer. */
@@ -40,32 +41,32 @@ export function alertsOf({ partitions, brokers, verdict }: Overview): readonly A
     fenced === 0 && caused.includes('under-replicated-partitions') ? 0 : partitions.underReplicated;
   const all: readonly Alert[] = [
     {
+      code: 'offline-partitions',
       count: offline,
       what: `${partition(offline)} offline`,
       meaning: 'No replica in sync is alive, so nobody can read or write there.',
       href: '/topics?only=offline',
-      tone: 'bad',
     },
     {
+      code: 'under-min-isr-partitions',
       count: underMinIsr,
       what: `${partition(underMinIsr)} may refuse writes`,
       meaning: 'Fewer replicas are in sync than min.insync.replicas requires, so writes with acks=all can fail.',
       href: '/topics?only=under-min-isr',
-      tone: 'bad',
     },
     {
+      code: 'broker-fenced',
       count: fenced,
       what: `${fenced === 1 ? 'broker' : 'brokers'} fenced`,
       meaning: fencedText(brokers),
       href: '/brokers?state=fenced',
-      tone: 'bad',
     },
     {
+      code: 'under-replicated-partitions',
       count: underReplicated,
       what: `${partition(underReplicated)} with replicas out of sync`,
       meaning: 'If further brokers fail, these partitions go offline sooner.',
       href: '/topics?only=under-replicated',
-      tone: 'warn',
     },
   ];
   return all.filter(({ count }) => count > 0);

@@ -26,7 +26,7 @@ export const RECENT_MS: number = 10 * 60_000;
 const SKEW_MS = 30_000;
 
 export function remarksOn(findings: HealthFindings): string[] {
-  const { controllers, quorum, proposal, brokers, histories, jobs, internalTopics = [] } = findings;
+  const { controllers, quorum, proposal, brokers, jobs, internalTopics = [] } = findings;
   const remarks: string[] = [];
   const states = typeof quorum === 'string' ? [] : voterStates(quorum);
   const silent = new Set(states.filter(({ state }) => state === 'silent').map(({ id }) => id));
@@ -67,27 +67,38 @@ export function remarksOn(findings: HealthFindings): string[] {
   return [
     ...(canRepair ? repairRemarks(outsideTurn, proposal.counts, jobs, controllers) : []),
     ...internalTopics,
-    ...(canRepair && findings.turn === undefined ? outdatedRemarks(proposal.counts.outdatedNodes ?? [], voterIds) : []),
+    ...(canRepair && findings.turn === undefined
+      ? outdatedRemarks(proposal.counts.outdatedNodes ?? [], voterIds, known)
+      : []),
     ...recoveryRemarks(known),
     ...remarks,
-    ...listenerWarnings(findings),
+    ...warningsOn(findings),
     ...uncheckedRemarks(knownListeners(findings.listeners)),
-    ...spaceRemarks(known),
-    ...machineRemarks(controllers, known),
     ...rackRemarks(known, voterIds, proposal !== null && 'counts' in proposal ? proposal.counts : {}),
     ...tailRemarks(known),
     ...strayRemarks(known),
     ...minimumRemarks(known),
     ...(typeof quorum === 'string' || quorum.ledByKafka ? [] : soleVoterRemarks(controllers, states)),
-    ...controllers.flatMap(backupRemarks),
-    ...controllers.flatMap(unobeyedRemarks),
     ...staleRestore(controllers),
     ...limitRemarks(controllers),
-    ...histories.flatMap(diskRemarks),
-    ...clockRemarks(histories),
     ...(canRepair
       ? [...unsupervisedRemarks(proposal.counts, outsideTurn), ...featureRemarks(proposal.counts, known)]
       : []),
+  ];
+}
+
+/** The remarks about something that will do harm unless an operator acts. The console gives them their own colour. */
+export function warningsOn(findings: HealthFindings): readonly string[] {
+  const { controllers, brokers, histories } = findings;
+  const known = typeof brokers === 'string' ? [] : (brokers ?? []);
+  return [
+    ...listenerWarnings(findings),
+    ...spaceRemarks(known),
+    ...machineRemarks(controllers, known),
+    ...controllers.flatMap(backupRemarks),
+    ...controllers.flatMap(unobeyedRemarks),
+    ...histories.flatMap(diskRemarks),
+    ...clockRemarks(histories),
   ];
 }
 

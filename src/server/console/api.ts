@@ -90,6 +90,8 @@ export interface Verdict {
     readonly sickness?: Sickness;
   }[];
   readonly remarks: readonly string[];
+  /** Those of `remarks` that need an operator, such as a disk that is nearly full. */
+  readonly warnings: readonly string[];
   readonly judgedMs: number;
   /** How many controllers may fail; null: unknown without a leader. */
   readonly canLose: number | null;

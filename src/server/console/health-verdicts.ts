@@ -2,10 +2,12 @@
  * Checks the cluster's health as `quorate cluster health` does. While a page is open, it does so every few seconds, and
  * at once when leader or epoch change.
  */
+
 import { setTimeout } from 'node:timers/promises';
 import { messageOf, QuorateError } from '../../base/error.ts';
 import { findHealth, proposed } from '../../client/health/find-health.ts';
 import { evaluateHealth, type HealthFindings, type Proposal } from '../../client/health/health-verdict.ts';
+import { warningsOn } from '../../client/health/remarks.ts';
 import { refusedCaller, surveyControllers } from '../../client/health/survey.ts';
 import { logFault } from '../http/json-response.ts';
 import type { Verdict } from './api.ts';
@@ -92,7 +94,7 @@ export class HealthVerdicts {
       if (!(thrown instanceof QuorateError)) logFault(this.#client.node.log, 'verdict', thrown);
       const message = `the cluster cannot be checked from here: ${messageOf(thrown)}`;
       const problems = [{ code: 'not-judged', message }] as const;
-      return { verdict: { healthy: false, problems, remarks: [], canLose: null }, findings: null };
+      return { verdict: { healthy: false, problems, remarks: [], warnings: [], canLose: null }, findings: null };
     }
   }
 
@@ -134,5 +136,5 @@ export class HealthVerdicts {
 
 function verdictOn(findings: HealthFindings): Omit<Verdict, 'judgedMs'> {
   const { healthy, problems, remarks, canLose } = evaluateHealth(findings);
-  return { healthy, problems, remarks, canLose };
+  return { healthy, problems, remarks, warnings: warningsOn(findings), canLose };
 }

@@ -35,4 +35,5 @@ test('health says that no topic needs the stray folders only if all are of delet
   expect(await healthAfter(scan, 0)).toContain('Before you remove them');
   deleted.add('b');
   expect(await healthAfter(scan, 1)).toContain('old copies of orders-0. That is normal, and no topic needs them');
+  expect(await healthAfter(scan, 1)).toContain('that frees nothing until you also run quorate topics purge');
 });

@@ -35,6 +35,16 @@ test('advises a restart by hand for an outdated sole voter', () => {
   expect(remarks).toEqual([expect.stringContaining('by hand'), expect.stringContaining('cluster restart --id 101')]);
 });
 
+test('says that the list of outdated nodes may grow, unless it has all nodes', () => {
+  const remarkOn = (nodeIds: readonly number[]): string | undefined => {
+    const outdatedNodes = nodeIds.map((nodeId) => ({ nodeId, changes: ['its file has changed'] }));
+    const proposal = { tookMs: 3, counts: { ...counts(0, 0, 0), outdatedNodes } };
+    return evaluateHealth({ ...WELL, brokers: [broker(101)], proposal }).remarks[0];
+  };
+  expect(remarkOn([1, 2, 3])).toContain('check again in a few seconds');
+  expect(remarkOn([1, 2, 3, 101])).toContain('are outdated: its file has changed; to apply that');
+});
+
 test('quotes why the leader rejects a voter, and does not blame its disk', () => {
   const controllers = [responses(1), responses(2), on(responses(3), { peerProblem: 'is no super user' })];
   const [first] = evaluateHealth({ ...WELL, controllers, quorum: TWO_OF_THREE }).problems;

@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest';
+import { remarksOn as allRemarksOn, warningsOn } from '../../../src/client/health/remarks.ts';
 import { spaceRemarks } from '../../../src/client/health/space-remarks.ts';
 import type { BrokerDescription } from '../../../src/schema/commands/commands.ts';
 import type { DiskSpace } from '../../../src/schema/commands/disk-space.ts';
 import { brokerDescription } from '../../fixtures/descriptions.ts';
 import { diskSpace } from '../../fixtures/disks.ts';
+import { WELL } from './findings.ts';
 
 const HOUR_MS = 3_600_000;
 
@@ -16,6 +18,13 @@ test('names the disks that are nearly full or will be full within a day, and say
     'broker 2 is running out of disk space: 50.0 GiB (50%) free in /data, full in about 5 h',
     expect.stringContaining('lower the retention of large topics, enlarge the disk, or add a broker'),
   ]);
+});
+
+test('a disk that is nearly full is a warning, and a broker that shuts down is only a remark', () => {
+  const brokers = [brokerDescription({ brokerId: 1, diskSpace: diskSpace(7), inControlledShutdown: true })];
+  const warnings = warningsOn({ ...WELL, brokers });
+  expect(warnings[0]).toContain('broker 1 is running out of disk space');
+  expect(allRemarksOn({ ...WELL, brokers })).toEqual(['broker 1 is shutting down', ...warnings]);
 });
 
 test('stays short when many brokers are nearly full', () => {

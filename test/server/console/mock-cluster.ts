@@ -57,6 +57,9 @@ export class MockCluster {
   readonly lags = new Map<number, number>();
   /** As under `quorate dev`. */
   hasLab = false;
+  warnings: readonly string[] = [];
+  /** The remarks that are no warnings. */
+  notes: readonly string[] = [];
   keptTopics: readonly KeptTopic[] = ['orders.archive', 'payments.retry'].map((name, index) => {
     const deletedMs = this.startedMs - (index + 0.2) * HOUR_MS;
     const times = { deletedMs, expiresMs: deletedMs + 6 * HOUR_MS };
@@ -190,7 +193,9 @@ export class MockCluster {
     const offline = this.topics.reduce((sum, topic) => sum + topic.offline, 0);
     const text = `${offline} partition without a leader: quorate partitions explain says why`;
     if (offline > 0) problems.push({ code: 'offline-partitions', message: text });
-    return { healthy: problems.length === 0, problems, remarks: [], judgedMs: Date.now() - 400, canLose };
+    const { warnings } = this;
+    const remarks = [...this.notes, ...warnings];
+    return { healthy: problems.length === 0, problems, remarks, warnings, judgedMs: Date.now() - 400, canLose };
   }
 
   #samples(): Samples {
@@ -335,7 +340,7 @@ function brokerRow(id: number, startedMs: number): BrokerRow {
     directories: 2,
     leads: 40 + (id % 5),
     inIsrs: 122 + (id % 7),
-    ...(id % 2 === 0 && { diskSpace: id === 104 ? diskSpace(8, 5 * HOUR_MS) : diskSpace(62) }),
+    ...(id % 2 === 0 && { diskSpace: id === 104 ? nearlyFull() : diskSpace(62) }),
   };
 }
 
@@ -430,4 +435,10 @@ function recordAt(offset: number, cluster: MockCluster): LogRecord {
   const data = { topic: topic?.name, topicId: topic?.id, partition, isr: [101, 102, 103], leader: 101, leaderEpoch: 3 };
   const summary = `${topic?.name}-${partition}: leader 101; ISR 101, 102, 103`;
   return { ...about, type: 'PartitionChange', summary, data };
+}
+
+/** With the path of the first directory on the page of a broker's disks. */
+function nearlyFull(): ReturnType<typeof diskSpace> {
+  const space = diskSpace(8, 5 * HOUR_MS);
+  return { ...space, directories: space.directories.map((each) => ({ ...each, path: '/data/1' })) };
 }

@@ -7,6 +7,7 @@ import { cellOf } from '../../../console/src/picture/partition-cells.ts';
 import { roundUp } from '../../../console/src/picture/round-up.ts';
 import { spanSince, timeSteps } from '../../../console/src/picture/time-axis.ts';
 import { count, counted, duration, shortTime, size } from '../../../console/src/words/amounts.ts';
+import { rateLegend, timeLegend } from '../../../console/src/words/legends.ts';
 import { groupsOf } from '../../../console/src/words/record-groups.ts';
 import { headlineOf, sentence } from '../../../console/src/words/verdict.ts';
 import type { Overview } from '../../../src/server/console/api.ts';
@@ -42,7 +43,7 @@ describe('text formatting', () => {
   test('the overview names the fenced brokers', () => {
     const cluster = new MockCluster({ controllers: 3, topics: 0 });
     const meanings = (): string[] =>
-      headlineOf(cluster.overview(), cluster.tick(), null).alerts.map(({ meaning }) => meaning);
+      headlineOf(cluster.overview(), cluster.tick(), null).reasons.map(({ text }) => text);
     cluster.fenceBroker(102);
     expect(meanings()).toEqual(['Broker 102 leads no partitions and serves no clients.']);
     cluster.fenceBroker(101);
@@ -70,12 +71,14 @@ describe('text formatting', () => {
       healthy: false,
       problems: [{ code: 'no-leader', message }],
       remarks: [],
+      warnings: [],
       canLose: null,
       judgedMs: 0,
     };
-    expect(headlineOf({ ...cluster.overview(), verdict }, cluster.tick(), null).reasons).toEqual([
-      '1 of the 3 controllers known here answers; start 2 (127.0.0.1:9092).',
-    ]);
+    expect(headlineOf({ ...cluster.overview(), verdict }, cluster.tick(), null)).toMatchObject({
+      explanation: '1 of the 3 controllers known here answers; start 2 (127.0.0.1:9092).',
+      reasons: [],
+    });
   });
 
   test('the headline names a sick broker once, and still counts another broker that is fenced', () => {
@@ -84,11 +87,11 @@ describe('text formatting', () => {
     const checked = cluster.overview();
     expect(headlineOf(checked, cluster.tick(), null)).toMatchObject({
       text: 'Not healthy: 1 problem.',
-      reasons: ['Broker 102 is sick and sidelined: its disk hangs.'],
+      reasons: [{ text: 'Broker 102 is sick and sidelined: its disk hangs.' }],
     });
     cluster.fenceBroker(101);
-    const { alerts } = headlineOf({ ...cluster.overview(), verdict: checked.verdict }, cluster.tick(), null);
-    expect(alerts).toMatchObject([{ count: 2, what: 'brokers fenced' }]);
+    const { reasons } = headlineOf({ ...cluster.overview(), verdict: checked.verdict }, cluster.tick(), null);
+    expect(reasons.map(({ link }) => link?.name)).toEqual([undefined, '2 brokers fenced']);
   });
 
   test('newer counts override an earlier health check, for better or worse', () => {
@@ -100,10 +103,43 @@ describe('text formatting', () => {
     expect(report({ ...fenced, verdict: healthy.verdict })).toMatchObject({
       severity: 'ill',
       text: 'Not healthy: 1 problem.',
-      reasons: [],
-      alerts: [{ count: 1, what: 'broker fenced', href: '/brokers?state=fenced' }],
+      reasons: [{ link: { name: '1 broker fenced', href: '/brokers?state=fenced' } }],
     });
-    expect(report({ ...healthy, verdict: fenced.verdict })).toMatchObject({ severity: 'well', alerts: [] });
+    expect(report({ ...healthy, verdict: fenced.verdict })).toMatchObject({ severity: 'well', reasons: [] });
+  });
+
+  test('the headline has one list: the problems in the order of their harm, then warnings, then notes', () => {
+    const cluster = new MockCluster({ controllers: 3, topics: 0 });
+    cluster.notes = ['broker 101 is shutting down'];
+    cluster.warnings = ['broker 102 is running out of disk space'];
+    cluster.fenceBroker(103);
+    const overview = cluster.overview();
+    const partitions = { ...overview.partitions, offline: 2 };
+    const problems = [{ code: 'voter-silent', message: 'voter 3 has not fetched for 5 s' }];
+    const verdict = overview.verdict && { ...overview.verdict, problems };
+    const { text, reasons } = headlineOf({ ...overview, partitions, verdict }, cluster.tick(), null);
+    expect(text).toBe('Not healthy: 3 problems.');
+    expect(reasons.map((reason) => `${reason.severity}: ${reason.link?.name ?? reason.text}`)).toEqual([
+      'ill: 2 partitions offline',
+      'ill: Voter 3 has not fetched for 5 s.',
+      'ill: 1 broker fenced',
+      'warn: Broker 102 is running out of disk space.',
+      'note: Broker 101 is shutting down.',
+    ]);
+  });
+
+  test('a warning changes the headline of a healthy cluster, and a note does not', () => {
+    const cluster = new MockCluster({ controllers: 3, topics: 0 });
+    const report = () => headlineOf(cluster.overview(), cluster.tick(), null);
+    cluster.notes = ['broker 101 is shutting down'];
+    expect(report().severity).toBe('well');
+    cluster.warnings = ['broker 102 is running out of disk space'];
+    expect(report()).toMatchObject({ severity: 'warn', text: expect.stringContaining('needs attention') });
+  });
+
+  test('a legend puts the unit after its number, and says that nothing has happened', () => {
+    expect([2, 0.5, 1_400.4].map(rateLegend)).toEqual(['2 per second', '0.5 per second', '1,400 per second']);
+    expect([2.4, null].map(timeLegend('commit'))).toEqual(['commit: 2.4 ms', 'commit: idle']);
   });
 
   test('groups the log records of one command in the order they were written', () => {

@@ -10,7 +10,10 @@ export function strayRemarks(brokers: readonly BrokerDescription[]): string[] {
     const which = `${names.join(', ')}${more}`;
     if (areOfDeletedTopics === true) {
       const what = `broker ${brokerId} was down when a topic was deleted, so it still has old copies of ${which}`;
-      return `${what}. That is normal, and no topic needs them. To free their space, remove its folders named *-stray`;
+      const todo = 'To free their space, remove its folders named *-stray';
+      const kept =
+        'While quorate topics kept lists the topic, that frees nothing until you also run quorate topics purge';
+      return `${what}. That is normal, and no topic needs them. ${todo}. ${kept}`;
     }
     const what = `broker ${brokerId} has set aside its copies of ${counted(count, 'partition')} in folders named *-stray`;
     const cause = 'That is normal if the topic was deleted, or the replica moved, while the broker was down';

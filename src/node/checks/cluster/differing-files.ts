@@ -29,7 +29,7 @@ export function* differingFiles({
   // All other findings are about what the nodes run with. Their files may have changed since.
   const outdated = proposal !== null && 'counts' in proposal ? proposal.counts.outdatedNodes : undefined;
   const voterIds = typeof quorum === 'string' ? [] : quorum.voters.map(({ id }) => id);
-  for (const remark of outdatedRemarks(outdated ?? [], voterIds)) yield warning('files', remark);
+  for (const remark of outdatedRemarks(outdated ?? [], voterIds, brokers)) yield warning('files', remark);
   const releases = difference([
     ...nodes.map(({ nodeId, release }) => ({ nodeId, value: release })),
     ...brokers.flatMap(({ brokerId, setup }) =>
