@@ -1,12 +1,14 @@
 import { type ChildProcess, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
+import { signalAll } from '../machines/processes.ts';
 
 /** Kills a running node and its children. SIGKILL for the node alone would let its broker stop in order. */
 export function crash(pid: number | undefined): void {
   if (pid === undefined) return;
   // It must neither reap its children nor start new ones.
   process.kill(pid, 'SIGSTOP');
-  for (const each of [...childrenOf(pid), pid]) process.kill(each, 'SIGKILL');
+  // The stop takes effect a moment later, so a listed child may be gone.
+  signalAll([...childrenOf(pid), pid], 'SIGKILL');
 }
 
 export function childrenOf(pid: number): readonly number[] {

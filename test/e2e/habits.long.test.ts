@@ -47,8 +47,13 @@ async function startNode(roles: string): Promise<Program> {
 async function findChild(pid: number, command: RegExp): Promise<number> {
   const find = (): number | undefined =>
     childrenOf(pid).find((child) => command.test(readFileSync(`/proc/${child}/cmdline`, 'utf8').replaceAll('\0', ' ')));
-  await until(() => find() !== undefined, `a child ${command}`);
-  return Number(find());
+  // A look fails if another child ends during it, so only `until` looks.
+  let found: number | undefined;
+  await until(() => {
+    found = find();
+    return found !== undefined;
+  }, `a child ${command}`);
+  return Number(found);
 }
 
 test.each(['broker', 'broker,controller'])(

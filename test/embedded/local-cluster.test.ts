@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { AdminClient, type ClusterConfig, Controller, LocalCluster, type Logger, newUuid } from '../../src/index.ts';
+import { unlessEnded } from '../machines/processes.ts';
 
 const logger: Logger = { log: () => {}, setEpochSource: () => {} };
 const cleanUps: (() => Promise<void>)[] = [];
@@ -34,7 +35,7 @@ test.runIf(existsSync('/proc/self/fd'))('leaves no file open after its stop, whi
   const openFiles = (): readonly string[] =>
     readdirSync('/proc/self/fd')
       .map((fd) => `/proc/self/fd/${fd}`)
-      .flatMap((link) => (existsSync(link) ? readlinkSync(link) : []))
+      .flatMap((link) => unlessEnded(() => readlinkSync(link)) ?? [])
       .filter((path) => path.startsWith(dir));
   const cluster = stoppedAfterwards(await LocalCluster.start());
   expect(openFiles()).not.toEqual([]);
