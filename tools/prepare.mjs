@@ -20,7 +20,7 @@ if (has('node_modules/typescript/bin/tsc')) {
   // With `npm install -g git+URL`, npm installs no compiler, and leaves a link to a temporary clone that it then
   // deletes. It would report success.
   console.error(
-    'error: npm cannot build Quorate during a global install. Build a tarball first, with `npm pack git+URL` or with ' +
+    'error: npm cannot build Quorate during a global install. Build a tarball first, with ' +
       '`npm ci && npm pack` in a clone. Then run `npm install -g ./quorate-*.tgz`',
   );
   process.exitCode = 1;

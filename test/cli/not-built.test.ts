@@ -31,7 +31,7 @@ test('in an unbuilt checkout, bin/quorate says in one line how to build it', () 
 });
 
 test('in a package without build output, bin/quorate says in one line how to install it', () => {
-  const todo = 'install the package again with its scripts: `npm install --ignore-scripts=false`';
+  const todo = 'build a tarball with `npm ci && npm pack` in a clone, and install that in place of this package';
   expect(run('bin/quorate')).toEqual({ status: 1, stderr: `error: Quorate is not built yet: ${todo}\n` });
 });
 

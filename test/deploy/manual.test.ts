@@ -26,8 +26,8 @@ test('the server.properties for a new cluster is accepted without warnings', () 
   expect([config.controllers.map(({ id }) => id), warnings]).toEqual([[1, 2, 3], []]);
 });
 
-test('the manual runs the load generator of the release that dev fetches', () => {
-  expect(readFileSync('docs/outages.md', 'utf8')).toContain(`/.cache/quorate/kafka/${KAFKA_VERSION}/*`);
+test.each(['README.md', 'docs/outages.md'])('%s runs the tools of the release that dev fetches', (page) => {
+  expect(readFileSync(page, 'utf8')).toContain(`/.cache/quorate/kafka/${KAFKA_VERSION}/*`);
 });
 
 test('each decision that differs from Kafka names twin cases and tests that exist', () => {
@@ -45,4 +45,12 @@ test('each guarantee names tests that exist', () => {
   const promises = page.match(/^\| .*\..*/gm)?.filter((row) => !row.includes('Nothing is promised'));
   expect(promises?.filter((row) => !row.includes('`test/'))).toEqual([]);
   expect(page.match(/(?<=`)test\/[^`]+/g)?.filter((path) => !existsSync(path))).toEqual([]);
+});
+
+test('the commands that install Quorate have the options that npm 12 and pnpm need', () => {
+  const commands = PAGES.flatMap(
+    (page) => readFileSync(page, 'utf8').match(/\bp?npm (install|add|pack)\b[^`\n]*/g) ?? [],
+  );
+  expect(commands.filter((each) => each.includes('git+'))).toEqual(['npm install --allow-git=root git+URL']);
+  expect(commands.filter((each) => each.startsWith('pnpm'))).toEqual([expect.stringContaining('--ignore-scripts')]);
 });

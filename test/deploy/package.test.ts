@@ -64,7 +64,7 @@ test('a global install that cannot build fails, and names the commands that work
     spawnSync(process.execPath, ['tools/prepare.mjs'], { cwd: clone, env, encoding: 'utf8' });
   expect(prepare({ npm_config_global: 'true' })).toMatchObject({
     status: 1,
-    stderr: expect.stringContaining('npm pack git+URL'),
+    stderr: expect.stringContaining('first, with `npm ci && npm pack` in a clone'),
   });
   expect(prepare({})).toMatchObject({ status: 0, stderr: '' });
 });
