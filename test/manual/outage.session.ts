@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { Program } from '../e2e/program.ts';
 import { scratchForEachTest } from '../fixtures/scratch.ts';
-import { readMessages, writeMessages } from '../kafka/real/messages.ts';
+import { readMessages } from '../kafka/real/messages.ts';
 import { runExample } from './examples.ts';
 import { shellIn } from './shell.ts';
 
@@ -35,7 +35,7 @@ test('the page on outages measures the crash of a broker', { timeout: 2 * START_
   expect(await runExample(PAGE, 'explain', shell)).toContain('Broker 102 is fenced');
 });
 
-test('the README restores a topic', { timeout: 2 * START_MS }, async () => {
+test('the README sends a message, and restores its topic', { timeout: 2 * START_MS }, async () => {
   copyFileSync('cluster.yaml', join(cwd, 'cluster.yaml'));
   symlinkSync(resolve('bin'), join(cwd, 'bin'));
   const dev = Program.quorate(['dev', '--kafka'], { cwd });
@@ -43,8 +43,8 @@ test('the README restores a topic', { timeout: 2 * START_MS }, async () => {
   await dev.prints(/^Kafka's clients and tools/m, START_MS);
   const brokers = must(/--bootstrap-server (\S+)/.exec(dev.stdout)?.[1], 'dev names the brokers').split(',');
   await shell('quorate topics create --topic orders --partitions 3 --replication-factor 3');
-  await writeMessages(brokers, 'orders', ['first', 'second']);
+  await runExample('README.md', 'message', shell);
   await runExample('README.md', 'restore', shell);
   expect(await shell('quorate cluster health --wait 60')).not.toContain('Remark');
-  expect(await readMessages(brokers, ['orders'])).toEqual(new Set(['first', 'second']));
+  expect(await readMessages(brokers, ['orders'])).toEqual(new Set(['hello']));
 });
