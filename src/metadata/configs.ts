@@ -83,3 +83,6 @@ export class ConfigTable extends ConfigsView {
 function resourceKey(resourceType: ConfigResourceType, resourceName: string): string {
   return `${resourceType}/${resourceName}`;
 }
+
+/** The config of a Kafka broker that lists the log directories which get no new replicas. */
+export const CORDONED_LOG_DIRS = 'cordoned.log.dirs';

@@ -15,8 +15,7 @@
 import { assertNever } from '../../base/assert.ts';
 import { type Failure, failure, isFailure } from '../../base/error.ts';
 import { filledItemsOf } from '../../base/settings/config-values.ts';
-import { CORDONED_LOG_DIRS } from '../../base/settings/cordoned-dirs.ts';
-import { type ConfigsView, DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
+import { CORDONED_LOG_DIRS, type ConfigsView, DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
 import { CORDONED_DIRECTORIES } from '../../metadata/features.ts';
 import { MIN_INSYNC_REPLICAS, MINIMUM_FROM_FILE } from '../../metadata/min-isr.ts';
 import type { ConfigRecord } from '../../metadata/records.ts';

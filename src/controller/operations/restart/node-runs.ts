@@ -8,7 +8,7 @@
  * 4. Only the nodes of one rack check at a time, because a check takes memory and processor time from their brokers. A
  *    node without a rack checks alone.
  */
-import { CORDONED_LOG_DIRS } from '../../../base/settings/cordoned-dirs.ts';
+import { CORDONED_LOG_DIRS } from '../../../metadata/configs.ts';
 import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
 import type { ReportNodeReply } from '../../../schema/commands/node-reports.ts';
 import {
@@ -150,12 +150,6 @@ export class NodeRuns {
     return true;
   }
 
-  #termsOf(nodeId: number, acceptedKeys: readonly string[]): CheckTerms {
-    const { brokers, configs } = this.#state;
-    const cordonedLogDirs = configs.valueOf('BROKER', String(nodeId), CORDONED_LOG_DIRS);
-    return { acceptedKeys, brokerCount: brokers.size, ...(cordonedLogDirs !== null && { cordonedLogDirs }) };
-  }
-
   #resultOf(nodeId: number, check: StartCheck): CheckResult {
     const { differences, warnings = [], isRefused } = check;
     const problem = check.problem ?? this.#releaseProblem(check.maxMetadataVersion);
@@ -167,6 +161,12 @@ export class NodeRuns {
       differences: differences ?? [],
       warnings: differences === undefined && problem === null ? [...warnings, NOT_COMPARED] : warnings,
     };
+  }
+
+  #termsOf(nodeId: number, acceptedKeys: readonly string[]): CheckTerms {
+    const { brokers, configs } = this.#state;
+    const cordonedLogDirs = configs.valueOf('BROKER', String(nodeId), CORDONED_LOG_DIRS);
+    return { acceptedKeys, brokerCount: brokers.size, ...(cordonedLogDirs !== null && { cordonedLogDirs }) };
   }
 
   #releaseProblem(maxLevel: number): string | null {

@@ -1,8 +1,8 @@
 /** The rules about a node's identity and its data. Pure. */
 
 import { parseList } from '../../../../base/settings/config-values.ts';
-import { CORDONED_LOG_DIRS } from '../../../../base/settings/cordoned-dirs.ts';
 import { shellWord } from '../../../../base/text/shell-word.ts';
+import { CORDONED_LOG_DIRS } from '../../../../metadata/configs.ts';
 import { type Circumstances, type NodeSetup, never, type Objection, risky } from './node-setup.ts';
 
 const REPLACE_NODE = 'Add a new node, and remove this one: see docs/change-the-quorum.md';
