@@ -21,7 +21,7 @@ function stored({ world: { state } }: KafkaWorld): { readonly level: number; rea
 
 /** The upgrade also says that metadata.version cannot be lowered again. */
 function withoutLoss(err: string): string {
-  return err.replace(/^metadata\.version: 21 to 23\..*\n/m, '');
+  return err.replace(/^metadata\.version: 21 \(3.9-IV0\) to 23 \(4.0-IV1\)\..*\n/m, '');
 }
 
 const UNCHANGED = { level: 0, minimum: null };
