@@ -7,6 +7,7 @@ import { DISK_RESERVE } from '../../base/disk-reserve.ts';
 import { LOSSLESS_TOPICS } from '../../base/lossless-topics.ts';
 import { ACCEPTED_RISKS } from '../../base/settings/accepted-risks.ts';
 import { KEEP_DELETED_TOPICS, MAX_KEPT_TOPICS } from '../../base/settings/kept-topics.ts';
+import { LEADER_RACKS } from '../../base/settings/leader-racks.ts';
 import { PROTECTED_TOPICS, UNPROTECTED_TOPICS } from '../../base/settings/protected-topics.ts';
 import { closestName } from '../../base/text/closest-name.ts';
 import { UNCHECKED_LISTENERS } from '../../base/unchecked-listeners.ts';
@@ -74,6 +75,7 @@ function hintFor(key: string, variable: string | null): string {
   if ([LOSSLESS_TOPICS, PROTECTED_TOPICS, UNPROTECTED_TOPICS].includes(key))
     return `; run \`quorate configs alter --broker-defaults --add-config ${key}=TOPIC\``;
   if (key === UNCHECKED_LISTENERS) return `; run \`quorate configs alter --broker-defaults --add-config ${key}=NAME\``;
+  if (key === LEADER_RACKS) return `; run \`quorate configs alter --broker-defaults --add-config ${key}=RACK\``;
   if (key === KEEP_DELETED_TOPICS) return `; run \`quorate configs alter --broker-defaults --add-config ${key}=MS\``;
   if (key === MAX_KEPT_TOPICS) return `; run \`quorate configs alter --broker-defaults --add-config ${key}=NUMBER\``;
   if (key === ACCEPTED_RISKS) return `; run \`quorate configs alter --broker-defaults --add-config ${key}=RISK\``;

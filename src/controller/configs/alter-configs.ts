@@ -15,6 +15,7 @@
 import { assertNever } from '../../base/assert.ts';
 import { type Failure, failure, isFailure } from '../../base/error.ts';
 import { filledItemsOf } from '../../base/settings/config-values.ts';
+import { LEADER_RACKS } from '../../base/settings/leader-racks.ts';
 import { CORDONED_LOG_DIRS, type ConfigsView, DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
 import { CORDONED_DIRECTORIES } from '../../metadata/features.ts';
 import { MIN_INSYNC_REPLICAS, MINIMUM_FROM_FILE } from '../../metadata/min-isr.ts';
@@ -43,6 +44,7 @@ import { CONFIG_DEFINITIONS, defaultListOf, RESOURCE_NAMES, resourceProblem } fr
 import type { ConfigDefinitions } from './config-types.ts';
 import { unobeyedConfigProblem } from './controller-configs.ts';
 import { topicConfigsFor } from './former-topic-configs.ts';
+import { unknownRackProblem } from './leader-racks.ts';
 import { groupConflict, groupRangeOf, otherConfigProblem } from './other-configs.ts';
 import { elrEnabled, UNCLEAN_LEADER_ELECTION } from './replication-rules.ts';
 import { newTopicConfigProblem } from './topic-configs.ts';
@@ -260,7 +262,8 @@ class ConfigAlteration {
     if (type === 'BROKER') {
       const problem =
         brokerConfigProblem(kind, name, value, resourceName === DEFAULT_BROKER_RESOURCE) ??
-        unobeyedConfigProblem(this.#decision, resourceName, name);
+        unobeyedConfigProblem(this.#decision, resourceName, name) ??
+        (name === LEADER_RACKS ? unknownRackProblem(this.#decision.state, value) : null);
       return problem ?? (name === CORDONED_LOG_DIRS ? this.#cordoningProblem() : null);
     }
     if (type === 'TOPIC') return newTopicConfigProblem(kind, name, value, this.#topicDefinitions);

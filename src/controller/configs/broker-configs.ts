@@ -11,6 +11,7 @@ import { isSecretConfig } from '../../base/secret-configs.ts';
 import { ACCEPTED_RISKS, RISKS } from '../../base/settings/accepted-risks.ts';
 import { itemsOf, wholeNumberOf } from '../../base/settings/config-values.ts';
 import { KEEP_DELETED_TOPICS, MAX_KEPT_TOPICS } from '../../base/settings/kept-topics.ts';
+import { isLeaderRackItem, LEADER_RACKS } from '../../base/settings/leader-racks.ts';
 import { PROTECTED_TOPICS, UNPROTECTED_TOPICS } from '../../base/settings/protected-topics.ts';
 import { sortedByKey } from '../../base/text/text-order.ts';
 import { isListenerPattern, UNCHECKED_LISTENERS } from '../../base/unchecked-listeners.ts';
@@ -59,6 +60,14 @@ const LISTENER_PATTERNS: ConfigValues = {
       : 'a list of listener names, such as EXTERNAL, or 3:EXTERNAL for one node',
 };
 
+const RACKS_OF_TOPICS: ConfigValues = {
+  type: 'LIST',
+  problemOf: (value) =>
+    itemsOf(value).every(isLeaderRackItem)
+      ? null
+      : 'a list of racks, such as zone-a for all topics, or orders:zone-a and pay-*:zone-a for some',
+};
+
 /** Quorate's own configs, which are for the whole cluster. */
 const CLUSTER_CONFIGS: ReadonlyMap<string, ConfigValues> = new Map([
   [ACCEPTED_RISKS, listOf(...RISKS)],
@@ -67,6 +76,7 @@ const CLUSTER_CONFIGS: ReadonlyMap<string, ConfigValues> = new Map([
   [DISK_RESERVE, int(NO_DISK_CHECKS, MAX_RESERVE_PERCENT)],
   [KEEP_DELETED_TOPICS, long(0n)],
   [MAX_KEPT_TOPICS, int(1)],
+  [LEADER_RACKS, RACKS_OF_TOPICS],
   [LOSSLESS_TOPICS, TOPIC_PATTERNS],
   [PROTECTED_TOPICS, TOPIC_PATTERNS],
   [UNPROTECTED_TOPICS, TOPIC_PATTERNS],
@@ -120,12 +130,12 @@ export function brokerConfigProblem(
 ): Failure | null {
   if (name === '') return failure('INVALID_REQUEST', 'the config name is empty');
   if (value === null) return missingValue(name, 'delete it');
+  const isKafka = kind === 'kafka';
   const ofCluster = CLUSTER_CONFIGS.get(name);
   if (ofCluster !== undefined) {
-    if (isForAll) return valueProblem(name, value, ofCluster);
+    if (isForAll) return (isKafka ? valueSizeProblem(name, value) : null) ?? valueProblem(name, value, ofCluster);
     return failure('INVALID_CONFIG', `'${name}' is for the whole cluster: set it as a default of all brokers`);
   }
-  const isKafka = kind === 'kafka';
   const base = (isKafka ? LISTENER_CONFIG.exec(name)?.[1] : undefined) ?? name;
   const unread = isKafka ? (valueSizeProblem(name, value) ?? placeProblem(name, base, isForAll)) : null;
   const known = BROKER_CONFIGS.get(base);

@@ -15,7 +15,7 @@ import { NewReplicas, newPartitionSteps, type PartitionRun } from './new-partiti
 import { PlacementBrokers } from './placement-brokers.ts';
 import { isTopicOfBrokers, partitionsPolicy } from './policies.ts';
 import { requestSizeProblem } from './request-size.ts';
-import { placementProblem, StripedReplicaPlacer } from './striped-replica-placer.ts';
+import { placementProblem } from './striped-replica-placer.ts';
 import { usableBrokers } from './usable-brokers.ts';
 
 type Growth = CreatePartitionsCommand['topics'][number];
@@ -104,7 +104,7 @@ class TopicGrowth {
     const replicationFactor = this.#replicationFactorOf(topic);
     const problem = placementProblem(usableBrokers(this.#decision.state), replicationFactor);
     if (problem !== null) return problem;
-    const placer = new StripedReplicaPlacer(this.#brokers.layoutFor(replicationFactor), this.#decision.random);
+    const placer = this.#brokers.placerFor(topic.name, replicationFactor);
     return {
       topicId: topic.id,
       firstPartition: topic.partitionCount,

@@ -22,7 +22,7 @@ import { PlacementBrokers } from './placement-brokers.ts';
 import { configPolicy, isTopicOfBrokers, partitionsPolicy, replicationPolicy, topicNamePolicy } from './policies.ts';
 import { requestSizeProblem } from './request-size.ts';
 import { type Reservation, reservationProblem, reservations } from './reserved-names.ts';
-import { placementProblem, StripedReplicaPlacer } from './striped-replica-placer.ts';
+import { placementProblem } from './striped-replica-placer.ts';
 import { CLUSTER_METADATA_TOPIC, topicNameProblem } from './topic-name.ts';
 import { usableBrokers } from './usable-brokers.ts';
 
@@ -197,7 +197,7 @@ class TopicCreation {
   }
 
   #placed(topic: NewTopic): TopicPlan | Failure {
-    const { options, state, random } = this.#decision;
+    const { options, state } = this.#decision;
     const { replicationFactor: factor } = topic;
     if (!Number.isInteger(factor) || factor === 0 || factor < -1 || factor > MAX_REPLICAS) {
       return failure(
@@ -215,7 +215,7 @@ class TopicCreation {
     const partitions = topic.partitions === -1 ? options.defaultPartitions : topic.partitions;
     const problem = placementProblem(usableBrokers(state), replicationFactor);
     if (problem !== null) return problem;
-    const placer = new StripedReplicaPlacer(this.#brokers.layoutFor(replicationFactor), random);
+    const placer = this.#brokers.placerFor(topic.name, replicationFactor);
     return { partitions, replicationFactor, replicasOf: (_, out, at) => placer.place(replicationFactor, out, at) };
   }
 }

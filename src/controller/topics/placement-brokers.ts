@@ -7,9 +7,17 @@
  * 3. Unless some broker is known to have space, all are chosen.
  */
 import { isNearlyFull } from '../../base/disk-reserve.ts';
+import type { Random } from '../../base/random.ts';
+import type { LeaderRacks } from '../../base/settings/leader-racks.ts';
 import { reserveOf } from '../configs/disk-reserve.ts';
+import { leaderRacksOf } from '../configs/leader-racks.ts';
 import type { Decision } from '../context.ts';
-import { type BrokerLayout, layoutOf, type UsableBroker } from '../topics/striped-replica-placer.ts';
+import {
+  type BrokerLayout,
+  layoutOf,
+  StripedReplicaPlacer,
+  type UsableBroker,
+} from '../topics/striped-replica-placer.ts';
 import { usableBrokers } from '../topics/usable-brokers.ts';
 
 /** The brokers for the new partitions of one request. */
@@ -17,13 +25,21 @@ export class PlacementBrokers {
   readonly #usable: readonly UsableBroker[];
   readonly #full: ReadonlyMap<number, number>;
   readonly #layouts = new Map<number, BrokerLayout>();
+  readonly #leaderRacks: LeaderRacks;
+  readonly #random: Random;
 
   constructor(decision: Decision) {
     this.#usable = usableBrokers(decision.state);
     this.#full = brokersToAvoid(decision);
+    this.#leaderRacks = leaderRacksOf(decision.state);
+    this.#random = decision.random;
   }
 
-  layoutFor(replicationFactor: number): BrokerLayout {
+  placerFor(topic: string, replicationFactor: number): StripedReplicaPlacer {
+    return new StripedReplicaPlacer(this.#layoutFor(replicationFactor), this.#random, this.#leaderRacks.of(topic));
+  }
+
+  #layoutFor(replicationFactor: number): BrokerLayout {
     if (this.#full.size === 0) return layoutOf(this.#usable);
     const layout =
       this.#layouts.get(replicationFactor) ?? layoutOf(chooseBrokers(this.#usable, this.#full, replicationFactor));

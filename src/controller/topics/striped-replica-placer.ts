@@ -4,13 +4,17 @@
  *
  * Invariants:
  * 1. The replicas of a partition are distinct.
- * 2. The first, the preferred leader, is unfenced.
+ * 2. One of them is unfenced. Unless racks are preferred, that is the first, the preferred leader.
  * 3. A rack gets a second replica only when each rack with remaining brokers has one.
  * 4. Within a rack, fenced brokers come after all unfenced ones.
+ * 5. The best preferred rack that has an unfenced broker gets a replica of each partition. Its brokers take turns,
+ *    and so do the other racks.
+ * 6. The replicas are in the order of the preferred racks. So a rack that is fenced now leads when it returns.
  */
 import { assert } from '../../base/assert.ts';
 import { type Failure, failure } from '../../base/error.ts';
 import type { Random } from '../../base/random.ts';
+import { rankIn } from '../../base/settings/leader-racks.ts';
 
 /**
  * A registered broker that can get replicas. Brokers that are shutting down or have only cordoned directories are
@@ -40,10 +44,16 @@ export function placementProblem(brokers: readonly UsableBroker[], replicationFa
   return null;
 }
 
+interface RackBrokers {
+  readonly name: string | null;
+  readonly unfenced: readonly number[];
+  readonly fenced: readonly number[];
+}
+
 /** The usable brokers by rack. */
 export interface BrokerLayout {
   /** Racks in order of name. Brokers without a rack form the first one. */
-  readonly racks: readonly { readonly unfenced: readonly number[]; readonly fenced: readonly number[] }[];
+  readonly racks: readonly RackBrokers[];
   readonly unfencedCount: number;
 }
 
@@ -66,7 +76,7 @@ export function layoutOf(brokers: readonly UsableBroker[]): BrokerLayout {
       .flatMap((broker) => (broker.fenced === fenced ? [broker.brokerId] : []))
       .sort((a, b) => a - b);
   const layout = {
-    racks: names.map((rack) => ({ unfenced: ids(rack, false), fenced: ids(rack, true) })),
+    racks: names.map((rack) => ({ name: rack, unfenced: ids(rack, false), fenced: ids(rack, true) })),
     unfencedCount: brokers.filter((broker) => !broker.fenced).length,
   };
   LAYOUTS.set(brokers, layout);
@@ -76,25 +86,49 @@ export function layoutOf(brokers: readonly UsableBroker[]): BrokerLayout {
 /** Places the partitions of one topic, one after the other. Check {@link placementProblem} first. */
 export class StripedReplicaPlacer {
   readonly #random: Random;
+  /** Invariant 5; null: there is none. */
+  readonly #leading: Rack | null;
+  /** All other racks. */
   readonly #racks: readonly Rack[];
+  /** By broker id; empty if no rack is preferred. */
+  readonly #ranks = new Map<number, number>();
   readonly #order: number[];
   readonly #unfencedCount: number;
   #rackOffset: number;
   /** Never reset, unlike in KRaft: after a shuffle, a rack that was last used in round 0 must not seem used up. */
   #round = 0;
 
-  constructor(layout: BrokerLayout, random: Random) {
+  /** `leaderRacks`: the racks that should lead, the best first. */
+  constructor(layout: BrokerLayout, random: Random, leaderRacks: readonly string[] = []) {
     assert(layout.unfencedCount > 0, 'striped-replica-placer invariant 2: there is no unfenced broker');
     this.#random = random;
-    this.#racks = layout.racks.map((rack) => new Rack(rack.unfenced, rack.fenced, random));
+    const [leading] = leaderRacks.flatMap((name) =>
+      layout.racks.filter((rack) => rack.name === name && rack.unfenced.length > 0),
+    );
+    const others = layout.racks.filter((rack) => rack !== leading);
+    this.#leading = leading === undefined ? null : new Rack(leading.unfenced, leading.fenced, random);
+    this.#racks = others.map((rack) => new Rack(rack.unfenced, rack.fenced, random));
+    for (const { name, unfenced, fenced } of leaderRacks.length === 0 ? [] : layout.racks)
+      for (const brokerId of [...unfenced, ...fenced]) this.#ranks.set(brokerId, rankIn(leaderRacks, name));
     this.#order = this.#racks.map((_, index) => index);
     this.#unfencedCount = layout.unfencedCount;
-    this.#rackOffset = random.nextInt(this.#racks.length);
+    this.#rackOffset = random.nextInt(Math.max(1, this.#racks.length));
   }
 
   /** Writes the replicas of the next partition to `out[at … at + replicationFactor)`, preferred leader first. */
   place(replicationFactor: number, out: Int32Array, at: number): void {
     if (this.#unfencedCount > 1 && this.#round > 0 && this.#round % this.#unfencedCount === 0) this.#shuffle();
+    if (this.#leading === null) this.#placeStriped(replicationFactor, out, at);
+    else this.#placeLedBy(this.#leading, replicationFactor, out, at);
+    if (this.#ranks.size > 0) {
+      const rankOf = (brokerId: number): number => this.#ranks.get(brokerId) as number;
+      out.subarray(at, at + replicationFactor).sort((a, b) => rankOf(a) - rankOf(b)); // invariant 6
+    }
+    this.#round++;
+    this.#rackOffset = (this.#rackOffset + 1) % Math.max(1, this.#racks.length);
+  }
+
+  #placeStriped(replicationFactor: number, out: Int32Array, at: number): void {
     const rackCount = this.#racks.length;
     let first = this.#rackOffset;
     let leader = this.#rackAt(first).nextUnfenced(this.#round);
@@ -113,8 +147,18 @@ export class StripedReplicaPlacer {
       const broker = this.#rackAt(index).next(this.#round);
       if (broker >= 0) out[at + placed++] = broker;
     }
-    this.#round++;
-    this.#rackOffset = (this.#rackOffset + 1) % rackCount;
+  }
+
+  #placeLedBy(leading: Rack, replicationFactor: number, out: Int32Array, at: number): void {
+    // At any other time, a shuffle would let some broker lead twice before another has had its turn.
+    if (this.#round % leading.unfencedCount === 0) leading.shuffle(this.#random);
+    out[at] = leading.nextUnfenced(this.#round);
+    const others = this.#racks.length;
+    for (let placed = 1, turn = 0; placed < replicationFactor; turn = (turn + 1) % (others + 1)) {
+      const rack = turn === others ? leading : this.#rackAt((this.#rackOffset + turn) % others);
+      const broker = rack.next(this.#round);
+      if (broker >= 0) out[at + placed++] = broker;
+    }
   }
 
   /**
@@ -132,10 +176,12 @@ export class StripedReplicaPlacer {
 }
 
 class Rack {
+  readonly unfencedCount: number;
   readonly #unfenced: Ring;
   readonly #fenced: Ring;
 
   constructor(unfenced: readonly number[], fenced: readonly number[], random: Random) {
+    this.unfencedCount = unfenced.length;
     this.#unfenced = new Ring(unfenced, random);
     this.#fenced = new Ring(fenced, random);
   }

@@ -15,6 +15,7 @@ import { type Failure, failure } from '../../base/error.ts';
 import { LOSSLESS_TOPICS } from '../../base/lossless-topics.ts';
 import { isTrue, itemsOf } from '../../base/settings/config-values.ts';
 import { KEEP_DELETED_TOPICS, MAX_KEPT_TOPICS } from '../../base/settings/kept-topics.ts';
+import { LEADER_RACKS } from '../../base/settings/leader-racks.ts';
 import {
   isProtected,
   PROTECTED_TOPICS,
@@ -126,8 +127,14 @@ export class TopicProtection {
   }
 }
 
-/** Without one of these, messages may be lost that the operator wants to keep. */
-const PROTECTIONS: readonly string[] = [PROTECTED_TOPICS, LOSSLESS_TOPICS, KEEP_DELETED_TOPICS, MAX_KEPT_TOPICS];
+/** Without one of these, messages may be lost that the operator wants to keep, or leaders leave their rack. */
+const PROTECTIONS: readonly string[] = [
+  PROTECTED_TOPICS,
+  LOSSLESS_TOPICS,
+  KEEP_DELETED_TOPICS,
+  MAX_KEPT_TOPICS,
+  LEADER_RACKS,
+];
 
 /** AlterConfigs deletes every config that it leaves out, and brokers hide these from the tools that send it. */
 export function droppedProtection({ resourceType }: ConfigResource, leftOut: readonly string[]): Failure | null {
