@@ -42,6 +42,7 @@ function* gaugeOf(draft: Draft, measure: Measure): Steps<Gauge | null> {
 function* balanceInRounds(draft: Draft, gauges: Gauges, movesAny: boolean, margin: number): Steps {
   const { writes, large } = gauges;
   const allows = (index: number, from: number, to: number): boolean =>
+    draft.keepsLeaderRack(index, from, to) &&
     draft.topicReplicas.staysEven(index, from, to) &&
     (writes?.staysEven(from, to, (1 + margin) * writes.weightOf(index)) ?? true);
   const keepsWrites = (exchange: Exchange): boolean =>

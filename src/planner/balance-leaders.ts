@@ -1,6 +1,7 @@
 /**
  * Chooses the preferred leaders. The goals have an order: each topic is spread evenly, then the bytes per second that
- * producers send, then the number of all partitions. No change for a later goal harms an earlier one.
+ * producers send, then the number of all partitions. No change for a later goal harms an earlier one. No leadership
+ * goes to a rack that its topic prefers less.
  */
 import { type Draft, eachPartition, type Steps } from './draft.ts';
 import { type Exchange, exchangeUntilEven, MIN_WRITES_YIELD } from './exchange.ts';
@@ -74,7 +75,7 @@ function handToLighter(draft: Draft, leaders: Leaders, index: number, margin: nu
   let best = leader;
   for (let slot = start + 1, end = layout.endOf(index); slot < end; slot++) {
     const broker = draft.brokerAt(slot);
-    if (!draft.isTarget(broker) || loads.of(broker) > limit || draft.isFixed(index)) continue;
+    if (loads.of(broker) > limit || !leaders.mayLead(index, broker) || draft.isFixed(index)) continue;
     const { counts, writes } = leaders;
     const keepsWrites = !draft.isBusy || writes.staysEven(leader, broker, (1 + margin) * writes.weightOf(index));
     if (!keepsWrites || !counts.staysEven(index, leader, broker)) continue;

@@ -6,6 +6,7 @@ import { BrokerSet } from './broker-set.ts';
 import type { Booking, BrokerSpace, Shortage } from './broker-space.ts';
 import { EMPTY, type Layout } from './layout.ts';
 import { Loads } from './loads.ts';
+import { type LeaderRacksOf, RackRanks } from './rack-ranks.ts';
 import { TopicCounts } from './topic-counts.ts';
 
 export interface PlanBroker {
@@ -41,6 +42,7 @@ export class Draft {
   readonly targetSet: BrokerSet;
   /** The rack of each broker, numbered from 0. */
   readonly racks: Int32Array;
+  readonly ranks: RackRanks;
   readonly loads: Readonly<Record<Measure, Loads>>;
   readonly topicReplicas: TopicCounts;
   /** Whether enough is written for the plan to go by it. */
@@ -60,7 +62,7 @@ export class Draft {
   #edits = 0;
 
   /** A broker that has replicas but is not listed keeps them. */
-  static *of(layout: Layout, listed: readonly PlanBroker[]): Steps<Draft> {
+  static *of(layout: Layout, listed: readonly PlanBroker[], leaderRacksOf?: LeaderRacksOf): Steps<Draft> {
     const byId = new Map(listed.map((broker) => [broker.brokerId, broker]));
     const ids = [...new Set([...layout.brokerIds, ...byId.keys()])];
     const brokers = ids.map((brokerId): PlanBroker => byId.get(brokerId) ?? { brokerId, rack: null, role: 'keep' });
@@ -78,7 +80,8 @@ export class Draft {
         sums.writes[broker] = (sums.writes[broker] as number) + layout.writeRateOf(index);
       }
     });
-    return new Draft(layout, brokers, sums, smallBytes);
+    const racks = brokers.map(({ rack }) => rack);
+    return new Draft(layout, brokers, sums, smallBytes, yield* RackRanks.of(layout, racks, leaderRacksOf));
   }
 
   private constructor(
@@ -86,11 +89,13 @@ export class Draft {
     brokers: readonly PlanBroker[],
     sums: Record<Measure, Float64Array>,
     smallBytes: number,
+    ranks: RackRanks,
   ) {
     this.layout = layout;
     this.brokers = brokers;
     this.targets = brokers.flatMap(({ role }, broker) => (role === 'target' ? [broker] : []));
     this.racks = rackNumbers(brokers);
+    this.ranks = ranks;
     this.targetSet = new BrokerSet(brokers.length, this.targets);
     const loadsOf = (measure: Measure): Loads => new Loads(sums[measure], this.targets);
     this.loads = { small: loadsOf('small'), large: loadsOf('large'), writes: loadsOf('writes') };
@@ -271,6 +276,22 @@ export class Draft {
     for (let at = 0; at < this.#rackTargets.length && fewest > 0; at++)
       fewest = Math.min(fewest, this.inRackOf(index, this.#rackTargets[at] as number));
     return fewest;
+  }
+
+  /** The best rank among the targets that have a replica of the partition, apart from one broker. */
+  bestRankOf(index: number, apartFrom: number = EMPTY): number {
+    let best = Number.POSITIVE_INFINITY;
+    for (let slot = this.layout.startOf(index), end = this.layout.endOf(index); slot < end; slot++) {
+      const broker = this.brokerAt(slot);
+      if (broker !== apartFrom && this.isTarget(broker)) best = Math.min(best, this.ranks.rankOf(index, broker));
+    }
+    return best;
+  }
+
+  /** Whether as good a rack can lead the partition after this move (invariant 2 of `rack-ranks.ts`). */
+  keepsLeaderRack(index: number, from: number, to: number): boolean {
+    const rank = this.ranks.rankOf(index, from);
+    return this.ranks.rankOf(index, to) <= rank || this.bestRankOf(index, from) <= rank;
   }
 
   /** Whether the partition is in fewer racks than it is known to have been, and than its factor allows. */

@@ -71,10 +71,11 @@ export class Replicas implements Holdings {
     return this.#draft.isFree(index, to) && this.#slotOf(index, from) !== null && this.keepsRacks(index, from, to);
   }
 
-  /** Whether the partition is spread over the racks at least as evenly after the move. */
+  /** Whether the partition is spread over the racks at least as evenly after the move, and stays in its leader's. */
   keepsRacks(index: number, from: number, to: number): boolean {
     const draft = this.#draft;
-    return draft.racks[from] === draft.racks[to] || draft.inRackOf(index, to) < draft.inRackOf(index, from);
+    const isAsEven = draft.racks[from] === draft.racks[to] || draft.inRackOf(index, to) < draft.inRackOf(index, from);
+    return isAsEven && draft.keepsLeaderRack(index, from, to);
   }
 
   move(index: number, from: number, to: number): void {

@@ -4,6 +4,7 @@ import { Gauge } from './gauge.ts';
 import type { Holdings } from './holdings.ts';
 import { EMPTY } from './layout.ts';
 import { Loads } from './loads.ts';
+import { inOrderOfRanks, type Ranks } from './rack-ranks.ts';
 import type { TopicCounts } from './topic-counts.ts';
 
 /** Replicas that stay keep their position; new ones fill the free positions. */
@@ -12,6 +13,27 @@ export function restoreOrder(draft: Draft, index: number): void {
   const fresh = after.filter((broker) => !before.includes(broker));
   const ordered = before.map((broker) => (after.includes(broker) ? broker : fresh.shift()));
   draft.reorder(index, [...ordered.filter((broker) => broker !== undefined), ...fresh]);
+}
+
+/** Invariant 3 of `rack-ranks.ts`. A partition that is in order already stays untouched. */
+export function orderByRacks(draft: Draft, index: number): void {
+  const ranks = draft.ranks.at(index);
+  if (ranks === null || draft.isFixed(index) || isInOrder(draft, index, ranks)) return;
+  const before = draft.replicasOf(index);
+  const after = inOrderOfRanks(
+    before,
+    (broker) => ranks[broker] as number,
+    (broker) => draft.isTarget(broker),
+  );
+  if (after.some((broker, at) => broker !== before[at])) draft.reorder(index, after);
+}
+
+/** Most partitions are, and this allocates nothing for them. */
+function isInOrder(draft: Draft, index: number, ranks: Ranks): boolean {
+  const end = draft.layout.endOf(index);
+  for (let slot = draft.layout.startOf(index) + 1; slot < end && draft.brokerAt(slot) !== EMPTY; slot++)
+    if ((ranks[draft.brokerAt(slot)] as number) < (ranks[draft.brokerAt(slot - 1)] as number)) return false;
+  return true;
 }
 
 export class Leaders implements Holdings {
@@ -49,17 +71,24 @@ export class Leaders implements Holdings {
     return !this.#draft.isFixed(index) && this.#draft.isTarget(this.leaderOf(index));
   }
 
+  /** Whether a broker that has a replica of the partition is a target, and in as good a rack as its leader. */
+  mayLead(index: number, broker: number): boolean {
+    const { ranks } = this.#draft;
+    return this.#draft.isTarget(broker) && ranks.rankOf(index, broker) <= ranks.rankOf(index, this.leaderOf(index));
+  }
+
   holdersOf(index: number): readonly number[] {
     return this.isMovable(index) ? [this.leaderOf(index)] : [];
   }
 
   receiversOf(index: number, loads: Loads): Iterable<number> {
-    const targets = this.#draft.replicasOf(index).filter((broker) => this.#draft.isTarget(broker));
+    const targets = this.#draft.replicasOf(index).filter((broker) => this.mayLead(index, broker));
     return targets.sort((a, b) => loads.of(a) - loads.of(b));
   }
 
   canMove(index: number, from: number, to: number): boolean {
-    return from !== to && this.leaderOf(index) === from && this.#draft.replicasOf(index).includes(to);
+    if (from === to || this.leaderOf(index) !== from) return false;
+    return this.mayLead(index, to) && this.#draft.replicasOf(index).includes(to);
   }
 
   move(index: number, from: number, to: number): void {
@@ -67,6 +96,7 @@ export class Leaders implements Holdings {
     // A partition that gets its former leader back is then unchanged.
     restoreOrder(draft, index);
     draft.reorder(index, [to, ...draft.replicasOf(index).filter((broker) => broker !== to)]);
+    orderByRacks(draft, index);
     this.counts.noteMove(index, from, to);
     for (const { loads, weightOf } of [this.totals, this.writes]) {
       if (weightOf(index) === 0) continue;

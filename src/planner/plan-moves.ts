@@ -13,8 +13,9 @@ import { balanceBrokers } from './balance-brokers.ts';
 import { balanceLeaders } from './balance-leaders.ts';
 import { Draft, eachPartition, type PlanBroker, type Steps } from './draft.ts';
 import type { Layout } from './layout.ts';
-import { restoreOrder } from './leaders.ts';
+import { orderByRacks, restoreOrder } from './leaders.ts';
 import { type LeftOut, placeRequired } from './place-required.ts';
+import type { LeaderRacksOf } from './rack-ranks.ts';
 import { spreadOverRacks } from './required-moves.ts';
 
 export type { PlanBroker };
@@ -22,6 +23,8 @@ export type { PlanBroker };
 export interface PlanOptions {
   /** Also even out racks, topics, load and preferred leaders. */
   readonly balance: boolean;
+  /** If left out, no topic prefers a rack for its leaders. */
+  readonly leaderRacksOf?: LeaderRacksOf | undefined;
 }
 
 /** The lists contain indexes of the layout, in ascending order. */
@@ -33,10 +36,13 @@ export interface Plan extends LeftOut {
   readonly fewerRacks: readonly number[];
   /** The broker ids of a partition after the plan. */
   replicasOf(index: number): number[];
+  /** The first of them. */
+  preferredLeaderOf(index: number): number;
 }
 
-export function* planMoves(layout: Layout, brokers: readonly PlanBroker[], { balance }: PlanOptions): Steps<Plan> {
-  const draft = yield* Draft.of(layout, brokers);
+export function* planMoves(layout: Layout, brokers: readonly PlanBroker[], options: PlanOptions): Steps<Plan> {
+  const { balance, leaderRacksOf } = options;
+  const draft = yield* Draft.of(layout, brokers, leaderRacksOf);
   const { unplaced, unfit, shortages } = yield* placeRequired(draft);
   if (draft.hasRacks) {
     yield* eachPartition(layout, (index) => {
@@ -47,6 +53,8 @@ export function* planMoves(layout: Layout, brokers: readonly PlanBroker[], { bal
   // What is missing was counted for the new replicas where they are now.
   if (balance || unfit.length === 0) yield* balanceBrokers(draft, balance);
   yield* draft.eachTouched((index) => restoreOrder(draft, index));
+  const order = (index: number): void => orderByRacks(draft, index);
+  if (!draft.ranks.isEmpty) yield* balance ? eachPartition(layout, order) : draft.eachTouched(order);
   yield* balanceLeaders(draft, balance);
 
   const changed: number[] = [];
@@ -58,8 +66,9 @@ export function* planMoves(layout: Layout, brokers: readonly PlanBroker[], { bal
   });
   const idOf = (broker: number): number => (draft.brokers[broker] as PlanBroker).brokerId;
   const replicasOf = (index: number): number[] => draft.replicasOf(index).map(idOf);
+  const preferredLeaderOf = (index: number): number => idOf(draft.brokerAt(layout.startOf(index)));
   const tooFull = [...draft.tooFull].map(idOf).sort((a, b) => a - b);
-  return { changed, unplaced, unfit, shortages, tooFull, fewerRacks, replicasOf };
+  return { changed, unplaced, unfit, shortages, tooFull, fewerRacks, replicasOf, preferredLeaderOf };
 }
 
 /** Plans without pauses. */

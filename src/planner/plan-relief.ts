@@ -6,10 +6,13 @@
  * 2. A target has no nearly full disk. After all copies it has more free space than the goal, so nothing moves back.
  * 3. A move replaces one replica, and leaves the partition spread over racks at least as evenly as before.
  * 4. A broker keeps at least one replica. An empty one would count as new, and get its share again.
+ * 5. A partition leaves the rack that should lead it only if no broker there can take the replica.
  */
 import { isNearlyFull, spareBytesOf } from '../base/disk-reserve.ts';
+import { rankIn } from '../base/settings/leader-racks.ts';
 import { BrokerSpace, type DiskReport, isSameDisk, type LogDirectory } from './broker-space.ts';
 import type { Steps } from './draft.ts';
+import { inOrderOfRanks } from './rack-ranks.ts';
 
 /** How much more than the reserve a disk should have free after its relief, in percent of its size. */
 const GOAL_MARGIN_PERCENT = 5;
@@ -34,6 +37,8 @@ export interface ReliefInput {
   rackOf(brokerId: number): string | null;
   /** The brokers of a partition (`topic-partition`), and the size of a copy; null: it must not move. */
   movable(name: string): { readonly replicas: readonly number[]; readonly bytes: number } | null;
+  /** The racks that should lead a partition, the best first. If left out, there are none. */
+  leaderRacksOf?(name: string): readonly string[];
 }
 
 export interface ReliefMove {
@@ -138,7 +143,7 @@ class Relief {
     return (['no-space', 'no-broker'] as const).find((cause) => causes.has(cause)) ?? 'no-replicas';
   }
 
-  /** Books a copy on the target that has the most space. */
+  /** Books a copy on the target that has the most space, among those that leave the best rack to lead. */
   #choose(source: number, candidate: Candidate): Choice | Unrelieved['cause'] {
     const { name } = candidate;
     const partition = this.moves.has(name) ? null : this.#input.movable(name);
@@ -149,17 +154,26 @@ class Relief {
     const othersInRackOf = (brokerId: number): number =>
       racks.filter((rack) => rack === this.#input.rackOf(brokerId)).length;
     const maxInRack = othersInRackOf(source);
+    const leaderRacks = this.#input.leaderRacksOf?.(name) ?? [];
+    const rankOf = (brokerId: number): number => rankIn(leaderRacks, this.#input.rackOf(brokerId));
+    const rankWith = (brokerId: number): number => Math.min(...from.map((id) => rankOf(id === source ? brokerId : id)));
     let best: { readonly brokerId: number; readonly space: BrokerSpace } | null = null;
     let cause: Unrelieved['cause'] = 'no-broker';
     for (const [brokerId, space] of this.#targets) {
       if (from.includes(brokerId) || othersInRackOf(brokerId) > maxInRack) continue;
       cause = 'no-space';
-      if (space?.fits(bytes) && (best === null || space.spareBytes > best.space.spareBytes)) best = { brokerId, space };
+      if (!space?.fits(bytes)) continue;
+      if (
+        best === null ||
+        (rankWith(best.brokerId) - rankWith(brokerId) || space.spareBytes - best.space.spareBytes) > 0
+      )
+        best = { brokerId, space };
     }
     if (best === null) return cause;
     const { brokerId: target, space } = best;
     const booking = space.book(bytes);
-    const to = from.map((brokerId) => (brokerId === source ? target : brokerId));
+    const replaced = from.map((brokerId) => (brokerId === source ? target : brokerId));
+    const to = inOrderOfRanks(replaced, rankOf, (brokerId) => this.#targets.has(brokerId));
     return { ...candidate, move: { name, from, to, bytes }, release: () => space.release(booking) };
   }
 

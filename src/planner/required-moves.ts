@@ -61,22 +61,31 @@ export function spreadOverRacks(draft: Draft, index: number): void {
   }
 }
 
-/** The lightest free broker in the racks with the fewest replicas of the partition; if possible, one with space. */
+/**
+ * The lightest free broker in the racks with the fewest replicas of the partition. If possible, it has space, and
+ * then, it gives the partition a better rack to lead it.
+ */
 function bestNewBroker(draft: Draft, index: number): number {
   const { order } = draft.loadsOf(index);
   const fewestPossible = draft.fewestInRack(index);
+  const presentRank = draft.bestRankOf(index);
   let [best, fewest, fits] = [EMPTY, Number.POSITIVE_INFINITY, false];
-  for (let at = 0; at < order.length && (fewest > fewestPossible || !fits); at++) {
+  let bestRank = 0;
+  for (let at = 0; at < order.length && (fewest > fewestPossible || !fits || bestRank > 0); at++) {
     const broker = order[at] as number;
     const count = draft.inRackOf(index, broker);
-    if (count > fewest || (count === fewest && fits) || !draft.isFree(index, broker)) continue;
+    const rank = Math.min(presentRank, draft.ranks.rankOf(index, broker));
+    if (count > fewest || (count === fewest && fits && rank >= bestRank) || !draft.isFree(index, broker)) continue;
     const hasSpace = draft.fits(index, broker);
-    if (count < fewest || hasSpace) [best, fewest, fits] = [broker, count, hasSpace];
+    if (count < fewest || hasSpace) [best, fewest, fits, bestRank] = [broker, count, hasSpace, rank];
   }
   return best;
 }
 
-/** The replica to drop: one that lags, else one in a crowded rack. Among those, a follower on a heavy broker. */
+/**
+ * The replica to drop: one that lags, else one in a crowded rack. Among those, a follower on a heavy broker, and not
+ * the last one in the rack that should lead.
+ */
 function leastNeededSlot(draft: Draft, index: number): number {
   const { layout } = draft;
   let [best, highest] = [-1, [] as readonly number[]];
@@ -86,6 +95,7 @@ function leastNeededSlot(draft: Draft, index: number): number {
     const reasons = [
       Number(layout.isLagging(slot)),
       draft.inRackOf(index, broker),
+      Number(draft.ranks.at(index) === null || draft.bestRankOf(index, broker) <= draft.ranks.rankOf(index, broker)),
       Number(slot !== layout.startOf(index)),
       draft.loadsOf(index).of(broker),
     ];

@@ -104,8 +104,9 @@ class Chains {
     const byFollower = this.#shared.get(leader) ?? new Map<number, number[]>();
     this.#shared.set(leader, byFollower);
     this.#sources.add(leader);
-    for (const broker of this.#draft.replicasOf(index))
-      if (broker !== leader && this.#draft.isTarget(broker)) append(byFollower, broker, index);
+    const draft = this.#draft;
+    for (let slot = draft.layout.startOf(index) + 1, end = draft.layout.endOf(index); slot < end; slot++)
+      if (this.#leaders.mayLead(index, draft.brokerAt(slot))) append(byFollower, draft.brokerAt(slot), index);
   }
 
   #countOf(broker: number): number {

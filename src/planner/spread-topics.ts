@@ -50,6 +50,23 @@ export function* spreadTopics(draft: Draft): Steps {
     if (min >= low && max <= high && (newBrokers.size === 0 || min >= share)) return null;
     return (from, to) => countOf(from) > high || countOf(to) < (newBrokers.has(to) ? share : low);
   });
+  if (newBrokers.size > 0 && !draft.ranks.isEmpty) yield* fillNewLeaders(draft, [...newBrokers]);
+}
+
+/**
+ * The rack that leads a topic mostly has one replica of each partition, so a broker there leads as many as it has.
+ * A new one needs copies anyway, and gets enough of them to lead its full share.
+ */
+function* fillNewLeaders(draft: Draft, newBrokers: readonly number[]): Steps {
+  const isInFirstRack = (index: number, broker: number): boolean => draft.ranks.at(index)?.[broker] === 0;
+  const goalOf = ({ start }: IndexRange): Goal | null => {
+    const countOf = (broker: number): number => draft.topicReplicas.of(start, broker);
+    const receivers = newBrokers.filter((broker) => isInFirstRack(start, broker));
+    const fewest = Math.min(...receivers.map(countOf));
+    const isUneven = draft.targets.some((broker) => isInFirstRack(start, broker) && countOf(broker) >= fewest + 2);
+    return isUneven ? (_, to) => receivers.includes(to) : null;
+  };
+  yield* spreadEachTopic(draft, true, goalOf, isInFirstRack);
 }
 
 /** `goalOf` returns null for a topic that is even enough. */
@@ -57,6 +74,7 @@ function* spreadEachTopic(
   draft: Draft,
   movesAny: boolean,
   goalOf: (topic: IndexRange, counts: CountRange) => Goal | null,
+  mayGive: (index: number, broker: number) => boolean = () => true,
 ): Steps {
   const pace = new Pace();
   const spreader = new Spreader(draft, pace, movesAny);
@@ -64,7 +82,7 @@ function* spreadEachTopic(
     for (let sweep = 0; sweep < MAX_SWEEPS && topic.end - topic.start > 1; sweep++) {
       const counts = draft.topicReplicas.rangeOf(topic.start, draft.targetSet);
       const goal = counts.max - counts.min < 2 ? null : goalOf(topic, counts);
-      if (goal === null || (yield* spreader.sweep(topic, goal)) === 0) break;
+      if (goal === null || (yield* spreader.sweep(topic, goal, mayGive)) === 0) break;
     }
     if (pace.spend(topic.end - topic.start)) yield null;
   }
@@ -86,7 +104,7 @@ class Spreader {
   }
 
   /** Returns the number of moves. */
-  *sweep(topic: IndexRange, goal: Goal): Steps<number> {
+  *sweep(topic: IndexRange, goal: Goal, mayGive: (index: number, broker: number) => boolean): Steps<number> {
     const draft = this.#draft;
     const loads = draft.loadsOf(topic.start);
     this.#movable.clear();
@@ -95,7 +113,7 @@ class Spreader {
       this.#addMovable(start, end);
       if (this.#pace.spend(end - start)) yield null;
     }
-    const givers = [...this.#movable.brokers];
+    const givers = [...this.#movable.brokers].filter((broker) => mayGive(topic.start, broker));
     const sources = new Map<number, Source>();
     for (let moves = 0; ; ) {
       const from = fullestOf(givers, draft.topicReplicas, topic.start, loads);

@@ -8,10 +8,14 @@ interface Cluster {
   /** The free GiB of the brokers 0, 1 and so on, of 100. */
   readonly free: readonly number[];
   readonly racks?: readonly string[];
+  readonly leaderRacks?: readonly string[];
   readonly partitions: readonly { readonly replicas: readonly number[]; readonly gib: number }[];
 }
 
-function planOf({ free, racks, partitions }: Cluster, change = (report: DiskReport) => report): ReliefPlan {
+function planOf(
+  { free, racks, leaderRacks = [], partitions }: Cluster,
+  change = (report: DiskReport) => report,
+): ReliefPlan {
   const brokers = free.map((gib, id) => {
     const sizes = partitions.flatMap((one, n) => (one.replicas.includes(id) ? [[`${n}`, one.gib] as const] : []));
     const report = change(diskReport(id, gib, Object.fromEntries(sizes)));
@@ -21,6 +25,7 @@ function planOf({ free, racks, partitions }: Cluster, change = (report: DiskRepo
     brokers,
     reservePercent: 10,
     rackOf: (id) => racks?.[id] ?? null,
+    leaderRacksOf: () => leaderRacks,
     movable: (name) => {
       const partition = partitions[Number(name)];
       return partition === undefined ? null : { replicas: partition.replicas, bytes: partition.gib * GIB };
@@ -42,6 +47,12 @@ test('moves small replicas rather than one that is far too large', () => {
 
 test('leaves the small replicas where they are if a large one must move anyway', () => {
   expect(movedGib(planOf({ free: [8, 90], partitions: on([0], 40, 20, 1, 1) }))).toEqual([20]);
+});
+
+test('keeps a replica in the rack that should lead, unless no broker there has space', () => {
+  const cluster = { racks: ['a', 'b', 'c', 'a'], leaderRacks: ['a', 'b'], partitions: on([0, 1], 9, 30) };
+  expect(planOf({ ...cluster, free: [8, 50, 90, 40] }).moves).toMatchObject([{ to: [3, 1] }]);
+  expect(planOf({ ...cluster, free: [8, 50, 90, 21] }).moves).toMatchObject([{ to: [1, 2] }]);
 });
 
 test('says why a disk stays nearly full', () => {

@@ -18,6 +18,7 @@ import { type BrokerChange, brokerChanges } from './broker-changes.ts';
 import { type Choose, ClusterLayout, type SizesOf } from './cluster-layout.ts';
 import { ClusterSpace, type DisksOf } from './cluster-space.ts';
 import { inTurns } from './in-turns.ts';
+import { leaderRacksIn, ledElsewhereNotes, rackLoadNotes, readLeaderPreference } from './leader-racks.ts';
 import { type MarkedBroker, markedBrokers } from './marked-brokers.ts';
 import { type WorstTopics, worstTopics } from './worst-topics.ts';
 import { measureWrites, type WriteMeter } from './write-rates.ts';
@@ -76,13 +77,19 @@ export async function planJob(
   const writeNotes = await measureWrites(cluster, sizesOf, meter);
   const space = await ClusterSpace.read(admin, disksOf);
   const withSpace = roles.map((role) => ({ ...role, space: space.of(role.brokerId) }));
-  const plan = await inTurns(planMoves(layout, withSpace, { balance: request.type === 'REBALANCE' }));
+  const preference = await readLeaderPreference(admin, roles);
+  const leaderRacksOf = leaderRacksIn(cluster, preference);
+  const plan = await inTurns(planMoves(layout, withSpace, { balance: request.type === 'REBALANCE', leaderRacksOf }));
   rejectIfIncomplete(cluster, plan, roles);
   space.rejectIfShort(plan.shortages);
   const { moves, targets, receivers, copiedReplicas, copiedBytes } = await inTurns(firstMoves(cluster, plan));
   const movesLeftOut = plan.changed.length - moves.length;
   const decommissionedIds = described.filter((broker) => broker.decommissioned).map(({ brokerId }) => brokerId);
+  const changes = await inTurns(brokerChanges(layout, described, targets));
   const notes = [
+    ...preference.notes,
+    ...rackLoadNotes(preference, changes),
+    ...(await inTurns(ledElsewhereNotes(cluster, preference, roles, plan))),
     ...unusedBrokerNotes(brokers, roles),
     ...sizeNotes(cluster),
     ...writeNotes,
@@ -100,8 +107,10 @@ export async function planJob(
     movesLeftOut,
     copiedReplicas,
     copiedBytes: cluster.unsized > 0 && cluster.unsized === layout.size ? null : copiedBytes,
-    brokers: await inTurns(brokerChanges(layout, described, targets)),
-    worstTopic: await inTurns(worstTopics(cluster, roles, targets, [...leaving, ...decommissionedIds])),
+    brokers: changes,
+    worstTopic: await inTurns(
+      worstTopics(cluster, roles, targets, [...leaving, ...decommissionedIds], preference.racks),
+    ),
     notes,
   };
 }

@@ -8,8 +8,9 @@ export function worstTopicLines({ before, after }: WorstTopics): readonly string
   return [`Least even topic now: ${spreadText(before)}.`, `Least even topic afterwards: ${spreadText(after)}.`];
 }
 
-function spreadText({ topic, preferredLeaders, replicas }: TopicSpread): string {
-  return `${topic}, with ${rangeText(preferredLeaders, 'preferred leader')} and ${rangeText(replicas, 'replica')} per broker`;
+function spreadText({ topic, preferredLeaders, leaderRack, replicas }: TopicSpread): string {
+  const where = leaderRack === undefined ? '' : ` per broker of rack ${leaderRack},`;
+  return `${topic}, with ${rangeText(preferredLeaders, 'preferred leader')}${where} and ${rangeText(replicas, 'replica')} per broker`;
 }
 
 function rangeText({ min, max }: CountRange, noun: string): string {

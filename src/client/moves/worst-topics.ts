@@ -1,4 +1,5 @@
 /** Finds the topic that is spread least evenly, before and after a plan. */
+import type { LeaderRacks } from '../../base/settings/leader-racks.ts';
 import { BrokerSet } from '../../planner/broker-set.ts';
 import { eachPartition, type Steps } from '../../planner/draft.ts';
 import { EMPTY } from '../../planner/layout.ts';
@@ -11,6 +12,8 @@ import type { ClusterLayout } from './cluster-layout.ts';
 export interface TopicSpread {
   readonly topic: string;
   readonly preferredLeaders: CountRange;
+  /** The rack that should lead the topic, if there is one. Only its brokers count for `preferredLeaders`. */
+  readonly leaderRack?: string;
   readonly replicas: CountRange;
 }
 
@@ -29,13 +32,16 @@ export function* worstTopics(
   brokers: readonly PlanBroker[],
   targets: ReadonlyMap<number, readonly number[]>,
   leavingIds: readonly number[],
+  leaderRacks: LeaderRacks,
 ): Steps<WorstTopics> {
   const { layout } = cluster;
   const ids = new Set([...layout.brokerIds, ...brokers.map(({ brokerId }) => brokerId)]);
   const numbers = new Map([...ids].map((brokerId, number) => [brokerId, number]));
   const open = brokers.flatMap(({ brokerId, role }) => (role === 'target' ? [numbers.get(brokerId) as number] : []));
+  const rackOf = new Map(brokers.map(({ brokerId, rack }) => [brokerId, rack]));
+  const racks = [...ids].map((brokerId) => rackOf.get(brokerId) ?? null);
   const slots = layout.copySlots();
-  const before = yield* worstTopic(cluster, slots, ids.size, [...open, ...layout.brokerIds.keys()]);
+  const before = yield* worstTopic(cluster, slots, racks, [...open, ...layout.brokerIds.keys()], leaderRacks);
 
   const pace = new Pace();
   for (const [index, target] of targets) {
@@ -52,18 +58,25 @@ export function* worstTopics(
   const used = [...numbers].flatMap(([id, number]) =>
     isUsed[number] === 1 && !leavingIds.includes(id) ? [number] : [],
   );
-  return { before, after: yield* worstTopic(cluster, slots, ids.size, [...open, ...used]) };
+  return { before, after: yield* worstTopic(cluster, slots, racks, [...open, ...used], leaderRacks) };
 }
 
-/** The one whose preferred leaders differ most; among equals, the one whose replicas do. */
+/** The one whose preferred leaders differ most; among equals, the one whose replicas do. `racks`: by broker number. */
 function* worstTopic(
   cluster: ClusterLayout,
   slots: Int32Array,
-  brokerCount: number,
+  racks: readonly (string | null)[],
   comparedBrokers: readonly number[],
+  leaderRacks: LeaderRacks,
 ): Steps<TopicSpread | null> {
   const { layout } = cluster;
+  const brokerCount = racks.length;
   const compared = new BrokerSet(brokerCount, comparedBrokers);
+  const inRack = new Map<string, BrokerSet>();
+  for (const rack of leaderRacks.racks) {
+    const members = comparedBrokers.filter((broker) => racks[broker] === rack);
+    if (members.length > 0) inRack.set(rack, new BrokerSet(brokerCount, members));
+  }
   const leaderCounts = new TopicCounts(layout, slots, brokerCount, 'leaders');
   const replicaCounts = new TopicCounts(layout, slots, brokerCount, 'replicas');
   const widthOf = ({ min, max }: CountRange): number => max - min;
@@ -72,14 +85,16 @@ function* worstTopic(
   for (const { start, end } of layout.topics()) {
     if (pace.spend(end - start)) yield null;
     if (end - start === 1) continue;
+    const { topic } = cluster.partitionAt(start);
+    const leaderRack = leaderRacks.of(topic).find((rack) => inRack.has(rack));
     const [preferredLeaders, replicas] = [
-      leaderCounts.rangeOf(start, compared),
+      leaderCounts.rangeOf(start, leaderRack === undefined ? compared : (inRack.get(leaderRack) as BrokerSet)),
       replicaCounts.rangeOf(start, compared),
     ];
     const isWorse: boolean =
       worst === null ||
       (widthOf(preferredLeaders) - widthOf(worst.preferredLeaders) || widthOf(replicas) - widthOf(worst.replicas)) > 0;
-    if (isWorse) worst = { topic: cluster.partitionAt(start).topic, preferredLeaders, replicas };
+    if (isWorse) worst = { topic, preferredLeaders, replicas, ...(leaderRack !== undefined && { leaderRack }) };
   }
   return worst;
 }

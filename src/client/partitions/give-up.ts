@@ -19,6 +19,7 @@ import type { Admin } from '../admin.ts';
 import { isRunning } from '../health/broker-life.ts';
 import { ClusterLayout } from '../moves/cluster-layout.ts';
 import { inTurns } from '../moves/in-turns.ts';
+import { leaderRacksIn, readLeaderPreference } from '../moves/leader-racks.ts';
 import { type MarkedBroker, markedBrokers } from '../moves/marked-brokers.ts';
 import { whyNoTarget } from '../moves/plan-job.ts';
 import {
@@ -78,7 +79,8 @@ export async function planGiveUp(admin: Admin, request: GiveUpRequest): Promise<
       role: whyNoTarget(broker) === null ? 'target' : 'keep',
     }),
   );
-  const plan = await inTurns(planMoves(cluster.layout, roles, { balance: false }));
+  const leaderRacksOf = leaderRacksIn(cluster, await readLeaderPreference(admin, roles));
+  const plan = await inTurns(planMoves(cluster.layout, roles, { balance: false, leaderRacksOf }));
   const [unplaced] = plan.unplaced;
   if (unplaced !== undefined) {
     const needs = `${nameOf(cluster.partitionAt(unplaced))} needs ${counted(cluster.layout.factorOf(unplaced), 'broker')}`;

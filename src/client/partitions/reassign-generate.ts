@@ -1,12 +1,14 @@
 /** Plans a reassignment of some topics with the planner of move jobs. Other topics do not count for the load. */
 import { usageError } from '../../base/common-errors.ts';
 import { QuorateError } from '../../base/error.ts';
+import type { LeaderRacks } from '../../base/settings/leader-racks.ts';
 import { acceptsNewReplicas, whyInactive } from '../../metadata/brokers.ts';
 import { decommissionedText } from '../../metadata/moves/move-tables.ts';
 import { Layout } from '../../planner/layout.ts';
 import { type PlanBroker, planAtOnce } from '../../planner/plan-moves.ts';
 import { sicknessText } from '../../schema/sickness-text.ts';
 import { ClusterSpace } from '../moves/cluster-space.ts';
+import { readLeaderPreference } from '../moves/leader-racks.ts';
 import { markedBrokers } from '../moves/marked-brokers.ts';
 import { nameOf, type PartitionReplicas } from './described-partitions.ts';
 import { type SpaceSources, shortagesOf, warnIfUnchecked } from './reassign-space.ts';
@@ -31,7 +33,9 @@ export async function generateReassignment(
 ): Promise<readonly PartitionReplicas[]> {
   const { admin, disksOf, notices } = sources;
   const targets = await targetsOf(sources, choice);
-  const byNumber = plan(current, targets, null);
+  const { racks, notes } = await readLeaderPreference(admin, targets);
+  for (const note of notes) notices.note(note);
+  const byNumber = plan(current, targets, racks, null);
   const copies = byNumber.map((one, at) => ({
     ...one,
     copiedTo: one.replicas.filter((id) => !current[at]?.replicas.includes(id)),
@@ -40,7 +44,7 @@ export async function generateReassignment(
   const space = await ClusterSpace.read(admin, disksOf, current.map(nameOf));
   warnIfUnchecked(notices, space, copies);
   if (shortagesOf(space, copies).length === 0) return byNumber;
-  const bySize = plan(current, targets, space);
+  const bySize = plan(current, targets, racks, space);
   notices.note(GOES_BY_SIZES);
   return bySize;
 }
@@ -49,6 +53,7 @@ export async function generateReassignment(
 function plan(
   current: readonly PartitionReplicas[],
   targets: readonly PlanBroker[],
+  leaderRacks: LeaderRacks,
   space: ClusterSpace | null,
 ): readonly PartitionReplicas[] {
   const layout = new Layout(current.length);
@@ -64,7 +69,9 @@ function plan(
     ...others.map((brokerId): PlanBroker => ({ brokerId, rack: null, role: 'drain' })),
     ...targets.map((target) => ({ ...target, space: space?.of(target.brokerId) })),
   ];
-  const { shortages, replicasOf } = planAtOnce(layout, brokers, { balance: true });
+  const leaderRacksOf = (index: number): readonly string[] =>
+    leaderRacks.of((current[index] as PartitionReplicas).topic);
+  const { shortages, replicasOf } = planAtOnce(layout, brokers, { balance: true, leaderRacksOf });
   space?.rejectIfShort(shortages);
   return current.map(({ topic, partition }, at) => ({ topic, partition, replicas: replicasOf(at) }));
 }

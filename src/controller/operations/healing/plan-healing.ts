@@ -10,6 +10,7 @@ import type { Steps } from '../../../planner/draft.ts';
 import { Layout, type LayoutPartition } from '../../../planner/layout.ts';
 import { type Plan, type PlanBroker, planMoves } from '../../../planner/plan-moves.ts';
 import { knownDefaults, RowMinimums } from '../../configs/known-minimums.ts';
+import { leaderRacksOf } from '../../configs/leader-racks.ts';
 import type { ControllerContext } from '../context.ts';
 import { isSameList } from '../moves/move-checks.ts';
 import type { HealingDisks } from './healing-disks.ts';
@@ -69,7 +70,14 @@ export function* planHealing(
     // The rows of a topic that has grown may lie apart. Each of its parts is then spread on its own.
     rows[layout.add(isFixed ? { ...partition, fixed: true } : partition, state.partitions.topicNumberOf(row))] = row;
   });
-  const plan = yield* planMoves(layout, brokers, { balance });
+  const leaderRacks = leaderRacksOf(state);
+  const racksAt = (index: number): readonly string[] => {
+    const row = rows[index] as number;
+    // The topic may have been deleted meanwhile.
+    const topic = state.partitions.isLive(row) ? state.topics.byNumber(state.partitions.topicNumberOf(row)) : undefined;
+    return topic === undefined ? [] : leaderRacks.of(topic.name);
+  };
+  const plan = yield* planMoves(layout, brokers, { balance, leaderRacksOf: racksAt });
 
   const lacksBrokers = plan.unplaced.length > 0;
   const spaceProblem = disks === null ? null : (unfitText(state, plan, rows, disks) ?? disks.problem);

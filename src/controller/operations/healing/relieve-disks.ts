@@ -6,6 +6,7 @@ import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
 import { partitionOf, rowOf } from '../../../metadata/topics.ts';
 import type { Steps } from '../../../planner/draft.ts';
 import { planRelief, type ReliefBroker, TARGET_MARGIN_PERCENT, type Unrelieved } from '../../../planner/plan-relief.ts';
+import { leaderRacksOf } from '../../configs/leader-racks.ts';
 import { isSameList } from '../moves/move-checks.ts';
 import type { HealingDisks } from './healing-disks.ts';
 import { type HealingContext, type HealingPlan, MAX_MOVES, refusalCheck } from './plan-healing.ts';
@@ -21,10 +22,12 @@ export function* relieveDisks(
   const { partitions } = state;
   const { reservePercent } = disks;
   const refusesWrites = refusalCheck(context);
+  const leaderRacks = leaderRacksOf(state);
   const plan = yield* planRelief({
     brokers: reliefBrokers(context, brokerIds, disks),
     reservePercent,
     rackOf: (brokerId) => state.brokers.get(brokerId)?.rack ?? null,
+    leaderRacksOf: (name) => leaderRacks.of(partitionNamed(state, name).topic),
     movable: (name) => {
       const { row } = partitionNamed(state, name);
       if (row < 0 || !isSettled(state, row) || refusesWrites(row)) return null;
