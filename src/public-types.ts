@@ -23,6 +23,7 @@ export type { BrokerDemotionRecord } from './metadata/demotions.ts';
 export type {
   ActiveMove,
   BrokerDecommissionRecord,
+  BrokerDirectory,
   EarlierRate,
   MoveJob,
   MoveJobRecord,

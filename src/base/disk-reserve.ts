@@ -7,6 +7,10 @@ export const MAX_RESERVE_PERCENT = 90;
 const DEFAULT_RESERVE_PERCENT = 10;
 /** With this value, disk space is not checked. */
 export const NO_DISK_CHECKS = -1;
+/** A rebalance evens out the disks of a broker if the used parts of two differ by more than this. */
+export const UNEVEN_PERCENT = 10;
+/** A broker deletes the files of a replica about a minute after it has moved away. */
+export const DELETION_MS = 180_000;
 
 /** null: disk space is not checked. Kafka and earlier releases store any text, so a bad one means the default. */
 export function reservePercentOf(value: string | null | undefined): number | null {

@@ -7,6 +7,7 @@ import { BrokerConnections } from './broker-connections.ts';
 import type { BrokerLogin } from './broker-login.ts';
 import { configs } from './config-reader.ts';
 import { configTrial } from './config-trial.ts';
+import { orderDirectories } from './directory-orders.ts';
 import { commitOffsets, groupObstacles } from './group-offsets.ts';
 import { hostedReplicas, logEnds } from './replica-reader.ts';
 import { RunningQueries } from './running-queries.ts';
@@ -22,6 +23,7 @@ const READERS = {
   disks,
   diskReports,
   diskTotals,
+  orderDirectories,
   groupObstacles,
   commitOffsets,
   servedLogs,

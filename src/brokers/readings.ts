@@ -59,12 +59,23 @@ export interface ReplicaPlace {
   readonly brokerId: number;
   readonly topic: string;
   readonly partition: number;
+  /** Means the copy that is on its way to another directory of the broker. */
+  readonly isFuture?: true;
 }
 
 export interface DiskUsage {
   readonly directories: readonly LogDirectory[];
-  /** Those of the requested replicas that the broker has. */
-  readonly replicas: readonly { readonly topic: string; readonly partition: number; readonly bytes: number }[];
+  readonly replicas: readonly ReplicaOnDisk[];
+}
+
+export interface ReplicaOnDisk {
+  readonly topic: string;
+  readonly partition: number;
+  readonly bytes: number;
+  /** The path of its log directory. */
+  readonly directory: string;
+  /** The directory that it is being copied to; null: none. */
+  readonly movingTo: string | null;
 }
 
 export interface LogDirectory {

@@ -1,6 +1,7 @@
 /** Asks Kafka's brokers how large their replicas are, and how full their disks. */
 import { resolve } from 'node:path/posix';
 import { QuorateError } from '../base/error.ts';
+import { CORDONED_LOG_DIRS } from '../metadata/configs.ts';
 import type { ResponseBody } from '../net/kafka/wire/apis.ts';
 import type { DiskReport, DiskTotals, LogDirectory, StoredReplica } from '../planner/broker-space.ts';
 import type { BrokerConnection, BrokerConnections } from './broker-connections.ts';
@@ -12,8 +13,6 @@ import type { DiskUsage, ReplicaPlace } from './readings.ts';
 type ReportedDirectory = ResponseBody<'DescribeLogDirs'>['results'][number];
 type Partition = Omit<ReplicaPlace, 'brokerId'>;
 
-const CORDONED_LOG_DIRS = 'cordoned.log.dirs';
-
 /**
  * The bytes of each replica, in order; null: its broker does not answer, or does not have it. Throws if no broker
  * answers.
@@ -24,14 +23,17 @@ export async function replicaSizes(
 ): Promise<readonly (number | null)[]> {
   const responses = await brokers.all(async (broker) => {
     const own = places.filter(({ brokerId }) => brokerId === broker.brokerId);
-    return [broker.brokerId, replicasIn(await describeLogDirs(broker, own))] as const;
+    const reported = await describeLogDirs(broker, own);
+    return [broker.brokerId, { current: replicasIn(reported), future: futuresIn(reported) }] as const;
   });
   const stored = new Map(responses);
-  return places.map((place) => stored.get(place.brokerId)?.get(nameOf(place))?.bytes ?? null);
+  return places.map(
+    (place) => stored.get(place.brokerId)?.[place.isFuture ? 'future' : 'current'].get(nameOf(place))?.bytes ?? null,
+  );
 }
 
-/** The log directories of the one broker of the login, and the bytes of these replicas in them. */
-export async function disks({ first: broker }: BrokerConnections, wanted: readonly Partition[]): Promise<DiskUsage> {
+/** The log directories of the one broker of the login, and the replicas in them. */
+export async function disks({ first: broker }: BrokerConnections, _: null): Promise<DiskUsage> {
   const reported = await describeLogDirs(broker, null);
   const directories = reported.map((directory) => {
     const { logDir: path, errorCode, totalBytes, usableBytes: freeBytes } = directory;
@@ -44,11 +46,15 @@ export async function disks({ first: broker }: BrokerConnections, wanted: readon
       volume,
     };
   });
-  const stored = replicasIn(reported);
-  const replicas = wanted.flatMap(({ topic, partition }) => {
-    const bytes = stored.get(nameOf({ topic, partition }))?.bytes;
-    return bytes === undefined ? [] : [{ topic, partition, bytes }];
-  });
+  const futures = futuresIn(reported);
+  const replicas = reported.flatMap(({ logDir: directory, topics }) =>
+    topics.flatMap(({ name: topic, partitions }) =>
+      partitions.flatMap(({ partitionIndex: partition, partitionSize: bytes, isFutureKey }) => {
+        const movingTo = reported[futures.get(nameOf({ topic, partition }))?.directory ?? -1]?.logDir ?? null;
+        return isFutureKey ? [] : { topic, partition, bytes, directory, movingTo };
+      }),
+    ),
+  );
   return { directories, replicas };
 }
 
@@ -61,11 +67,20 @@ export function diskReports(
   names: readonly string[] | null,
 ): Promise<readonly DiskReport[]> {
   const wanted = names && new Set(names);
-  return brokers.all(async (broker) => {
-    const working = (await describeLogDirs(broker, null)).filter(isWorking);
-    const directories = await logDirectories(broker, working);
-    return { brokerId: broker.brokerId, directories, replicas: replicasIn(working, wanted) };
-  });
+  return brokers.all((broker) => diskReport(broker, wanted));
+}
+
+export async function diskReport(broker: BrokerConnection, wanted: ReadonlySet<string> | null): Promise<DiskReport> {
+  const reported = await describeLogDirs(broker, null);
+  const working = reported.filter(isWorking);
+  const futures = futuresIn(working);
+  return {
+    brokerId: broker.brokerId,
+    directories: await logDirectories(broker, working),
+    replicas: replicasIn(working, wanted),
+    ...(futures.size > 0 && { futures }),
+    ...(working.length < reported.length && { hasFailedDirectory: true }),
+  };
 }
 
 /** The free space of the one broker of the login. A request for no partitions makes it measure no log. */
@@ -89,7 +104,8 @@ async function logDirectories(
   return working.map((directory) => {
     const { logDir: path, topics, totalBytes, usableBytes: freeBytes } = directory;
     const replicas = topics.reduce((sum, { partitions }) => sum + partitions.length, 0);
-    return { path, totalBytes, freeBytes, replicas, bytes: bytesOf(directory), isCordoned: cordoned.includes(path) };
+    const isCordoned = directory.isCordoned || cordoned.includes(path);
+    return { path, totalBytes, freeBytes, replicas, bytes: bytesOf(directory), isCordoned };
   });
 }
 
@@ -124,6 +140,7 @@ function replicasIn(
   wanted: ReadonlySet<string> | null = null,
 ): ReadonlyMap<string, StoredReplica> {
   const stored = new Map<string, StoredReplica>();
+  if (wanted?.size === 0) return stored;
   for (const [directory, { topics }] of directories.entries()) {
     for (const { name: topic, partitions } of topics) {
       for (const { partitionIndex: partition, partitionSize: bytes, isFutureKey } of partitions) {
@@ -133,6 +150,18 @@ function replicasIn(
     }
   }
   return stored;
+}
+
+/** The copies that are on their way between directories, by name. */
+function futuresIn(directories: readonly ReportedDirectory[]): ReadonlyMap<string, StoredReplica> {
+  const futures = new Map<string, StoredReplica>();
+  for (const [directory, { topics }] of directories.entries()) {
+    for (const { name: topic, partitions } of topics) {
+      for (const { partitionIndex: partition, partitionSize: bytes, isFutureKey } of partitions)
+        if (isFutureKey) futures.set(nameOf({ topic, partition }), { bytes, directory });
+    }
+  }
+  return futures;
 }
 
 function bytesOf({ topics }: ReportedDirectory): number {

@@ -12,6 +12,7 @@ import { ENVIRONMENT } from '../config/environment/environment-source.ts';
 import { thisMachine } from '../config/host-environment.ts';
 import { brokerKindOf } from '../metadata/brokers.ts';
 import { type BrokerMinimum, MIN_INSYNC_REPLICAS } from '../metadata/min-isr.ts';
+import type { DirectoryOrder } from '../planner/broker-space.ts';
 import type { BrokerDescription, Query } from '../schema/commands/commands.ts';
 import { queryOptionsOf } from '../schema/commands/query.ts';
 import type { Admin } from './admin.ts';
@@ -76,10 +77,24 @@ export function sizeRequests(io: BrokerClientAccess, admin: Admin, options: Brok
 
 /** Requests the free space of the active brokers. */
 export function diskRequests(io: BrokerClientAccess, admin: Admin, options: BrokerQueryOptions): DisksOf {
-  return async (names) => {
-    const brokers = await kafkaBrokers(admin, options);
+  return async (names, brokerIds) => {
+    const all = await kafkaBrokers(admin, options);
+    const brokers = typeof all === 'string' ? all : all.filter(({ brokerId }) => brokerIds?.includes(brokerId) ?? true);
     return brokers.length === 0 ? null : request(io, options, brokers, 'Describe on the cluster', 'diskReports', names);
   };
+}
+
+/** Resolves to why the broker has not accepted the orders, or null. */
+export async function sendDirectoryOrders(
+  io: BrokerClientAccess,
+  options: BrokerQueryOptions,
+  broker: BrokerDescription,
+  orders: readonly DirectoryOrder[],
+): Promise<string | null> {
+  const report = await request(io, options, [broker], 'Alter on the cluster', 'orderDirectories', orders);
+  if (typeof report === 'string') return report;
+  const [error] = report.rejections?.values() ?? [];
+  return error === undefined ? null : `it responds with ${error}`;
 }
 
 /** A text: why the brokers cannot be asked. */

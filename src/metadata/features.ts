@@ -31,7 +31,7 @@ export const KRAFT_VERSION = 'kraft.version';
 export const QUORATE_VERSION = 'quorate.version';
 
 /** The newest level of quorate.version that this release can read. At level 0, the log has only Kafka's records. */
-export const NEWEST_QUORATE_VERSION: number = 3;
+export const NEWEST_QUORATE_VERSION: number = 4;
 
 /** The newest level that the previous release can read. Only adjacent releases run together. */
 export const PREVIOUS_QUORATE_VERSION: number = 3;
@@ -42,6 +42,8 @@ export const MOVE_JOBS = 1;
 export const DEMOTIONS = 2;
 /** The level of quorate.version that introduced rolling restarts. */
 export const RESTARTS = 3;
+/** The level of quorate.version that introduced moves between the log directories of a broker. */
+export const DISK_MOVES = 4;
 
 interface FeatureLevels {
   readonly min: number;

@@ -81,6 +81,7 @@ export function lengthOf(record: MetadataRecord): number {
     case 'MoveJob':
       return lengthOfJob(record);
     case 'RemovePlannedMove':
+      return record.toDirectory?.path.length ?? 0;
     case 'BrokerDecommission':
     case 'BrokerDemotion':
     case 'RestartJob':
@@ -113,13 +114,14 @@ export function lengthOf(record: MetadataRecord): number {
 /** For the numbers and ids of one entry in the lists of a move job. */
 const ENTRY_LENGTH = 32;
 
-function lengthOfMove({ topic, from, to }: PlannedMove): number {
-  return ENTRY_LENGTH + topic.length + 4 * (from.length + to.length);
+function lengthOfMove({ topic, from, to, toDirectory }: PlannedMove): number {
+  return ENTRY_LENGTH + topic.length + 4 * (from.length + to.length) + (toDirectory?.path.length ?? 0);
 }
 
 function lengthOfJob({ reason, brokerIds, problems, activeMoves, earlierRates }: MoveJob): number {
   let length = reason.length + 4 * brokerIds.length + ENTRY_LENGTH * earlierRates.length;
+  for (const { value } of earlierRates) length += value?.length ?? 0;
   for (const problem of problems) length += ENTRY_LENGTH + problem.topic.length + problem.reason.length;
-  for (const move of activeMoves) length += lengthOfMove(move);
+  for (const move of activeMoves) length += lengthOfMove(move) + (move.stopReason?.length ?? 0);
   return length;
 }

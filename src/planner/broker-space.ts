@@ -11,6 +11,7 @@
  * 4. A replica that leaves frees nothing, because its files are deleted only some time after its move has ended.
  */
 
+import { must } from '../base/assert.ts';
 import { DISK_RESERVE, spareBytesOf } from '../base/disk-reserve.ts';
 import { bytesText } from '../base/text/amount-text.ts';
 
@@ -40,6 +41,23 @@ export interface DiskReport {
   readonly directories: readonly LogDirectory[];
   /** By `topic-partition`. */
   readonly replicas: ReadonlyMap<string, StoredReplica>;
+  /** The copies that are on their way from another directory, by `topic-partition`. Absent: there are none. */
+  readonly futures?: ReadonlyMap<string, StoredReplica>;
+  /** A broker with a failed directory begins no move between its other ones. */
+  readonly hasFailedDirectory?: true;
+}
+
+/** Asks a broker to have its replica in this directory. If the replica is there, that stops a copy to another one. */
+export interface DirectoryOrder {
+  readonly topic: string;
+  readonly partition: number;
+  readonly path: string;
+}
+
+/** A report from after some orders. */
+export interface OrdersReport extends DiskReport {
+  /** Kafka's name of the error for each order that the broker has rejected, by `topic-partition`. */
+  readonly rejections?: ReadonlyMap<string, string>;
 }
 
 /** The same without its replicas, which is much cheaper to ask for. */
@@ -109,9 +127,30 @@ export class BrokerSpace {
     return missingBytes > 0 ? { brokerId: this.#report.brokerId, path: directory.path, missingBytes } : null;
   }
 
+  /** What is missing for this many more bytes in a directory of the report, or null. */
+  shortageIn(path: string, bytes: number): Shortage | null {
+    const missingBytes = bytes - this.#directoryAt(path).disk.spareBytes;
+    return missingBytes > 0 ? { brokerId: this.#report.brokerId, path, missingBytes } : null;
+  }
+
   /** Books a copy, also if it does not fit. */
   book(bytes: number, name: string | null = null): Booking {
-    const booking = this.#bookingFor(bytes, name);
+    return this.#enter(this.#bookingFor(bytes, name));
+  }
+
+  /** Books a copy into a directory of the report. `fromPath`: the one that then has a replica less. */
+  bookIn(path: string, bytes: number, fromPath: string | null = null): Booking {
+    const source = this.#directories.find((each) => each.path === fromPath);
+    if (source !== undefined) source.replicas--;
+    return this.#enter({ directory: this.#directoryAt(path), bytes, isNew: true });
+  }
+
+  #directoryAt(path: string): Directory {
+    const directory = this.#directories.find((each) => each.path === path);
+    return must(directory, 'a copy is booked in a directory that its broker has not reported');
+  }
+
+  #enter(booking: Booking): Booking {
     booking.directory.disk.spareBytes -= booking.bytes;
     if (booking.isNew) booking.directory.replicas++;
     return booking;

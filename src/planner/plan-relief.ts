@@ -15,7 +15,7 @@ import type { Steps } from './draft.ts';
 import { inOrderOfRanks } from './rack-ranks.ts';
 
 /** How much more than the reserve a disk should have free after its relief, in percent of its size. */
-const GOAL_MARGIN_PERCENT = 5;
+export const GOAL_MARGIN_PERCENT = 5;
 /** The same for a disk that gets the copies. */
 export const TARGET_MARGIN_PERCENT = 10;
 /** A replica that frees less than this part of what is needed is not worth a move. This also limits the moves. */

@@ -1,5 +1,5 @@
 /** The words for the free space of a broker. Commands, health, explanations and the console share them. */
-import { DISK_RESERVE } from '../base/disk-reserve.ts';
+import { DISK_RESERVE, type DiskSize, UNEVEN_PERCENT } from '../base/disk-reserve.ts';
 import { bytesText, durationText } from '../base/text/amount-text.ts';
 import type { DirectorySpace, DiskSpace } from './commands/disk-space.ts';
 
@@ -11,7 +11,7 @@ export const FULL_SOON_MS: number = 24 * HOUR_MS;
 export const SPACE_REMEDY = `lower the retention of large topics, enlarge the disk, or add a broker and run quorate partitions rebalance; ${DISK_RESERVE} sets how much should stay free`;
 
 /** For example "8.0 GiB (8%)". */
-export function freeText({ freeBytes, totalBytes }: DirectorySpace): string {
+export function freeText({ freeBytes, totalBytes }: DiskSize): string {
   return `${bytesText(freeBytes)} (${Math.floor((100 * freeBytes) / totalBytes)}%)`;
 }
 
@@ -46,4 +46,15 @@ export function tightestDirectory({ directories }: DiskSpace): DirectorySpace | 
 export function spaceWarning({ directories, reservePercent }: DiskSpace): string | null {
   const short = reservePercent === null ? [] : directories.filter(needsSpace);
   return short.length === 0 ? null : `is running out of disk space: ${short.map(directoryText).join('; ')}`;
+}
+
+/** What to do if the broker has a disk that can relieve all those that need space, or null. */
+export function otherDiskRemedy(brokerId: number, { directories }: DiskSpace): string | null {
+  const freePercent = ({ freeBytes, totalBytes }: DirectorySpace): number => (100 * freeBytes) / totalBytes;
+  const [other] = directories
+    .filter((directory) => !needsSpace(directory) && directory.isCordoned !== true)
+    .sort((a, b) => freePercent(b) - freePercent(a));
+  const short = directories.filter(needsSpace);
+  if (other === undefined || short.some((one) => freePercent(other) - freePercent(one) <= UNEVEN_PERCENT)) return null;
+  return `broker ${brokerId} has ${freeText(other)} free in ${other.path}; to move replicas there, run: quorate partitions rebalance`;
 }

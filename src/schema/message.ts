@@ -286,7 +286,7 @@ export function creatorOf(names: readonly string[], kind?: string): (found: Foun
       create ??= new Function('found', `return { ${fields.join(', ')} }`) as (found: Found) => object;
       return create(found);
     }
-    const value: Record<string, unknown> = {};
+    const value: Record<string, unknown> = kind === undefined ? {} : { kind };
     for (let i = 0; i < names.length; i++) if (found[i] !== undefined) value[names[i] as string] = found[i];
     return value;
   };

@@ -101,6 +101,8 @@ describe('disks', () => {
           { path: '/b', ...volume, replicas: 1, bytes: 3, isCordoned: true },
         ],
         replicas: new Map([['t-0', { bytes: 10, directory: 0 }]]),
+        futures: new Map([['t-0', { bytes: 3, directory: 1 }]]),
+        hasFailedDirectory: true,
       },
     ]);
   });
@@ -131,14 +133,42 @@ describe('disks', () => {
   });
 
   test('show their failed directories in the console', async () => {
-    expect(await queries.ask(await loginTo(disks), 'disks', [{ topic: 't', partition: 0 }])).toMatchObject({
+    expect(await queries.ask(await loginTo(disks), 'disks', null)).toMatchObject({
       directories: [
         { hasFailed: true, volume: null },
         { replicas: 2, bytes: 30 },
         { replicas: 0, bytes: 3 },
       ],
-      replicas: [{ topic: 't', partition: 0, bytes: 10 }],
+      replicas: [
+        { topic: 't', partition: 0, bytes: 10, directory: '/a', movingTo: '/b' },
+        { topic: 't', partition: 1, bytes: 20, directory: '/a', movingTo: null },
+      ],
     });
+  });
+
+  test('give the size of a copy between directories', async () => {
+    const places = [0, 1].map((partition) => ({ brokerId: 1, topic: 't', partition, isFuture: true }) as const);
+    expect(await queries.ask(await loginTo(disks), 'replicaSizes', places)).toEqual([3, null]);
+  });
+
+  test('are reported after orders, with the rejections but without the replicas that are still to come', async () => {
+    const errorCodes = [0, 9, ERROR_NUMBERS.KAFKA_STORAGE_ERROR];
+    const AlterReplicaLogDirs: Handlers['AlterReplicaLogDirs'] = ({ dirs }) => ({
+      results: dirs.flatMap(({ topics }) =>
+        topics.map(({ name, partitions }) => ({
+          topicName: name,
+          partitions: [...partitions].map((partitionIndex) => ({
+            partitionIndex,
+            errorCode: errorCodes[partitionIndex] ?? 0,
+          })),
+        })),
+      ),
+    });
+    const login = await loginTo({ ...disks, ...withConfigs(''), AlterReplicaLogDirs });
+    const orders = ['/b', '/b', '/failed'].map((path, partition) => ({ topic: 't', partition, path }));
+    const { rejections, futures } = await queries.ask(login, 'orderDirectories', orders);
+    expect(rejections).toEqual(new Map([['t-2', 'KAFKA_STORAGE_ERROR']]));
+    expect(futures?.has('t-0')).toBe(true);
   });
 
   test('give the size of each replica whose broker responds and has it', async () => {

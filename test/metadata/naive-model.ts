@@ -6,6 +6,7 @@ import type { DemotedBroker } from '../../src/metadata/demotions.ts';
 import { expandRecord } from '../../src/metadata/expand-record.ts';
 import type { PartitionView } from '../../src/metadata/image-readers.ts';
 import type { MoveJob, PlannedMove } from '../../src/metadata/moves/move-records.ts';
+import { moveKey } from '../../src/metadata/moves/move-tables.ts';
 import { DIRECTORY_UNASSIGNED } from '../../src/metadata/partitions/directory-table.ts';
 import type { MetadataRecord, SingleRecord } from '../../src/metadata/records.ts';
 import type { RestartJob } from '../../src/metadata/restart-job.ts';
@@ -209,11 +210,11 @@ export class NaiveModel {
       }
       case 'PlannedMove': {
         const { kind: _, ...move } = record;
-        state.plannedMoves[`${move.topicId} ${move.partition}`] = move;
+        state.plannedMoves[moveKey(move)] = move;
         break;
       }
       case 'RemovePlannedMove':
-        delete state.plannedMoves[`${record.topicId} ${record.partition}`];
+        delete state.plannedMoves[moveKey(record)];
         break;
       case 'RestartJob':
         state.restartJobs = [record.job];

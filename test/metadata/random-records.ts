@@ -310,12 +310,26 @@ export class RecordSource {
   #moves(): MetadataRecord {
     const [newest] = this.model.state.moveJobs;
     const [topicId, partition] = [randomUuid(this.random), this.random.nextInt(3)];
-    const move = { topicId, topic: 't', partition, from: [1], to: [this.#one(BROKERS)], bytes: this.random.nextInt(9) };
+    const between = {
+      topicId,
+      topic: 't',
+      partition,
+      from: [1],
+      to: [this.#one(BROKERS)],
+      bytes: this.random.nextInt(9),
+    };
+    const isDiskMove = between.bytes % 3 === 0;
+    const move = isDiskMove ? { ...between, from: [], to: [], toDirectory: { brokerId: 1, path: '/b' } } : between;
     if (this.#chance(3)) return this.#mark();
     if (this.#chance(2)) {
       const [known] = Object.values(this.model.state.plannedMoves);
       if (known === undefined || this.#chance(2)) return { kind: 'PlannedMove', ...move };
-      return { kind: 'RemovePlannedMove', topicId: known.topicId, partition: known.partition };
+      return {
+        kind: 'RemovePlannedMove',
+        topicId: known.topicId,
+        partition: known.partition,
+        ...(known.toDirectory && { toDirectory: known.toDirectory }),
+      };
     }
     const isRunning = newest !== undefined && ['RUNNING', 'CANCELLING'].includes(newest.state);
     return {
@@ -337,7 +351,16 @@ export class RecordSource {
       skippedBytes: 10,
       replicasLeft: 3,
       problems: [{ topic: 't', partition, reason: 'it has no leader' }],
-      activeMoves: [{ ...move, isStarted: this.#chance(2), throttledLeaders: [1], throttledFollowers: [] }],
+      activeMoves: [
+        {
+          ...move,
+          isStarted: this.#chance(2),
+          throttledLeaders: [1],
+          throttledFollowers: [],
+          ...(isDiskMove && { stopReason: 'it is full' }),
+        },
+      ],
+      ...(isDiskMove && { waitingDiskMoves: 2 }),
       earlierRates: [{ brokerId: 1, name: 'rate', value: this.#chance(2) ? null : '7' }],
     };
   }

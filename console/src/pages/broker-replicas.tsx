@@ -1,6 +1,6 @@
 /** The partitions on a broker, and how much of its disks they use. */
 import type { JSX } from 'preact';
-import type { LogDirectory } from '../../../src/brokers/readings.ts';
+import type { LogDirectory, ReplicaOnDisk } from '../../../src/brokers/readings.ts';
 import type { BrokerReplica, BrokerRow, Page } from '../../../src/server/console/api.ts';
 import type { BrokerDisks } from '../../../src/server/console/kafka/kafka-api.ts';
 import { useResponse } from '../live/responses.ts';
@@ -26,6 +26,23 @@ const DIRECTORIES: readonly Column<LogDirectory>[] = [
   { head: 'Disk', isLabelled: true, cell: (directory) => <Volume {...directory} /> },
 ];
 
+type Row = BrokerReplica & { readonly onDisk?: ReplicaOnDisk | null };
+
+const ON_DISK: readonly Column<Row>[] = [
+  {
+    head: 'Log directory',
+    look: 'topic',
+    isLabelled: true,
+    by: ({ onDisk }) => onDisk?.directory ?? '',
+    cell: ({ onDisk }) => <bdi>{onDisk ? directoryText(onDisk) : 'not known'}</bdi>,
+  },
+  numbers('Size', ({ onDisk }) => onDisk?.bytes ?? null, { format: size }),
+];
+
+function directoryText({ directory, movingTo }: ReplicaOnDisk): string {
+  return movingTo === null ? directory : `${directory} → ${movingTo}`;
+}
+
 export function BrokerReplicas({ broker: { id, kind } }: { readonly broker: BrokerRow }): JSX.Element {
   const { data, failure } = useResponse<Page<BrokerReplica>>(pathWithQuery(`/api/replicas/${id}`, ['offset']));
   const { data: disks } = useResponse<BrokerDisks>(
@@ -47,8 +64,8 @@ export function BrokerReplicas({ broker: { id, kind } }: { readonly broker: Brok
             <Pager total={data.total} shown={data.items.length} />
           </div>
           <Table
-            items={data.items}
-            columns={columnsOf(id, disks?.problem === null ? disks.replicas : null)}
+            items={disks?.problem === null ? disks.largest : data.items}
+            columns={[...columnsOf(id), ...(disks?.problem === null ? ON_DISK : [])]}
             keyOf={({ topic, partition }) => `${topic} ${partition}`}
             isPart={data.total > data.items.length}
           />
@@ -70,10 +87,7 @@ function Volume({ path, volume }: LogDirectory): JSX.Element {
   );
 }
 
-/** `sizes` null: unknown. */
-function columnsOf(id: number, sizes: BrokerDisks['replicas'] | null): readonly Column<BrokerReplica>[] {
-  const bytesOf = (replica: BrokerReplica): number | null =>
-    sizes?.find(({ topic, partition }) => topic === replica.topic && partition === replica.partition)?.bytes ?? null;
+function columnsOf(id: number): readonly Column<Row>[] {
   return [
     {
       head: 'Partition',
@@ -88,7 +102,6 @@ function columnsOf(id: number, sizes: BrokerDisks['replicas'] | null): readonly 
     },
     { head: 'Brokers', isLabelled: true, cell: ({ replicas }) => replicas.map((each) => `b${each}`).join(', ') },
     { head: 'In sync', isLabelled: true, cell: ({ isr, replicas }) => `${isr.length} of ${replicas.length}` },
-    ...(sizes === null ? [] : [numbers('Size', bytesOf, { format: size })]),
   ];
 }
 

@@ -1,6 +1,7 @@
 /** Dialogs that plan, start and cancel move jobs, and that switch healing. */
 import type { ComponentChildren, JSX } from 'preact';
 import type { BrokerChange, BrokerLoad } from '../../../src/client/moves/broker-changes.ts';
+import type { DirectoryChange, DirectoryLoad } from '../../../src/client/moves/disk-changes.ts';
 import type { ChangeResult, Jobs, PlanPreview } from '../../../src/server/console/api.ts';
 import { useResponse } from '../live/responses.ts';
 import { type Column, Table } from '../look/table.tsx';
@@ -110,6 +111,9 @@ function Plan({ plan }: { readonly plan: PlanPreview }): JSX.Element {
         </p>
       ))}
       <Table items={brokers} columns={columns} keyOf={({ brokerId }) => brokerId} />
+      {plan.disks !== undefined && (
+        <Table items={plan.disks} columns={DISK_COLUMNS} keyOf={({ brokerId, path }) => `${brokerId} ${path}`} />
+      )}
       {worstTopicLines.map((line) => (
         <p key={line}>{line}</p>
       ))}
@@ -117,8 +121,18 @@ function Plan({ plan }: { readonly plan: PlanPreview }): JSX.Element {
   );
 }
 
-function beforeAndAfter(head: string, text: (load: BrokerLoad) => string): Column<BrokerChange> {
-  const cell = ({ before, after }: BrokerChange): string =>
+const DISK_COLUMNS: readonly Column<DirectoryChange>[] = [
+  { head: 'Log directory', look: 'topic', cell: ({ brokerId, path }) => <bdi>{`b${brokerId} ${path}`}</bdi> },
+  beforeAndAfter<DirectoryLoad>('Replicas', ({ replicas }) => count(replicas)),
+  beforeAndAfter<DirectoryLoad>('Size', ({ bytes }) => size(bytes)),
+  beforeAndAfter<DirectoryLoad>('Disk used', ({ usedPercent }) => `${usedPercent}%`),
+];
+
+function beforeAndAfter<Load = BrokerLoad>(
+  head: string,
+  text: (load: Load) => string,
+): Column<{ readonly before: Load; readonly after: Load }> {
+  const cell = ({ before, after }: { readonly before: Load; readonly after: Load }): string =>
     text(before) === text(after) ? text(before) : `${text(before)} → ${text(after)}`;
   return { head, cell, look: 'number', isLabelled: true };
 }

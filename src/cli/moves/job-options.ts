@@ -18,19 +18,22 @@ const UNIT_BYTES: Readonly<Record<string, number>> = {
 
 const MAX_MEASURE_SECONDS = 3_600;
 
+export const THROTTLE = option(
+  '--throttle <rate>',
+  'bytes per second that each broker may copy, on top of new messages, such as 50MiB (default: no limit)',
+  rate,
+);
+export const NO_FOLLOW = option('--no-follow', 'start the job, and do not wait for its end');
+
 export const JOB_OPTIONS = [
-  option(
-    '--throttle <rate>',
-    'bytes per second that each broker may copy, on top of new messages, such as 50MiB (default: no limit)',
-    rate,
-  ),
+  THROTTLE,
   option('--disable-rack-aware', 'ignore racks'),
   option(
     '--measure <seconds>',
     `how long to measure the writes for the plan; 0 ignores them (default: ${DEFAULT_MEASURE_SECONDS})`,
     wholeNumber(0, MAX_MEASURE_SECONDS),
   ),
-  option('--no-follow', 'start the job, and do not wait for its end'),
+  NO_FOLLOW,
   BROKER_COMMAND_CONFIG,
   YES,
   DRY_RUN,

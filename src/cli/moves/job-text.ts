@@ -4,17 +4,19 @@ import { counted } from '../../base/text/sentences.ts';
 import { textTable } from '../../base/text/text-table.ts';
 import { timeText } from '../../base/text/time-text.ts';
 import type { BrokerChange, BrokerLoad } from '../../client/moves/broker-changes.ts';
+import type { DirectoryChange } from '../../client/moves/disk-changes.ts';
 import type { JobPlan } from '../../client/moves/plan-job.ts';
+import { changedPartitions, stoppedCopyWarnings } from '../../client/moves/prepare-job.ts';
 import { worstTopicLines } from '../../client/moves/worst-topic-text.ts';
 import { nameOf } from '../../client/partitions/described-partitions.ts';
 import { hasEnded } from '../../metadata/moves/move-tables.ts';
-import type { HealingStatus, MoveJobDescription } from '../../schema/commands/commands.ts';
+import type { HealingStatus, MoveJobDescription, PartitionMove } from '../../schema/commands/commands.ts';
 
-export function planTable({ brokers, copiedBytes, worstTopic }: JobPlan): readonly string[] {
+export function planTable({ brokers, disks = [], copiedBytes, worstTopic }: JobPlan): readonly string[] {
   const change =
     (text: (load: BrokerLoad) => string | number) =>
-    ({ before, after }: BrokerChange): string =>
-      text(before) === text(after) ? `${text(before)}` : `${text(before)} -> ${text(after)}`;
+    (broker: BrokerChange): string =>
+      changeText(broker, text);
   const writes = {
     Writes: change(({ writtenBytesPerSecond }) => `${bytesText(writtenBytesPerSecond)}/s`),
     AsLeader: change(({ leaderBytesPerSecond }) => `${bytesText(leaderBytesPerSecond)}/s`),
@@ -27,12 +29,31 @@ export function planTable({ brokers, copiedBytes, worstTopic }: JobPlan): readon
     Size: copiedBytes === null ? () => null : change(({ bytes }) => bytesText(bytes)),
     ...(brokers.some(({ before }) => before.writtenBytesPerSecond > 0) && writes),
   });
-  return [...table, ...worstTopicLines(worstTopic)];
+  return [...(brokers.length === 0 ? [] : table), ...diskTable(disks), ...worstTopicLines(worstTopic)];
+}
+
+function diskTable(disks: readonly DirectoryChange[]): readonly string[] {
+  if (disks.length === 0) return [];
+  return textTable(disks, {
+    Broker: ({ brokerId }) => brokerId,
+    Directory: ({ path }) => path,
+    Replicas: (disk) => changeText(disk, ({ replicas }) => replicas),
+    Size: (disk) => changeText(disk, ({ bytes }) => bytesText(bytes)),
+    DiskUsed: (disk) => changeText(disk, ({ usedPercent }) => `${usedPercent}%`),
+  });
+}
+
+function changeText<Load>(
+  { before, after }: { readonly before: Load; readonly after: Load },
+  text: (load: Load) => string | number,
+): string {
+  return text(before) === text(after) ? `${text(before)}` : `${text(before)} -> ${text(after)}`;
 }
 
 /** One sentence without its full stop. `throttle`: bytes per second; 0: none. */
-export function planSummary({ moves, copiedReplicas, copiedBytes }: JobPlan, throttle: number): string {
-  const changes = `The plan changes ${counted(moves.length, 'partition')}`;
+export function planSummary(plan: JobPlan, throttle: number): string {
+  const { copiedReplicas, copiedBytes } = plan;
+  const changes = `The plan changes ${counted(changedPartitions(plan), 'partition')}`;
   if (copiedReplicas === 0) return `${changes} and copies nothing`;
   const size = copiedBytes === null ? '' : ` (${bytesText(copiedBytes)})`;
   const limit = throttle === 0 ? 'without a throttle of its own' : `at up to ${throttleText(throttle)}`;
@@ -83,10 +104,15 @@ export function jobLines(job: MoveJobDescription, notes: readonly string[]): rea
     `Throttle:  ${job.throttleBytesPerSecond === 0 ? 'none of its own' : throttleText(job.throttleBytesPerSecond)}`,
     `Moves:     ${job.completedMoves} of ${job.plannedMoves} done, ${job.skippedMoves} skipped`,
     `Copied:    ${copiedText(job) ?? '-'}`,
-    ...job.movesInProgress.map((move) => `Moving:    ${nameOf(move)} from ${move.from.join()} to ${move.to.join()}`),
+    ...job.movesInProgress.map((move) => `Moving:    ${nameOf(move)} ${routeText(move)}`),
     ...problemLines(job),
     ...notes.map((note) => `Note:      ${note}`),
   ];
+}
+
+function routeText({ from, to, toDirectory }: PartitionMove): string {
+  if (toDirectory === undefined) return `from ${from.join()} to ${to.join()}`;
+  return `to ${toDirectory.path} on broker ${toDirectory.brokerId}`;
 }
 
 function problemLines({ problems }: MoveJobDescription): readonly string[] {
@@ -94,11 +120,13 @@ function problemLines({ problems }: MoveJobDescription): readonly string[] {
 }
 
 /** `verb`: such as "is being". */
-export function cancellationLines({ jobId, type, brokerIds }: MoveJobDescription, verb: string): readonly string[] {
+export function cancellationLines(job: MoveJobDescription, verb: string): readonly string[] {
+  const { jobId, type, brokerIds } = job;
   return [
     `Job ${jobId} ${verb} cancelled.`,
     ...brokerIds.map((id) => `Broker ${id} stays decommissioned until you run: quorate brokers recommission ${id}`),
     ...(type === 'HEALING' ? ['Healing tries again after its delay, unless you pause it.'] : []),
+    ...stoppedCopyWarnings(job),
   ];
 }
 

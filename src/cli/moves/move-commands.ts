@@ -31,7 +31,7 @@ export const RECOMMISSION_COMMAND = command(
 );
 export const REBALANCE_COMMAND = command(
   'rebalance',
-  'spread all partitions evenly over brokers and racks, such as after adding a broker',
+  'spread all partitions evenly over brokers, racks and disks, such as after adding a broker',
   JOB_OPTIONS,
   rebalance,
 );

@@ -7,12 +7,13 @@ import {
   confirmationOf,
   type JobSources,
   nothingToDoText,
+  type PreparedJob,
   prepareJob,
   startJob,
   stillRuns,
 } from '../../client/moves/prepare-job.ts';
 import { DEFAULT_MEASURE_SECONDS, type WriteMeter } from '../../client/moves/write-rates.ts';
-import type { MoveJobDescription } from '../../schema/commands/commands.ts';
+import type { MoveJobDescription, StartMoveJobCommand } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
 import { confirm } from '../confirm.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
@@ -36,7 +37,26 @@ export async function runJob(
     print({ dryRun, plan, jobId: null, job: null }, () => [nothingToDoText(request)]);
     return;
   }
+  await runPreparedJob(context, admin, options, { plan, command, lastJobId });
+}
 
+/** What a command does besides its job. */
+interface JobHooks {
+  /** Runs when the operator has agreed. */
+  beforeStart(): Promise<void>;
+  /** Runs if the job was followed and has completed. Returns more lines for the result. */
+  afterCompletion(): Promise<readonly string[]>;
+}
+
+export async function runPreparedJob(
+  context: CliContext,
+  admin: Admin,
+  options: Omit<JobOptions, 'measure' | 'disableRackAware'>,
+  { plan, command, lastJobId }: PreparedJob & { readonly command: StartMoveJobCommand },
+  hooks: JobHooks | null = null,
+): Promise<void> {
+  const { io, print } = context;
+  const dryRun = options.dryRun === true;
   const summary = planSummary(plan, command.throttleBytesPerSecond);
   if (dryRun) {
     print({ dryRun, plan, jobId: null, job: null }, () => [...planTable(plan), ...noteLines(plan), `${summary}.`]);
@@ -51,6 +71,7 @@ export async function runJob(
 
   // From here on, Ctrl-C must not end the program before it has said that the job runs.
   void io.interrupted;
+  await hooks?.beforeStart();
   const jobId = await startJob(admin, command, lastJobId);
   if (!options.follow) {
     print({ dryRun, plan, jobId, job: null }, () => [`Started: ${stillRuns(jobId)}.`]);
@@ -59,7 +80,8 @@ export async function runJob(
   const job = await followJob(context, admin, options, jobId, (progress) => {
     if (context.format === 'text') io.err(`${progressText(progress)}\n`);
   });
-  print({ dryRun, plan, jobId, job }, () => (job === null ? [] : resultLines(job, plan)));
+  const more = hooks !== null && job?.state === 'COMPLETED' ? await hooks.afterCompletion() : [];
+  print({ dryRun, plan, jobId, job }, () => (job === null ? [] : [...resultLines(job, plan), ...more]));
   if (plan.movesLeftOut > 0) context.exitWith(EXIT_CODES.unhealthy);
 }
 

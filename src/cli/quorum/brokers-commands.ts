@@ -19,6 +19,7 @@ import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
 import { execute, withAdmin } from '../connection/cluster-access.ts';
 import { askOn, CONSISTENCY, type ReadOptions } from '../connection/consistency.ts';
+import { DISKS_COMMAND, EMPTY_DISK_COMMAND } from '../moves/disk-commands.ts';
 import { DECOMMISSION_COMMAND, RECOMMISSION_COMMAND } from '../moves/move-commands.ts';
 import { argument, idNumber, option, outputFormat } from '../options.ts';
 import { explainBroker } from '../topics/explain-commands.ts';
@@ -39,6 +40,8 @@ export const BROKERS_COMMANDS = group(
     DESCRIBE,
     (context, options, id) => explainBroker(context, options, chosenId(options, id)),
   ),
+  DISKS_COMMAND,
+  EMPTY_DISK_COMMAND,
   DEMOTE_COMMAND,
   PROMOTE_COMMAND,
   DECOMMISSION_COMMAND,

@@ -246,6 +246,14 @@ function moveJobsOf(state: MetadataState): TreeDirectory {
 }
 
 function plannedMovesOf({ plannedMoves }: MetadataState): TreeDirectory {
-  const moves = [...plannedMoves.values()].map((move) => [nodeName(`${move.topic}-${move.partition}`), move] as const);
+  const moves = [...plannedMoves.values()].map(
+    (move) =>
+      [
+        nodeName(
+          `${move.topic}-${move.partition}${move.toDirectory === undefined ? '' : `@${move.toDirectory.brokerId}`}`,
+        ),
+        move,
+      ] as const,
+  );
   return directoryOfMap(new Map(moves), (move) => fields(() => ({ ...move })));
 }

@@ -65,7 +65,7 @@ function wantedMoves(options: CancelOptions): IsWanted {
   }
   if (partition !== undefined && topic === undefined) throw usageError('--partition needs --topic');
   if (file !== undefined) {
-    const names = new Set(readReassignment(file, options).map(nameOf));
+    const names = new Set(readReassignment(file, { ...options, ignoreLogDirs: true }).partitions.map(nameOf));
     return (one) => names.has(nameOf(one));
   }
   return (one) => all === true || (one.topic === topic && (partition ?? one.partition) === one.partition);

@@ -4,22 +4,36 @@
  */
 import { existsSync } from 'node:fs';
 import { extname } from 'node:path';
-import { defaultsRequests, diskRequests } from '../../client/broker-requests.ts';
-import { nameOf } from '../../client/partitions/described-partitions.ts';
+import { succeeded } from '../../base/error.ts';
+import type { Admin } from '../../client/admin.ts';
+import { defaultsRequests, diskRequests, sendDirectoryOrders } from '../../client/broker-requests.ts';
+import {
+  confirmationOf,
+  type PreparedJob,
+  prepareDiskJob,
+  startJob,
+  stillRuns,
+} from '../../client/moves/prepare-job.ts';
+import { type Difference, nameOf, type PartitionReplicas } from '../../client/partitions/described-partitions.ts';
 import { type CheckSources, checkReassignment } from '../../client/partitions/reassign-checks.ts';
+import { checkPlacements, type Misplaced } from '../../client/partitions/reassign-directories.ts';
 import { startReassignment } from '../../client/partitions/reassign-start.ts';
 import { writeNewFile } from '../../directories/new-file.ts';
+import { diskMove } from '../../metadata/moves/move-tables.ts';
 import type { CliContext } from '../cli-context.ts';
+import type { CliIo } from '../cli-io.ts';
 import type { OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
 import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
+import { rate } from '../moves/job-options.ts';
 import { option } from '../options.ts';
-import { differenceTable, printedNotices } from './reassign-text.ts';
+import { differenceTable, directoryTable, printedNotices } from './reassign-text.ts';
 import {
   CURRENT_HEADING,
   IGNORE_LOG_DIRS,
   PLAN_FILE,
+  type Reassignment,
   readReassignment,
   reassignmentJson,
 } from './reassignment-file.ts';
@@ -30,52 +44,145 @@ export const EXECUTE = [
   IGNORE_LOG_DIRS,
   option('--additional', 'allow it while other partitions are being moved'),
   option('--disallow-replication-factor-change', 'reject plans that change the number of replicas'),
+  option(
+    '--replica-alter-log-dirs-throttle <rate>',
+    'bytes per second that each broker may copy between its log directories, such as 50MiB (default: no limit)',
+    rate,
+  ),
   option('--rollback-file <file>', 'new file for a plan that undoes the change (default: beside the plan)'),
   BROKER_COMMAND_CONFIG,
   option('--dry-run', 'show what would change, change nothing'),
 ] as const;
 type ExecuteOptions = OptionsOf<typeof EXECUTE>;
 
+/** What a plan changes. */
+interface Changes {
+  readonly differences: readonly Difference[];
+  readonly misplaced: readonly Misplaced[];
+  /** For the misplaced replicas; null: there are none. */
+  readonly job: PreparedJob | null;
+}
+
 export async function executeReassignment({ io, print }: CliContext, options: ExecuteOptions): Promise<void> {
   const file = options.reassignmentJsonFile;
-  const wanted = readReassignment(file, options);
+  const plan = readReassignment(file, options);
   const dryRun = options.dryRun === true;
-  const isAdditional = options.additional === true;
-  const allowsOtherFactor = options.disallowReplicationFactorChange !== true;
   await withAdmin(io, options, async (admin) => {
-    const sources: CheckSources = {
-      admin,
-      disksOf: diskRequests(io, admin, options),
-      findDefaults: defaultsRequests(io, admin, options),
-      notices: printedNotices(io),
+    const changes = await checkChanges(io, admin, options, plan);
+    const { differences, misplaced, job } = changes;
+    const lines = [
+      ...(differences.length === 0 ? [] : differenceTable(differences)),
+      ...(misplaced.length === 0 ? [] : directoryTable(misplaced)),
+    ];
+    const data = {
+      changes: differences.map(({ topic, partition, from, to }) => ({ topic, partition, from, to })),
+      ...(misplaced.length > 0 && {
+        logDirChanges: misplaced.map(({ topic, partition, fromPath: from, toDirectory: { brokerId, path: to } }) => ({
+          topic,
+          partition,
+          brokerId,
+          from,
+          to,
+        })),
+      }),
     };
-    const differences = await checkReassignment(sources, wanted, { isAdditional, allowsOtherFactor });
-    const lines = differenceTable(differences);
-    const data = differences.map(({ topic, partition, from, to }) => ({ topic, partition, from, to }));
-    if (differences.length === 0 || dryRun) {
-      print({ changes: data, rollbackFile: null, dryRun }, () =>
-        differences.length === 0 ? ['Every partition has these replicas already.'] : lines,
+    if (lines.length === 0 || dryRun) {
+      const notes = job?.plan.notes.map((note) => `note: ${note}`) ?? [];
+      print({ ...data, rollbackFile: null, dryRun }, () =>
+        lines.length === 0 ? ['Every partition has these replicas already.'] : [...lines, ...notes],
       );
       return;
     }
     io.err(`${lines.join('\n')}\n`);
-    const copies = differences.reduce((sum, { copiedTo }) => sum + copiedTo.length, 0);
-    await confirm(io, options, `${differences.length} partition(s) change, ${copies} replica(s) are copied`);
+    const before = partitionsBefore(plan, changes);
+    const places = misplaced.flatMap(({ topic, partition, fromPath: path, toDirectory: { brokerId } }) =>
+      path === null ? [] : { topic, partition, brokerId, path },
+    );
+    const copies = differences.reduce((sum, { copiedTo }) => sum + copiedTo.length, places.length);
+    const what = `${before.length} partition(s) change, ${copies} replica(s) are copied`;
+    await confirm(io, options, confirmationOf(what, job?.plan ?? null).what);
 
-    const before = differences.map(({ from, ...one }) => ({ ...one, replicas: from }));
     const rollbackFile = options.rollbackFile ?? unusedFile(file);
-    writeNewFile(rollbackFile, `${reassignmentJson(before)}\n`);
+    writeNewFile(rollbackFile, `${reassignmentJson(before, places)}\n`);
     io.err(`note: to undo this: quorate partitions reassign execute --reassignment-json-file ${rollbackFile}\n`);
-    await startReassignment(admin, differences, allowsOtherFactor);
-    print({ changes: data, rollbackFile, dryRun }, () => [
+    const jobId = await startChanges(io, admin, options, changes);
+    const names = differences.map(nameOf);
+    print({ ...data, ...(jobId !== null && { jobId }), rollbackFile, dryRun }, () => [
       CURRENT_HEADING,
       '',
-      reassignmentJson(before),
+      reassignmentJson(before, places),
       '',
       'Save this to use as the --reassignment-json-file option during rollback',
-      `Successfully started partition reassignment${data.length === 1 ? '' : 's'} for ${data.map(nameOf).join(',')}`,
+      ...(names.length === 0
+        ? []
+        : [`Successfully started partition reassignment${names.length === 1 ? '' : 's'} for ${names.join(',')}`]),
+      ...(jobId === null ? [] : [`Started the moves between log directories: ${stillRuns(jobId)}.`]),
     ]);
   });
+}
+
+async function checkChanges(io: CliIo, admin: Admin, options: ExecuteOptions, plan: Reassignment): Promise<Changes> {
+  const sources: CheckSources = {
+    admin,
+    disksOf: diskRequests(io, admin, options),
+    findDefaults: defaultsRequests(io, admin, options),
+    notices: printedNotices(io),
+  };
+  const misplaced = await checkPlacements(sources.disksOf, plan.placements);
+  const differences = await checkReassignment(sources, plan.partitions, {
+    isAdditional: options.additional === true,
+    allowsOtherFactor: options.disallowReplicationFactorChange !== true,
+    misplaced,
+  });
+  if (misplaced.length === 0) return { differences, misplaced, job: null };
+  const moves = misplaced.map((move) => diskMove(move, move.toDirectory, move.bytes));
+  const throttle = options.replicaAlterLogDirsThrottle ?? 0;
+  const makePlan = () => Promise.resolve({ moves, movesLeftOut: 0 });
+  return { differences, misplaced, job: await prepareDiskJob(admin, 'reassign log directories', throttle, makePlan) };
+}
+
+/** The present replicas of the partitions that change. */
+function partitionsBefore({ partitions }: Reassignment, { differences, misplaced }: Changes): PartitionReplicas[] {
+  const replicasBefore = new Map(differences.map((one) => [nameOf(one), one.from]));
+  const changing = new Set([...differences, ...misplaced].map(nameOf));
+  return partitions
+    .filter((one) => changing.has(nameOf(one)))
+    .map((one) => ({ ...one, replicas: replicasBefore.get(nameOf(one)) ?? one.replicas }));
+}
+
+/** Returns the id of the job, or null. The job comes last, because it skips a replica that its broker does not have. */
+async function startChanges(
+  io: CliIo,
+  admin: Admin,
+  options: ExecuteOptions,
+  { differences, misplaced, job }: Changes,
+): Promise<number | null> {
+  await announceNewReplicas(io, admin, options, misplaced);
+  if (differences.length > 0)
+    await startReassignment(admin, differences, options.disallowReplicationFactorChange !== true);
+  return job === null || job.command === null ? null : startJob(admin, job.command, job.lastJobId);
+}
+
+/** A broker that knows the directory of a replica beforehand creates it there, and need not copy it twice. */
+async function announceNewReplicas(
+  io: CliIo,
+  admin: Admin,
+  options: ExecuteOptions,
+  misplaced: readonly Misplaced[],
+): Promise<void> {
+  const coming = misplaced.filter(({ fromPath }) => fromPath === null);
+  if (coming.length === 0) return;
+  const brokerIds = [...new Set(coming.map(({ toDirectory }) => toDirectory.brokerId))];
+  for (const broker of (await admin.execute({ kind: 'DescribeBrokers', brokerIds })).brokers.map(succeeded)) {
+    const orders = coming.flatMap(({ topic, partition, toDirectory: { brokerId, path } }) =>
+      brokerId === broker.brokerId ? { topic, partition, path } : [],
+    );
+    const problem = await sendDirectoryOrders(io, options, broker, orders);
+    if (problem !== null)
+      io.err(
+        `warning: broker ${broker.brokerId} may create its new replicas in other directories, from which the job then moves them: ${problem}\n`,
+      );
+  }
 }
 
 /**

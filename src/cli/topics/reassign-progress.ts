@@ -1,20 +1,28 @@
 /** `quorate partitions reassign verify` and `list`: show the progress of reassignments. */
 
+import { diskRequests } from '../../client/broker-requests.ts';
 import {
   comingReplicas,
   type NamedPartition,
   nameOf,
   type TopicPartition,
 } from '../../client/partitions/described-partitions.ts';
+import { type Misplaced, verifyPlacements } from '../../client/partitions/reassign-directories.ts';
 import { type EndedMove, listMoves, type Verified, verifyPlan } from '../../client/partitions/reassign-progress.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { OptionsOf } from '../command.ts';
+import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import { option } from '../options.ts';
 import { byName, IGNORE_LOG_DIRS, PLAN_FILE, readReassignment } from './reassignment-file.ts';
 
-export const VERIFY = [PLAN_FILE, IGNORE_LOG_DIRS, option('--watch', 'print progress until all is done')] as const;
+export const VERIFY = [
+  PLAN_FILE,
+  IGNORE_LOG_DIRS,
+  BROKER_COMMAND_CONFIG,
+  option('--watch', 'print progress until all is done'),
+] as const;
 export const LIST = [option('--watch', 'print progress until nothing is moving')] as const;
 
 /** Interval between two updates. */
@@ -67,9 +75,14 @@ function endedLine({ before, state }: EndedMove): Line {
 }
 
 export async function verifyReassignment(context: CliContext, options: OptionsOf<typeof VERIFY>): Promise<void> {
-  const wanted = readReassignment(options.reassignmentJsonFile, options);
+  const { partitions: wanted, placements } = readReassignment(options.reassignmentJsonFile, options);
   await withAdmin(context.io, options, async (admin) => {
-    const readLines = async (): Promise<readonly Line[]> => (await verifyPlan(admin, wanted)).map(verifiedLine);
+    const sources = { admin, disksOf: diskRequests(context.io, admin, options) };
+    const readLines = async (): Promise<readonly Line[]> => {
+      const verified = (await verifyPlan(admin, wanted)).map(verifiedLine);
+      const misplaced = await verifyPlacements(sources, placements);
+      return verified.map((line) => withDirectory(line, misplaced.get(nameOf(line.data))));
+    };
     const lines = options.watch === true ? await watch(context, readLines) : await readLines();
     if (options.watch !== true) printLines(context, lines, 'Status of partition reassignment:');
     if (!lines.every(({ isDone }) => isDone)) context.exitWith(EXIT_CODES.unhealthy);
@@ -90,6 +103,22 @@ function verifiedLine({ wanted: { topic, partition, replicas: wanted }, now, sta
     text: texts[state],
     progress: state === 'in-progress' ? ` In sync: ${now?.isr.join(',')}.` : '',
     isDone: state === 'completed',
+  };
+}
+
+/** A partition that has its brokers is done only when its replicas are in their directories too. */
+function withDirectory(line: Line, misplaced: (Misplaced & { readonly isMoving: boolean }) | undefined): Line {
+  if (misplaced === undefined || !line.isDone) return line;
+  const { isMoving, fromPath, toDirectory } = misplaced;
+  const replica = `${nameOf(misplaced)} on broker ${toDirectory.brokerId}`;
+  const text = isMoving
+    ? `The move of ${replica} to ${toDirectory.path} is still in progress.`
+    : `There is no active move of ${replica}, but it is in ${fromPath ?? 'no directory'} rather than ${toDirectory.path}.`;
+  return {
+    data: { ...line.data, state: isMoving ? 'in-progress' : 'other-directory' },
+    text,
+    progress: '',
+    isDone: false,
   };
 }
 

@@ -3,6 +3,7 @@
 import { textTable } from '../../base/text/text-table.ts';
 import { type Difference, nameOf } from '../../client/partitions/described-partitions.ts';
 import type { Notices } from '../../client/partitions/notices.ts';
+import type { Misplaced } from '../../client/partitions/reassign-directories.ts';
 import type { CliIo } from '../cli-io.ts';
 
 export function printedNotices(io: CliIo): Notices {
@@ -17,5 +18,14 @@ export function differenceTable(differences: readonly Difference[]): readonly st
     Then: (one) => ids(one.to),
     CopiedTo: (one) => ids(one.copiedTo),
     RemovedFrom: (one) => ids(one.removedFrom),
+  });
+}
+
+export function directoryTable(misplaced: readonly Misplaced[]): readonly string[] {
+  return textTable(misplaced, {
+    Partition: nameOf,
+    Broker: ({ toDirectory }) => toDirectory.brokerId,
+    Now: ({ fromPath }) => fromPath,
+    Then: ({ toDirectory }) => toDirectory.path,
   });
 }

@@ -1,10 +1,12 @@
 /** The JSON files of Kafka's tools: topics to move, the new brokers of partitions, and partitions for an election. */
 
+import { isAbsolute, resolve } from 'node:path/posix';
 import { z } from 'zod';
 import { firstDuplicate } from '../../base/collections/first-duplicate.ts';
 import { usageError } from '../../base/common-errors.ts';
 import { MAX_INT32 } from '../../base/ids.ts';
 import { nameOf, type PartitionReplicas, type TopicPartition } from '../../client/partitions/described-partitions.ts';
+import type { Placement } from '../../client/partitions/reassign-directories.ts';
 import type { OptionsOf } from '../command.ts';
 import { readJsonFile } from '../json-file.ts';
 import { option } from '../options.ts';
@@ -13,7 +15,7 @@ export const PLAN_FILE = option(
   '--reassignment-json-file <file>',
   'the plan: a file with the new brokers of each partition',
 ).makeOptionMandatory();
-export const IGNORE_LOG_DIRS = option('--ignore-log-dirs', 'accept a plan with log_dirs, and use only its brokers');
+export const IGNORE_LOG_DIRS = option('--ignore-log-dirs', 'use only the brokers of the plan, and not its log_dirs');
 
 const ID = z.int().min(0).max(MAX_INT32);
 const VERSION = z.literal(1, 'only version 1 is known').optional();
@@ -44,25 +46,37 @@ export function readTopicsToMove(file: string): readonly string[] {
   return names;
 }
 
-/** Sorted by topic and partition. */
-export function readReassignment(
-  file: string,
-  options: OptionsOf<[typeof IGNORE_LOG_DIRS]>,
-): readonly PartitionReplicas[] {
+export interface Reassignment {
+  /** Sorted by topic and partition. */
+  readonly partitions: readonly PartitionReplicas[];
+  /** The entries of log_dirs other than `any`. */
+  readonly placements: readonly Placement[];
+}
+
+export function readReassignment(file: string, options: OptionsOf<[typeof IGNORE_LOG_DIRS]>): Reassignment {
   const { partitions } = readJsonFile(file, REASSIGNMENT, REASSIGNMENT_EXAMPLE, planIn);
   checkOnce(file, partitions);
   for (const { replicas, ...partition } of partitions) {
     const twice = firstDuplicate(replicas);
     if (twice !== undefined) throw usageError(`${file}: partition ${nameOf(partition)} has broker ${twice} twice`);
   }
-  const placed = partitions.find(({ log_dirs }) => log_dirs?.some((dir) => dir !== 'any'));
-  if (placed !== undefined && options.ignoreLogDirs !== true) {
-    const why = `partition ${nameOf(placed)} has log_dirs, but this command does not move replicas between log directories, or check where they are`;
-    throw usageError(
-      `${file}: ${why}. Use Kafka's kafka-reassign-partitions with --bootstrap-server BROKER, or give --ignore-log-dirs if only the brokers matter`,
-    );
-  }
-  return partitions.map(({ topic, partition, replicas }) => ({ topic, partition, replicas })).sort(byName);
+  return {
+    partitions: partitions.map(({ topic, partition, replicas }) => ({ topic, partition, replicas })).sort(byName),
+    placements: options.ignoreLogDirs === true ? [] : partitions.flatMap((move) => placementsOf(file, move)),
+  };
+}
+
+function placementsOf(file: string, { topic, partition, replicas, log_dirs = [] }: z.infer<typeof MOVE>): Placement[] {
+  if (log_dirs.every((path) => path === 'any')) return [];
+  const where = `${file}: partition ${nameOf({ topic, partition })}`;
+  if (log_dirs.length !== replicas.length)
+    throw usageError(`${where} has ${replicas.length} replica(s) but ${log_dirs.length} log_dirs; give one for each`);
+  return replicas.flatMap((brokerId, at) => {
+    const path = log_dirs[at] ?? 'any';
+    if (path === 'any') return [];
+    if (!isAbsolute(path)) throw usageError(`${where} has '${path}' in log_dirs; give an absolute path, or "any"`);
+    return { topic, partition, brokerId, path: resolve(path) };
+  });
 }
 
 /** The plan in the saved output of `generate` is the proposal. Any other text must be a plan as a whole. */
@@ -94,18 +108,25 @@ export function byName(a: TopicPartition, b: TopicPartition): number {
 }
 
 /** One line, as Kafka's tool prints it. */
-export function reassignmentJson(partitions: readonly PartitionReplicas[]): string {
-  return JSON.stringify(reassignmentData(partitions));
+export function reassignmentJson(
+  partitions: readonly PartitionReplicas[],
+  placements: readonly Placement[] = [],
+): string {
+  return JSON.stringify(reassignmentData(partitions, placements));
 }
 
-export function reassignmentData(partitions: readonly PartitionReplicas[]): unknown {
+export function reassignmentData(
+  partitions: readonly PartitionReplicas[],
+  placements: readonly Placement[] = [],
+): unknown {
+  const paths = new Map(placements.map((one) => [`${nameOf(one)} ${one.brokerId}`, one.path]));
   return {
     version: 1,
     partitions: partitions.map(({ topic, partition, replicas }) => ({
       topic,
       partition,
       replicas,
-      log_dirs: replicas.map(() => 'any'),
+      log_dirs: replicas.map((brokerId) => paths.get(`${nameOf({ topic, partition })} ${brokerId}`) ?? 'any'),
     })),
   };
 }

@@ -5,7 +5,7 @@
 import { DISK_RESERVE, NO_DISK_CHECKS } from '../../base/disk-reserve.ts';
 import { counted } from '../../base/text/sentences.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
-import { SPACE_REMEDY, spaceWarning } from '../../schema/disk-space-text.ts';
+import { otherDiskRemedy, SPACE_REMEDY, spaceWarning } from '../../schema/disk-space-text.ts';
 
 /** How many brokers get a remark of their own. */
 const MAX_NAMED = 5;
@@ -13,13 +13,16 @@ const MAX_NAMED = 5;
 export function spaceRemarks(brokers: readonly BrokerDescription[]): string[] {
   const warnings = brokers.flatMap(({ brokerId, diskSpace }) => {
     const warning = diskSpace === undefined ? null : spaceWarning(diskSpace);
-    return warning === null ? [] : [`broker ${brokerId} ${warning}`];
+    if (diskSpace === undefined || warning === null) return [];
+    return { text: `broker ${brokerId} ${warning}`, remedy: otherDiskRemedy(brokerId, diskSpace) };
   });
   const more = warnings.length - MAX_NAMED;
   return [
-    ...warnings.slice(0, MAX_NAMED),
+    ...warnings.slice(0, MAX_NAMED).map(({ text, remedy }) => (remedy === null ? text : `${text}; but ${remedy}`)),
     ...(more > 0 ? [`quorate brokers list shows ${counted(more, 'more broker')} with too little space`] : []),
-    ...(warnings.length > 0 ? [`a broker stops when its disk is full, so ${SPACE_REMEDY}`] : []),
+    ...(warnings.some(({ remedy }) => remedy === null)
+      ? [`a broker stops when its disk is full, so ${SPACE_REMEDY}`]
+      : []),
     ...unknownRemarks(brokers),
   ];
 }

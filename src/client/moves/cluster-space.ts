@@ -8,15 +8,19 @@ import type { AdminClient } from '../admin-client.ts';
 type Admin = Pick<AdminClient, 'execute'>;
 
 /**
- * The reports of the brokers that answer, each with its replicas of these partitions (`topic-partition`). A text: why
- * there are none. null: the brokers are not Kafka's.
+ * The reports of the brokers that answer, each with its replicas of these partitions (`topic-partition`), or with
+ * all if `names` is null. `brokerIds`: only these are asked. A text: why there are no reports. null: the brokers are
+ * not Kafka's.
  */
-export type DisksOf = (names: readonly string[]) => Promise<readonly DiskReport[] | string | null>;
+export type DisksOf = (
+  names: readonly string[] | null,
+  brokerIds?: readonly number[],
+) => Promise<readonly DiskReport[] | string | null>;
 
 export class ClusterSpace {
-  readonly #reports: readonly DiskReport[];
+  readonly reports: readonly DiskReport[];
   readonly #spaces = new Map<number, BrokerSpace>();
-  readonly #reservePercent: number;
+  readonly reservePercent: number;
   /** Why a broker may have no report; null: none is expected. */
   readonly #problem: string | null;
 
@@ -42,8 +46,8 @@ export class ClusterSpace {
   }
 
   private constructor(reports: readonly DiskReport[], reservePercent: number, problem: string | null) {
-    this.#reports = reports;
-    this.#reservePercent = reservePercent;
+    this.reports = reports;
+    this.reservePercent = reservePercent;
     this.#problem = problem;
     for (const report of reports) this.#spaces.set(report.brokerId, new BrokerSpace(report, reservePercent));
   }
@@ -55,7 +59,7 @@ export class ClusterSpace {
 
   /** null: not known. */
   sizeOf(name: string): number | null {
-    return sizeIn(this.#reports, name);
+    return sizeIn(this.reports, name);
   }
 
   /** Says which of these brokers, which get copies, were not checked. */
@@ -67,12 +71,13 @@ export class ClusterSpace {
 
   rejectIfShort(shortages: readonly Shortage[]): void {
     if (shortages.length === 0) return;
-    const message = `the plan does not fit: ${shortageText(shortages, this.#reservePercent)}`;
+    const message = `the plan does not fit: ${shortageText(shortages, this.reservePercent)}`;
     throw new QuorateError('INVALID_REPLICA_ASSIGNMENT', message);
   }
 }
 
-async function readReserve(admin: Admin): Promise<number | null> {
+/** null: disk space is not checked. */
+export async function readReserve(admin: Admin): Promise<number | null> {
   const resource = { resourceType: 'BROKER', resourceName: DEFAULT_BROKER_RESOURCE, names: [DISK_RESERVE] } as const;
   const { resources } = await admin.execute({ kind: 'DescribeConfigs', resources: [resource] });
   // A user may move replicas without the right to see configs. The plan then assumes the default.

@@ -6,6 +6,7 @@ import { QuorateError } from '../../base/error.ts';
 import { counted } from '../../base/text/sentences.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import { acceptsNewReplicas } from '../../metadata/brokers.ts';
+import { bytesOfMoves } from '../../metadata/moves/move-tables.ts';
 import { noLeaderText } from '../../metadata/partitions/lost-partitions.ts';
 import { REASON_TEXTS, whyOffline } from '../../metadata/partitions/replica-availability.ts';
 import type { Steps } from '../../planner/draft.ts';
@@ -17,6 +18,8 @@ import type { AdminClient } from '../admin-client.ts';
 import { type BrokerChange, brokerChanges } from './broker-changes.ts';
 import { type Choose, ClusterLayout, type SizesOf } from './cluster-layout.ts';
 import { ClusterSpace, type DisksOf } from './cluster-space.ts';
+import type { DirectoryChange } from './disk-changes.ts';
+import { evenDisks, NO_DISK_MOVES } from './even-disks.ts';
 import { inTurns } from './in-turns.ts';
 import { leaderRacksIn, ledElsewhereNotes, rackLoadNotes, readLeaderPreference } from './leader-racks.ts';
 import { type MarkedBroker, markedBrokers } from './marked-brokers.ts';
@@ -39,6 +42,8 @@ export interface JobPlan {
   /** null: the brokers report no sizes. */
   readonly copiedBytes: number | null;
   readonly brokers: readonly BrokerChange[];
+  /** The log directories of the brokers that move replicas between them. Absent: none does. */
+  readonly disks?: readonly DirectoryChange[];
   readonly worstTopic: WorstTopics;
   /** What the operator should know before the job starts. */
   readonly notes: readonly string[];
@@ -76,13 +81,17 @@ export async function planJob(
 
   const writeNotes = await measureWrites(cluster, sizesOf, meter);
   const space = await ClusterSpace.read(admin, disksOf);
+  const targetIds = roles.flatMap(({ brokerId, role }) => (role === 'target' ? brokerId : []));
+  const onDisks = request.type === 'REBALANCE' ? await evenDisks(admin, disksOf, space, targetIds) : NO_DISK_MOVES;
   const withSpace = roles.map((role) => ({ ...role, space: space.of(role.brokerId) }));
   const preference = await readLeaderPreference(admin, roles);
   const leaderRacksOf = leaderRacksIn(cluster, preference);
   const plan = await inTurns(planMoves(layout, withSpace, { balance: request.type === 'REBALANCE', leaderRacksOf }));
   rejectIfIncomplete(cluster, plan, roles);
   space.rejectIfShort(plan.shortages);
-  const { moves, targets, receivers, copiedReplicas, copiedBytes } = await inTurns(firstMoves(cluster, plan));
+  const { moves, targets, receivers, copiedReplicas, copiedBytes } = await inTurns(
+    firstMoves(cluster, plan, MAX_MOVES_PER_JOB - onDisks.moves.length),
+  );
   const movesLeftOut = plan.changed.length - moves.length;
   const decommissionedIds = described.filter((broker) => broker.decommissioned).map(({ brokerId }) => brokerId);
   const changes = await inTurns(brokerChanges(layout, described, targets));
@@ -93,6 +102,7 @@ export async function planJob(
     ...unusedBrokerNotes(brokers, roles),
     ...sizeNotes(cluster),
     ...writeNotes,
+    ...onDisks.notes,
     ...space.uncheckedNotes(receivers),
     ...(request.type === 'REBALANCE' ? plan.tooFull : []).map(
       (brokerId) => `broker ${brokerId} lacks the disk space for some replicas that it would get`,
@@ -103,10 +113,12 @@ export async function planJob(
     ...(movesLeftOut === 0 ? [] : [`${counted(movesLeftOut, 'more move')} must wait for another job`]),
   ];
   return {
-    moves,
+    moves: [...onDisks.moves, ...moves],
     movesLeftOut,
-    copiedReplicas,
-    copiedBytes: cluster.unsized > 0 && cluster.unsized === layout.size ? null : copiedBytes,
+    copiedReplicas: copiedReplicas + onDisks.moves.length,
+    copiedBytes:
+      cluster.unsized > 0 && cluster.unsized === layout.size ? null : copiedBytes + bytesOfMoves(onDisks.moves),
+    ...(onDisks.changes.length > 0 && { disks: onDisks.changes }),
     brokers: changes,
     worstTopic: await inTurns(
       worstTopics(cluster, roles, targets, [...leaving, ...decommissionedIds], preference.racks),
@@ -124,13 +136,13 @@ interface FirstMoves extends Pick<JobPlan, 'moves' | 'copiedReplicas'> {
 }
 
 /** As many moves as fit into one job. */
-function* firstMoves(cluster: ClusterLayout, plan: Plan): Steps<FirstMoves> {
+function* firstMoves(cluster: ClusterLayout, plan: Plan, maxMoves: number): Steps<FirstMoves> {
   const { layout } = cluster;
   const moves: PartitionMove[] = [];
   const targets = new Map<number, readonly number[]>();
   const receivers = new Set<number>();
   let [copiedReplicas, copiedBytes] = [0, 0];
-  for (const index of plan.changed.slice(0, MAX_MOVES_PER_JOB)) {
+  for (const index of plan.changed.slice(0, maxMoves)) {
     const [from, to] = [layout.replicasOf(index), plan.replicasOf(index)];
     const gained = without(to, from);
     for (const brokerId of gained) receivers.add(brokerId);

@@ -1,11 +1,12 @@
 /** The steps of a move job before and after the operator confirms it: plan and check it, then start it. */
 import { QuorateError } from '../../base/error.ts';
 import { counted } from '../../base/text/sentences.ts';
-import { hasEnded } from '../../metadata/moves/move-tables.ts';
-import type { StartMoveJobCommand } from '../../schema/commands/commands.ts';
+import { bytesOfMoves, hasEnded, isDiskMove } from '../../metadata/moves/move-tables.ts';
+import type { MoveJobDescription, StartMoveJobCommand } from '../../schema/commands/commands.ts';
 import type { AdminClient } from '../admin-client.ts';
 import { brokersForNewTopics, type ConfigsOf, internalTopicWarnings } from '../health/internal-topics.ts';
 import type { FindDefaults } from '../minimums/find-minimums.ts';
+import { nameOf } from '../partitions/described-partitions.ts';
 import type { SizesOf } from './cluster-layout.ts';
 import type { DisksOf } from './cluster-space.ts';
 import { markedBrokers } from './marked-brokers.ts';
@@ -17,7 +18,13 @@ import type { WriteMeter } from './write-rates.ts';
 /** Follows a subject. */
 export const RAISES_LEVEL_FOR_JOBS =
   'raises quorate.version for good, so releases of Quorate before 0.2.0 can no longer run this cluster';
-const RAISES_VERSION = `the first job ${RAISES_LEVEL_FOR_JOBS}`;
+const RAISES_LEVEL_FOR_DISKS =
+  'raises quorate.version to 4 for good, so releases of Quorate up to 0.8.0 can no longer run this cluster';
+/** The note of a plan that raises the level, and how the question to the operator says it. */
+const LEVEL_NOTES = {
+  jobs: { note: `the first job ${RAISES_LEVEL_FOR_JOBS}`, effect: RAISES_LEVEL_FOR_JOBS },
+  disks: { note: `the first move between disks ${RAISES_LEVEL_FOR_DISKS}`, effect: RAISES_LEVEL_FOR_DISKS },
+} as const;
 const MAX_REASON_LENGTH = 200;
 
 type Admin = Pick<AdminClient, 'execute'>;
@@ -64,9 +71,40 @@ export async function prepareJob(sources: JobSources, request: JobRequest, throt
     ...refusedWritesNotes(plan.moves, minimums),
     ...(await plannedThrottleNotes(admin, plan.moves, throttle)),
     ...(request.type === 'DECOMMISSION' ? await internalTopicNotes(sources, request.brokerIds) : []),
-    ...(raisesQuorateVersion ? [RAISES_VERSION] : []),
+    ...(raisesQuorateVersion ? [LEVEL_NOTES[plan.moves.some(isDiskMove) ? 'disks' : 'jobs'].note] : []),
   ];
   return { plan: { ...plan, notes }, command, lastJobId };
+}
+
+/** The same for a job that only moves replicas between directories. `makePlan` is not called while a job runs. */
+export async function prepareDiskJob(
+  admin: Admin,
+  reason: string,
+  throttle: number,
+  makePlan: () => Promise<Pick<JobPlan, 'moves' | 'movesLeftOut' | 'disks'>>,
+): Promise<PreparedJob> {
+  const lastJobId = await rejectIfJobRuns(admin);
+  const planned = await makePlan();
+  const { moves } = planned;
+  const sizes = { copiedReplicas: moves.length, copiedBytes: bytesOfMoves(moves) };
+  const plan = { ...planned, ...sizes, brokers: [], worstTopic: { before: null, after: null }, notes: [] };
+  if (moves.length === 0) return { plan, command: null, lastJobId };
+  const command: StartMoveJobCommand = {
+    kind: 'StartMoveJob',
+    type: 'LOG_DIRS',
+    reason: reason.slice(0, MAX_REASON_LENGTH),
+    brokerIds: [],
+    throttleBytesPerSecond: throttle,
+    moves,
+    validateOnly: false,
+  };
+  const { raisesQuorateVersion } = await admin.execute({ ...command, validateOnly: true });
+  return { plan: { ...plan, notes: raisesQuorateVersion ? [LEVEL_NOTES.disks.note] : [] }, command, lastJobId };
+}
+
+/** A partition can have several moves if some are between directories. */
+export function changedPartitions({ moves }: JobPlan): number {
+  return moves.some(isDiskMove) ? new Set(moves.map(nameOf)).size : moves.length;
 }
 
 /** A topic that exists stops a plan that leaves too few brokers. One that does not exist yet would fail only later. */
@@ -97,14 +135,24 @@ export async function startJob(admin: Admin, command: StartMoveJobCommand, lastJ
  * What cannot be undone belongs in the question to the operator. Returns `what` with that, and the plan's other notes.
  */
 export function confirmationOf(what: string, plan: JobPlan | null): { what: string; notes: readonly string[] } {
-  const notes = plan?.notes.filter((note) => note !== RAISES_VERSION) ?? [];
-  return { what: plan?.notes.includes(RAISES_VERSION) ? `${what}. The job ${RAISES_LEVEL_FOR_JOBS}` : what, notes };
+  const raised = Object.values(LEVEL_NOTES).find(({ note }) => plan?.notes.includes(note));
+  const notes = plan?.notes.filter((note) => note !== raised?.note) ?? [];
+  return { what: raised === undefined ? what : `${what}. The job ${raised.effect}`, notes };
 }
 
 /** The sentence for a request that needs no job. */
 export function nothingToDoText(request: JobRequest): string {
   if (request.type !== 'REPLICATION_FACTOR') return 'No move would make the brokers more even.';
   return `No partition needs a change to have ${counted(request.factor, 'replica')}.`;
+}
+
+/** Sentences for the cancellation of a job. */
+export function stoppedCopyWarnings({ movesInProgress }: MoveJobDescription): readonly string[] {
+  const brokerIds = new Set(movesInProgress.flatMap(({ toDirectory }) => toDirectory?.brokerId ?? []));
+  if (brokerIds.size === 0) return [];
+  return [
+    `If broker ${[...brokerIds].join(', ')} runs Kafka 3.9, restart it afterwards. Until then, it applies neither retention nor compaction to the replicas whose move between disks was stopped.`,
+  ];
 }
 
 export function stillRuns(jobId: number): string {

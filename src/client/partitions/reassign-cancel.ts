@@ -1,6 +1,6 @@
 /** Cancels reassignments, and the job that would start more of them. */
 import { type Failure, QuorateError } from '../../base/error.ts';
-import { hasEnded } from '../../metadata/moves/move-tables.ts';
+import { hasEnded, isDiskMove } from '../../metadata/moves/move-tables.ts';
 import type { MoveJobDescription } from '../../schema/commands/commands.ts';
 import type { Admin } from '../admin.ts';
 import { knowsJobs } from '../moves/marked-brokers.ts';
@@ -109,9 +109,9 @@ async function runningJob(admin: Admin): Promise<MoveJobDescription | null> {
   return (await admin.execute({ kind: 'DescribeMoveJobs' })).jobs.find((job) => !hasEnded(job)) ?? null;
 }
 
-/** Whether all of the job's reassignments are cancelled. The controller would then cancel the job too. */
+/** Whether all that the job has in progress is cancelled. Otherwise its next moves would take their place. */
 function coversJob(job: MoveJobDescription, moving: readonly TopicPartition[], isWanted: IsWanted): boolean {
   const names = new Set(job.movesInProgress.map(nameOf));
-  const started = moving.filter((move) => names.has(nameOf(move)));
+  const started = [...moving.filter((move) => names.has(nameOf(move))), ...job.movesInProgress.filter(isDiskMove)];
   return started.length > 0 && started.every(isWanted);
 }

@@ -27,6 +27,7 @@ import {
   type TopicPartition,
 } from './described-partitions.ts';
 import type { Notices } from './notices.ts';
+import type { Misplaced } from './reassign-directories.ts';
 import { checkSpace, type SpaceSources } from './reassign-space.ts';
 
 export interface CheckSources extends SpaceSources {
@@ -38,6 +39,8 @@ export interface ReassignOptions {
   /** The plan may start while other partitions are being moved. */
   readonly isAdditional: boolean;
   readonly allowsOtherFactor: boolean;
+  /** The replicas that go into a chosen directory. */
+  readonly misplaced?: readonly Misplaced[];
 }
 
 interface PlannedMove {
@@ -49,7 +52,7 @@ interface PlannedMove {
 export async function checkReassignment(
   sources: CheckSources,
   wanted: readonly PartitionReplicas[],
-  { isAdditional, allowsOtherFactor }: ReassignOptions,
+  { isAdditional, allowsOtherFactor, misplaced }: ReassignOptions,
 ): Promise<readonly Difference[]> {
   const { admin } = sources;
   const [moving] = await movingPartitions(admin);
@@ -69,7 +72,7 @@ export async function checkReassignment(
   });
   await checkMoves(sources, changes, allowsOtherFactor);
   const differences = changes.map(({ difference }) => difference);
-  await checkSpace(sources, differences);
+  await checkSpace(sources, differences, misplaced);
   return differences;
 }
 

@@ -4,7 +4,7 @@ import { sentence } from '../../base/text/sentences.ts';
 import { type BrokerRegistration, brokerKindOf } from '../../metadata/brokers.ts';
 import type { DiskSpace } from '../../schema/commands/disk-space.ts';
 import type { BrokerExplanation } from '../../schema/commands/explanations.ts';
-import { SPACE_REMEDY, spaceWarning } from '../../schema/disk-space-text.ts';
+import { otherDiskRemedy, SPACE_REMEDY, spaceWarning } from '../../schema/disk-space-text.ts';
 import { reserveOf } from '../configs/disk-reserve.ts';
 import type { QueryContext } from '../context.ts';
 import type { SpaceStatus } from '../operations-view.ts';
@@ -19,8 +19,15 @@ export function describeSpace(context: QueryContext, broker: BrokerRegistration)
   if (status.kind !== 'known')
     return { directories: [], reservePercent, problem: status.reason, requestFailed: status.kind === 'failed' };
   const directories = status.directories.map((directory) => {
-    const { path, totalBytes, freeBytes, msUntilFull } = directory;
-    return { path, totalBytes, freeBytes, isNearlyFull: isNearlyFull(directory, reservePercent), msUntilFull };
+    const { path, totalBytes, freeBytes, msUntilFull, isCordoned } = directory;
+    return {
+      path,
+      totalBytes,
+      freeBytes,
+      isNearlyFull: isNearlyFull(directory, reservePercent),
+      msUntilFull,
+      ...(isCordoned && { isCordoned }),
+    };
   });
   return { directories, reservePercent, problem: null, requestFailed: false };
 }
@@ -33,8 +40,12 @@ export function withSpaceWarning(
 ): BrokerExplanation {
   const space = describeSpace(context, broker);
   const warning = space === null ? null : spaceWarning(space);
-  if (warning === null) return explanation;
+  if (space === null || warning === null) return explanation;
   const after = (first: string | null, text: string): string => `${first ?? ''} ${sentence(text)}`.trim();
   const { reason, remedy } = explanation;
-  return { ...explanation, reason: after(reason, `it ${warning}`), remedy: after(remedy, SPACE_REMEDY) };
+  return {
+    ...explanation,
+    reason: after(reason, `it ${warning}`),
+    remedy: after(remedy, otherDiskRemedy(broker.brokerId, space) ?? SPACE_REMEDY),
+  };
 }

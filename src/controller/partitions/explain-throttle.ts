@@ -1,6 +1,6 @@
 /** Explains a throttle that limits the replicas of a partition while they catch up. */
 import { findThrottles, limitsText, unthrottleCommand } from '../../metadata/moves/found-throttles.ts';
-import { runningJob } from '../../metadata/moves/move-tables.ts';
+import { isDiskMove, runningJob } from '../../metadata/moves/move-tables.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { PartitionRecord } from '../../metadata/records.ts';
 import type { Explanation } from '../../schema/commands/explanations.ts';
@@ -20,7 +20,7 @@ export function withThrottle<E extends Explanation<string>>(
   const isOfJob =
     job !== null &&
     job.throttleBytesPerSecond > 0 &&
-    job.activeMoves.some((move) => move.topic === topic && move.partition === partition);
+    job.activeMoves.some((move) => move.topic === topic && move.partition === partition && !isDiskMove(move));
   const remedy = isOfJob
     ? `Job ${job.jobId} throttles this move. If it is too slow, run: quorate jobs throttle ${job.jobId} RATE`
     : `If the throttle was left behind, run: ${unthrottleCommand(topic)}`;

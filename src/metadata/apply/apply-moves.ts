@@ -19,8 +19,8 @@ export function applyMoveJob(state: StateParts, record: RecordOf<'MoveJob'>, off
 }
 
 export function applyPlannedMove(state: StateParts, record: RecordOf<'PlannedMove'>, offset: number): void {
-  const { topicId, topic, partition, from, to, bytes } = record;
-  const move = { topicId, topic, partition, from, to, bytes };
+  const { topicId, topic, partition, from, to, bytes, toDirectory } = record;
+  const move = { topicId, topic, partition, from, to, bytes, ...(toDirectory && { toDirectory }) };
   state.onUndo(offset, state.plannedMoves.restorer(move));
   state.plannedMoves.put(move);
 }

@@ -1,8 +1,8 @@
 /** The types of move jobs and their records, which Kafka does not have. They are part of the public API. */
 import type { Uuid } from '../../base/uuid.ts';
 
-/** The purpose of a move job. */
-export type MoveJobType = 'DECOMMISSION' | 'REBALANCE' | 'REPLICATION_FACTOR' | 'HEALING';
+/** The purpose of a move job. LOG_DIRS: it puts replicas into log directories that an operator has chosen. */
+export type MoveJobType = 'DECOMMISSION' | 'REBALANCE' | 'REPLICATION_FACTOR' | 'HEALING' | 'LOG_DIRS';
 
 /**
  * A job that is RUNNING or CANCELLING has not ended. INCOMPLETE: a decommissioned broker still has replicas, or a job
@@ -48,7 +48,14 @@ export interface MoveJobSummary {
   readonly problems: readonly MoveProblem[];
 }
 
-/** New replicas for one partition. */
+/** A log directory of a Kafka broker. */
+export interface BrokerDirectory {
+  readonly brokerId: number;
+  /** As the broker reports it. */
+  readonly path: string;
+}
+
+/** New replicas for one partition, or another log directory for one of its replicas. */
 export interface PartitionMove {
   readonly topic: string;
   readonly partition: number;
@@ -58,6 +65,8 @@ export interface PartitionMove {
   readonly to: readonly number[];
   /** An estimate of the bytes to copy; 0: not known. */
   readonly bytes: number;
+  /** If present, this broker's replica moves into this directory, and `from` and `to` are empty. */
+  readonly toDirectory?: BrokerDirectory;
 }
 
 /** A move of the running job. */
@@ -73,9 +82,11 @@ export interface ActiveMove extends PlannedMove {
   readonly throttledLeaders: readonly number[];
   /** The same for follower.replication.throttled.replicas. */
   readonly throttledFollowers: readonly number[];
+  /** Only for a move between directories: why the broker is being asked to stop the copy. */
+  readonly stopReason?: string;
 }
 
-/** A broker's throttled rate from before a job replaced it. */
+/** A broker's throttled rate, or its list of cordoned directories, from before a job replaced it. */
 export interface EarlierRate {
   readonly brokerId: number;
   /** The name of the setting. With the prefix `raised:`, the value is the one to which the job has raised it. */
@@ -89,6 +100,8 @@ export interface MoveJob extends MoveJobSummary {
   readonly activeMoves: readonly ActiveMove[];
   /** The rates to restore when the job ends. */
   readonly earlierRates: readonly EarlierRate[];
+  /** How many of the waiting moves are between directories. They come first. Absent: none. */
+  readonly waitingDiskMoves?: number;
 }
 
 /** Starts a move job, or replaces what is stored about it. */
@@ -106,6 +119,8 @@ export interface RemovePlannedMoveRecord {
   readonly kind: 'RemovePlannedMove';
   readonly topicId: Uuid;
   readonly partition: number;
+  /** That of the move. */
+  readonly toDirectory?: BrokerDirectory;
 }
 
 /** Marks a broker as decommissioned, so that it gets no new replicas, or removes the mark. */

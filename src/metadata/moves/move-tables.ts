@@ -1,14 +1,14 @@
 /** The tables of move jobs, their waiting moves, and decommissioned brokers. */
 import type { MapView } from '../cow-map.ts';
 import { EntityTable } from '../entity-tables.ts';
-import type { MoveJob, PartitionMove, PlannedMove } from './move-records.ts';
+import type { BrokerDirectory, MoveJob, PartitionMove, PlannedMove, RemovePlannedMoveRecord } from './move-records.ts';
 
 /** How many jobs are kept after they have ended. Readers of the log depend on this number, so it must not change. */
 const ENDED_JOBS = 20;
 const RUNNING_KEY = 'running';
 
 type JobId = Pick<MoveJob, 'jobId' | 'state'>;
-type MoveId = Pick<PlannedMove, 'topicId' | 'partition'>;
+type MoveId = Pick<PlannedMove, 'topicId' | 'partition' | 'toDirectory'>;
 
 export interface DecommissionedBroker {
   readonly brokerId: number;
@@ -28,8 +28,43 @@ export function gainedBy({ from, to }: PartitionMove): number[] {
   return to.filter((brokerId) => !from.includes(brokerId));
 }
 
-export function moveKey({ topicId, partition }: MoveId): string {
-  return `${topicId} ${partition}`;
+export function bytesOfMoves(moves: readonly PartitionMove[]): number {
+  return moves.reduce((sum, { bytes }) => sum + bytes, 0);
+}
+
+/** A move between the log directories of one broker. */
+export type DiskMove<Move extends PartitionMove = PartitionMove> = Move & { readonly toDirectory: BrokerDirectory };
+
+export function isDiskMove<Move extends PartitionMove>(move: Move): move is DiskMove<Move> {
+  return move.toDirectory !== undefined;
+}
+
+/** Brokers and plans name a partition as `topic-partition`. */
+export function splitPartitionName(name: string): Pick<PartitionMove, 'topic' | 'partition'> {
+  const dash = name.lastIndexOf('-');
+  return { topic: name.slice(0, dash), partition: Number(name.slice(dash + 1)) };
+}
+
+export function diskMove(
+  { topic, partition }: Pick<PartitionMove, 'topic' | 'partition'>,
+  toDirectory: BrokerDirectory,
+  bytes: number,
+): DiskMove {
+  return { topic, partition, from: [], to: [], bytes, toDirectory };
+}
+
+/** A job has at most one move between brokers for a partition, and one between directories for each replica. */
+export function moveKey({ topicId, partition, toDirectory }: MoveId): string {
+  return toDirectory === undefined ? `${topicId} ${partition}` : `${topicId} ${partition} ${toDirectory.brokerId}`;
+}
+
+export function removalOf({ topicId, partition, toDirectory }: MoveId): RemovePlannedMoveRecord {
+  return { kind: 'RemovePlannedMove', topicId, partition, ...(toDirectory && { toDirectory }) };
+}
+
+/** Below the level that introduced the count, a job's record must not have it. */
+export function withWaitingDiskMoves({ waitingDiskMoves: _, ...job }: MoveJob, count: number): MoveJob {
+  return count === 0 ? job : { ...job, waitingDiskMoves: count };
 }
 
 export class PlannedMoveTable extends EntityTable<PlannedMove, MoveId> {

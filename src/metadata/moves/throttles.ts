@@ -10,18 +10,21 @@
  *    until the job's throttle is changed. It also keeps a lower rate that another client's copy uses.
  * 4. The lists of an active move have no spaces and no empty items. Kafka stores lists with those, but its brokers
  *    fail to read most of them, and then throttle nothing.
+ * 5. A list of cordoned directories that the job has shortened is noted and restored like a rate.
  */
 import { filledItemsOf, wholeNumberOf } from '../../base/settings/config-values.ts';
-import type { ConfigsView } from '../configs.ts';
+import { CORDONED_LOG_DIRS, type ConfigsView } from '../configs.ts';
 import type { ConfigRecord, ConfigResourceType } from '../records.ts';
 import type { StateView } from '../state-view.ts';
 import type { ActiveMove, EarlierRate, MoveJob, PlannedMove } from './move-records.ts';
-import { gainedBy } from './move-tables.ts';
+import { gainedBy, isDiskMove } from './move-tables.ts';
 
 export const LEADER_REPLICAS = 'leader.replication.throttled.replicas';
 export const FOLLOWER_REPLICAS = 'follower.replication.throttled.replicas';
 export const LEADER_RATE = 'leader.replication.throttled.rate';
 export const FOLLOWER_RATE = 'follower.replication.throttled.rate';
+/** For all copies between the directories of a broker. It needs no list of replicas. */
+export const DISK_RATE = 'replica.alter.log.dirs.io.max.bytes.per.second';
 const RATES: readonly string[] = [LEADER_RATE, FOLLOWER_RATE];
 /** Among the earlier rates, a name with this prefix has the job's value, if that is above its throttle. */
 const RAISED = 'raised:';
@@ -80,7 +83,7 @@ export class Throttles {
 
   /** Whether the move needs a throttle. */
   appliesTo(move: PlannedMove): boolean {
-    return this.#bytesPerSecond > 0 && gainedBy(move).length > 0;
+    return this.#bytesPerSecond > 0 && (isDiskMove(move) || gainedBy(move).length > 0);
   }
 
   /**
@@ -88,6 +91,10 @@ export class Throttles {
    */
   add(move: PlannedMove, fits: Fits): Throttled | null {
     if (!this.appliesTo(move)) return NOT_THROTTLED;
+    if (isDiskMove(move)) {
+      this.#setRate(move.toDirectory.brokerId, DISK_RATE);
+      return NOT_THROTTLED;
+    }
     const gained = gainedBy(move);
     const leaders = this.#extended(move, LEADER_REPLICAS, move.from);
     const followers = this.#extended(move, FOLLOWER_REPLICAS, gained);
@@ -123,7 +130,32 @@ export class Throttles {
     for (const move of activeMoves) if (topics.byId(move.topicId) !== undefined) this.remove(move);
     for (const { brokerId, name, value } of this.#replacedRates())
       if (this.#headroomOf(brokerId, name) !== null) this.#set('BROKER', String(brokerId), name, value);
+    this.restoreCordons(new Set());
     this.#notes.clear();
+  }
+
+  /** Cordons only these directories of a broker, until {@link restoreCordons}. */
+  shortenCordon(brokerId: number, paths: readonly string[]): void {
+    const [name, own] = [CORDONED_LOG_DIRS, RAISED + CORDONED_LOG_DIRS];
+    if (!this.#hasOwnCordon(brokerId))
+      this.#notes.set(rateKey(brokerId, name), { brokerId, name, value: this.#get('BROKER', String(brokerId), name) });
+    this.#notes.set(rateKey(brokerId, own), { brokerId, name: own, value: paths.join() });
+    this.#set('BROKER', String(brokerId), name, paths.join());
+  }
+
+  /** For all brokers but these. */
+  restoreCordons(except: ReadonlySet<number>): void {
+    for (const { brokerId, name, value } of this.earlierRates) {
+      if (name !== CORDONED_LOG_DIRS || except.has(brokerId)) continue;
+      if (this.#hasOwnCordon(brokerId)) this.#set('BROKER', String(brokerId), name, value);
+      this.#notes.delete(rateKey(brokerId, name));
+      this.#notes.delete(rateKey(brokerId, RAISED + name));
+    }
+  }
+
+  #hasOwnCordon(brokerId: number): boolean {
+    const own = this.#notes.get(rateKey(brokerId, RAISED + CORDONED_LOG_DIRS));
+    return own?.value === this.#get('BROKER', String(brokerId), CORDONED_LOG_DIRS);
   }
 
   /** The rates that have the job's value, and by how many bytes per second each is above the throttle. */
@@ -222,7 +254,7 @@ export class Throttles {
   }
 
   #replacedRates(): readonly EarlierRate[] {
-    return this.earlierRates.filter(({ name }) => RATES.includes(name));
+    return this.earlierRates.filter(({ name }) => name === DISK_RATE || RATES.includes(name));
   }
 
   /** null: a client has changed the rate. */

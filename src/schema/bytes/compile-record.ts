@@ -29,7 +29,7 @@ interface RecordField<T = unknown> {
   write(writer: ByteWriter, field: number, value: T): void;
   /** Reads the current field. `found` is the result of an earlier field with this number, or else `absent`. */
   read(reader: ByteReader, found: T | undefined): T;
-  /** The value of an absent field; undefined if the field is required. */
+  /** The value of an absent field; undefined if the field is required, or if its property is then left out. */
   readonly absent: T | undefined;
   /** Whether the field is omitted for this value. */
   isAbsent(value: T): boolean;
@@ -45,6 +45,7 @@ export function compileRecord(message: ProtoType, kind?: string): RecordCodec<ob
   const defaults = properties.map(({ field }) => field.absent);
   const names = properties.map(({ name }) => name);
   const create = creatorOf(names, kind);
+  const mayBeLeftOut = protoFields(message).map(({ type }) => type.kind === 'absentAs');
   return {
     write: (writer, record) => {
       for (const { name, number, field } of properties) {
@@ -59,7 +60,10 @@ export function compileRecord(message: ProtoType, kind?: string): RecordCodec<ob
         if (property === undefined) reader.skip();
         else found[property.index] = property.field.read(reader, found[property.index]);
       }
-      if (found.includes(undefined)) reader.fail(`a record has no ${inWords(names[found.indexOf(undefined)] ?? '')}`);
+      const missing = found.includes(undefined)
+        ? names.find((_, index) => found[index] === undefined && mayBeLeftOut[index] !== true)
+        : undefined;
+      if (missing !== undefined) reader.fail(`a record has no ${inWords(missing)}`);
       return create(found);
     },
   };
@@ -208,7 +212,6 @@ function isLengthDelimited(type: ProtoType): boolean {
 }
 
 function optionalField({ write, read }: RecordField, none: unknown): RecordField {
-  assert(none !== undefined, 'an absent field of a record is null or a constant, never undefined');
   return { write, read: (reader) => read(reader, undefined), absent: none, isAbsent: (value) => value === none };
 }
 

@@ -38,7 +38,7 @@ import {
 } from '../fields.ts';
 import { type Message, message } from '../message.ts';
 import { demotion } from './demotion-fields.ts';
-import { MOVE_JOB_SUMMARY, PARTITION_MOVE } from './move-fields.ts';
+import { MOVE_JOB_SUMMARY, PARTITION_MOVE, toDirectory } from './move-fields.ts';
 import { restartJob } from './restart-fields.ts';
 
 const securityProtocol = enumOf(SECURITY_PROTOCOLS, { noun: 'security protocol' });
@@ -81,6 +81,7 @@ const activeMove = message<ActiveMove>({
   isStarted: [7, bool],
   throttledLeaders: [8, repeated(nodeId)],
   throttledFollowers: [9, repeated(nodeId)],
+  stopReason: [11, absentAs(undefined, string)],
 });
 const earlierRate = message<EarlierRate>({ brokerId: [1, nodeId], name: [2, string], value: [3, optional(string)] });
 
@@ -233,12 +234,17 @@ export const RECORDS: { readonly [Kind in SingleKind]: readonly [field: number, 
       ...MOVE_JOB_SUMMARY,
       activeMoves: [17, repeated(activeMove)],
       earlierRates: [18, repeated(earlierRate)],
+      waitingDiskMoves: [19, absentAs(undefined, nonNegativeInt32)],
     }),
   ],
   PlannedMove: [101, message<Content<'PlannedMove'>>({ ...PARTITION_MOVE, topicId: [6, uuid] })],
   RemovePlannedMove: [
     102,
-    message<Content<'RemovePlannedMove'>>({ topicId: [1, uuid], partition: [2, nonNegativeInt32] }),
+    message<Content<'RemovePlannedMove'>>({
+      topicId: [1, uuid],
+      partition: [2, nonNegativeInt32],
+      toDirectory: [3, toDirectory],
+    }),
   ],
   BrokerDecommission: [
     103,

@@ -1,16 +1,17 @@
 /** The fields that the records and the commands of move jobs have in common. */
 import type {
+  BrokerDirectory,
   MoveJobState,
   MoveJobSummary,
   MoveJobType,
   MoveProblem,
   PartitionMove,
 } from '../../metadata/moves/move-records.ts';
-import { enumOf, nodeId, nonNegativeInt32, repeated, string, uint32, uint64 } from '../fields.ts';
+import { absentAs, enumOf, nodeId, nonNegativeInt32, repeated, string, uint32, uint64 } from '../fields.ts';
 import { type Fields, message } from '../message.ts';
 
 export const moveJobType = enumOf<MoveJobType>(
-  { DECOMMISSION: 1, REBALANCE: 2, REPLICATION_FACTOR: 3, HEALING: 4 },
+  { DECOMMISSION: 1, REBALANCE: 2, REPLICATION_FACTOR: 3, HEALING: 4, LOG_DIRS: 5 },
   { noun: 'type of move job' },
 );
 
@@ -21,12 +22,15 @@ const moveJobState = enumOf<MoveJobState>(
 
 const moveProblem = message<MoveProblem>({ topic: [1, string], partition: [2, nonNegativeInt32], reason: [3, string] });
 
+export const toDirectory = absentAs(undefined, message<BrokerDirectory>({ brokerId: [1, nodeId], path: [2, string] }));
+
 export const PARTITION_MOVE: Fields<PartitionMove> = {
   topic: [1, string],
   partition: [2, nonNegativeInt32],
   from: [3, repeated(nodeId)],
   to: [4, repeated(nodeId)],
   bytes: [5, uint64],
+  toDirectory: [10, toDirectory],
 };
 
 export const MOVE_JOB_SUMMARY: Fields<MoveJobSummary> = {

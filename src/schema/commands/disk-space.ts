@@ -1,5 +1,5 @@
 /** What the active controller knows about the free space of a Kafka broker. */
-import { bool, optional, repeated, string, uint32, uint64 } from '../fields.ts';
+import { absentAs, bool, onlyTrue, optional, repeated, string, uint32, uint64 } from '../fields.ts';
 import { message } from '../message.ts';
 
 /** The disk of one log directory. */
@@ -11,6 +11,8 @@ export interface DirectorySpace {
   readonly isNearlyFull: boolean;
   /** An estimate from the trend; null: the free space does not fall steadily, or it is too early to say. */
   readonly msUntilFull: number | null;
+  /** Present if it gets no new replicas. */
+  readonly isCordoned?: true;
 }
 
 /** The free space of a broker's log directories. Old figures are never included. */
@@ -31,6 +33,7 @@ const directorySpace = message<DirectorySpace>({
   freeBytes: [3, uint64],
   isNearlyFull: [4, bool],
   msUntilFull: [5, optional(uint64)],
+  isCordoned: [6, absentAs(undefined, onlyTrue)],
 });
 
 export const diskSpace = message<DiskSpace>({

@@ -27,7 +27,8 @@ const partitionMove = message<PartitionMove>(PARTITION_MOVE);
 
 /**
  * Starts a job that moves replicas, a few partitions at a time. It fails with `REASSIGNMENT_IN_PROGRESS` while another
- * job runs. The first job raises the feature quorate.version to 1, or fails with `UNSUPPORTED_VERSION`.
+ * job runs. The first job raises the feature quorate.version to 1, or fails with `UNSUPPORTED_VERSION`. The first one
+ * with a move between directories raises it to 4.
  */
 export interface StartMoveJobCommand {
   readonly kind: 'StartMoveJob';
@@ -38,7 +39,7 @@ export interface StartMoveJobCommand {
   readonly brokerIds: readonly number[];
   /** The rate of the copies that each broker sends, and that it receives, on top of new messages; 0: no limit. */
   readonly throttleBytesPerSecond: number;
-  /** At most 100,000. They are made in any order. */
+  /** At most 100,000. Those between directories come first. Otherwise they are made in any order. */
   readonly moves: readonly PartitionMove[];
   /** Checks everything, but changes nothing. */
   readonly validateOnly: boolean;

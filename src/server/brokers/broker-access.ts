@@ -92,10 +92,12 @@ export class BrokerAccess implements ReplicaLogs {
     });
   }
 
-  requestDisks({ broker }: DiskRequest, done: (result: DiskResult) => void): void {
+  requestDisks({ broker, orders }: DiskRequest, done: (result: DiskResult) => void): void {
     const { brokerId } = broker;
     const request = async (): Promise<DiskResult> => {
-      const [report] = await this.#brokers.ask(controllerLogin(broker, this.#options.config), 'diskReports', null);
+      const login = controllerLogin(broker, this.#options.config);
+      if (orders.length > 0) return this.#brokers.ask(login, 'orderDirectories', orders);
+      const [report] = await this.#brokers.ask(login, 'diskReports', null);
       return must(report, 'a broker that answers has a report');
     };
     void request()

@@ -5,6 +5,7 @@
  */
 
 import type { BrokerChange } from '../../client/moves/broker-changes.ts';
+import type { DirectoryChange } from '../../client/moves/disk-changes.ts';
 import type { MoveJobSummary } from '../../metadata/moves/move-records.ts';
 import type { AuditEntry } from '../../schema/audit.ts';
 import type { DiskSpace } from '../../schema/commands/disk-space.ts';
@@ -481,6 +482,8 @@ export interface PlanPreview {
   /** null: the brokers report no sizes. */
   readonly copiedBytes: number | null;
   readonly brokers: readonly BrokerChange[];
+  /** The log directories of the brokers that move replicas between them. Absent: none does. */
+  readonly disks?: readonly DirectoryChange[];
   /** Sentences about the least even topic before and after the plan. */
   readonly worstTopicLines: readonly string[];
   /** What the operator should know before the job starts. */

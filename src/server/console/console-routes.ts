@@ -26,7 +26,7 @@ import { JobPaceMeter } from './maintenance/job-pace.ts';
 import { JobPlanner } from './maintenance/job-planner.ts';
 import { healingView, jobsView } from './maintenance/jobs-view.ts';
 import { keptTopicsView } from './maintenance/kept-topics.ts';
-import { replicasView } from './maintenance/replicas-view.ts';
+import { disksView, replicasView } from './maintenance/replicas-view.ts';
 import { okToStopRoute, stopCheck } from './ok-to-stop.ts';
 import { overviewOf } from './overview.ts';
 import { OwnClient } from './own-client.ts';
@@ -194,8 +194,8 @@ function kafkaRoutes({ node }: ConsoleReader, slices: Slices, topics: TopicsView
       kafka.sizes([(await topics.describe(topic, query, viewerOf(node, request))).topic], request),
     ),
     reading('/api/kafka/disks/:id', ONLY_THE_ROLE, PAGE, async (query, { id = '' }, request) => {
-      const { items } = await replicasView(node, slices, brokerIdOf(id), query, viewerOf(node, request));
-      return kafka.disks(brokerIdOf(id), items, request);
+      const usage = await kafka.disks(brokerIdOf(id), request);
+      return disksView(node, slices, brokerIdOf(id), query, viewerOf(node, request), usage);
     }),
     reading(
       '/api/kafka/messages/:topic/:partition',

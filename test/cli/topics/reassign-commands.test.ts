@@ -78,16 +78,16 @@ test('execute shows the changes at a terminal, and changes and writes nothing if
   expect(() => readFileSync(join(dir, 'plan.rollback.json'))).toThrow('ENOENT');
 });
 
-test.each(['execute', 'verify', 'cancel'])(
-  "%s rejects a plan with log directories, and names Kafka's tool",
+test.each(['execute', 'verify'])(
+  '%s rejects a plan with log directories for native brokers, unless it is to ignore them',
   async (verb) => {
     const file = join(dir, 'plan.json');
     const partitions = [{ topic: 'users', partition: 0, replicas: [1, 3], log_dirs: ['any', '/data/second'] }];
     writeFileSync(file, JSON.stringify({ version: 1, partitions }));
     expect(await reassign(null, verb, '--reassignment-json-file', file)).toMatchObject({
-      exitCode: 2,
+      exitCode: 1,
       out: '',
-      err: expect.stringMatching(/partition users-0 has log_dirs.*kafka-reassign-partitions/),
+      err: expect.stringMatching(/native brokers do not report their directories.*--ignore-log-dirs/),
     });
     expect((await reassign(null, verb, '--reassignment-json-file', file, '--ignore-log-dirs')).exitCode).toBe(0);
   },

@@ -89,7 +89,9 @@ describe.skipIf(kafkaProblem() !== null).each([KAFKA_VERSION, '3.9.2'])('a broke
 
     const [bytes] = await queries.ask(login, 'replicaSizes', [{ ...place, brokerId: BROKER }]);
     expect(bytes).toBeGreaterThan(0);
-    expect((await queries.ask(login, 'disks', [place])).replicas).toEqual([{ ...place, bytes }]);
+    expect((await queries.ask(login, 'disks', null)).replicas).toContainEqual(
+      expect.objectContaining({ ...place, bytes }),
+    );
     const [report] = await queries.ask(login, 'diskReports', null);
     expect(report?.replicas.get('orders-0')?.bytes).toBe(bytes);
     expect(report?.directories.map(({ freeBytes, totalBytes }) => freeBytes < totalBytes)).toEqual([true, true]);

@@ -45,7 +45,8 @@ public final class MakeVectors {
         for (ApiMessageType api : ApiMessageType.values()) {
             boolean isAsked = api.listeners().contains(ApiMessageType.ListenerType.CONTROLLER)
                 || api == ApiMessageType.METADATA || api == ApiMessageType.DESCRIBE_TOPIC_PARTITIONS
-                || api == ApiMessageType.LIST_OFFSETS || api == ApiMessageType.DESCRIBE_LOG_DIRS;
+                || api == ApiMessageType.LIST_OFFSETS || api == ApiMessageType.DESCRIBE_LOG_DIRS
+                || api == ApiMessageType.ALTER_REPLICA_LOG_DIRS;
             if (!isAsked) continue;
             for (short v = api.lowestSupportedVersion(); v <= api.highestSupportedVersion(false); v++) {
                 for (String which : CASES) {

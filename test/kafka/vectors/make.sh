@@ -32,7 +32,7 @@ sed -e 's/common\.record\.internal/common.record/; s/toVersionPrefixedBytes(\(.*
   -e 's/MetadataRecordType\.values()/new MetadataRecordType[0]/' "$here/MakeVectors.java" > "$jars/3.9/MakeVectors.java"
 java -cp "$jars/3.9/*" "$jars/3.9/MakeVectors.java" > "$jars/3.9/all.txt" 2> /dev/null || true
 awk 'NR == FNR { if (!(($1, $2) in lowest) || $3 < lowest[$1, $2]) lowest[$1, $2] = $3; next }
-  $2 !~ /^(Fetch|AlterPartition|ListOffsets|DescribeLogDirs)$/ && ($1, $2) in lowest && $3 < lowest[$1, $2]' "$jars/new.txt" "$jars/3.9/all.txt" > "$jars/old.txt"
+  $2 !~ /^(Fetch|AlterPartition|ListOffsets|DescribeLogDirs|AlterReplicaLogDirs)$/ && ($1, $2) in lowest && $3 < lowest[$1, $2]' "$jars/new.txt" "$jars/3.9/all.txt" > "$jars/old.txt"
 [ -s "$jars/old.txt" ]
 # One line for versions in a row whose bytes are the same, except for the version that a request names.
 cat "$jars/old.txt" "$jars/new.txt" | awk '

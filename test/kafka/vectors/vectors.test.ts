@@ -73,7 +73,7 @@ describe("the bytes of Kafka's own classes", () => {
     }
   });
 
-  it.each(['ListOffsets', 'DescribeLogDirs', 'ControllerRegistration'] as const)(
+  it.each(['ListOffsets', 'DescribeLogDirs', 'AlterReplicaLogDirs', 'ControllerRegistration'] as const)(
     'writes %s requests as Kafka does, in every version',
     (api) => {
       const { versions, request: schema } = KNOWN_APIS[api];

@@ -39,11 +39,16 @@ describe('compileRecord', () => {
     );
   });
 
+  it('leaves out an optional property whose field is absent, and keeps the kind', () => {
+    const codec = compileRecord(message({ name: [1, absentAs(undefined, string)] }).proto, 'Example');
+    expect(codec.read(new ByteReader(new Uint8Array()))).toStrictEqual({ kind: 'Example' });
+    expect(codec.read(new ByteReader(Uint8Array.of(0x0a, 0)))).toStrictEqual({ kind: 'Example', name: '' });
+  });
+
   it.each([
     ['an inline object', message({ inner: inline({ name: [1, string] }) }).proto],
     ['an int32 that may be negative', message({ count: [1, int32] }).proto],
     ['a repeated bool', message({ flags: [1, repeated(bool)] }).proto],
-    ['a property that may be undefined', message({ name: [1, absentAs(undefined, string)] }).proto],
     ['an enum that accepts unknown numbers', message({ state: [1, enumOf({ ON: 1 }, { unknown: 'ON' })] }).proto],
   ])('rejects a declaration with %s', (_, proto) => {
     expect(() => compileRecord(proto)).toThrow(InvariantError);

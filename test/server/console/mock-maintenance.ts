@@ -26,7 +26,14 @@ export function rebalanceResult(dryRun: boolean): ChangeResult {
   const worstTopicLines = [
     'Least even topic now: orders, with 0 to 4 preferred leaders and 0 to 8 replicas per broker.',
   ];
-  const plan = { id: 'shown', partitions: 4, copiedReplicas: 4, copiedBytes: 4e9, brokers, notes };
+  const filled = (replicas: number) => ({ replicas, bytes: replicas * 1e9, usedPercent: 11 * replicas });
+  const disks = [8, 0].map((replicas, at) => ({
+    brokerId: 102,
+    path: `/data/${at + 1}`,
+    before: filled(replicas),
+    after: filled(4),
+  }));
+  const plan = { id: 'shown', partitions: 4, copiedReplicas: 4, copiedBytes: 4e9, brokers, disks, notes };
   return { command, message: 'Replicas will be spread evenly.', plan: { ...plan, worstTopicLines } };
 }
 
@@ -78,13 +85,17 @@ export function maintenanceResponses(
       ...{ replicas: [101, 102, 103], isr: [101], adding: [102], removing: [103] },
     }),
   );
+  const replicas = items
+    .slice(1)
+    .map(({ topic, partition }) => ({ topic, partition, bytes: 2e9, directory: '/data/1', movingTo: null }));
   const disks = (): BrokerDisks => ({
     asOf: cluster.asOf(),
     directories: [
       { path: '/data/1', hasFailed: false, replicas: 3, bytes: 6e9, volume: { totalBytes: 1e11, freeBytes: 4e10 } },
       { path: '/data/2', hasFailed: true, replicas: 0, bytes: 0, volume: null },
     ],
-    replicas: items.slice(1).map(({ topic, partition }) => ({ topic, partition, bytes: 2e9 })),
+    replicas,
+    largest: items.map((item, at) => ({ ...item, onDisk: replicas[at - 1] ?? null })).reverse(),
     problem: null,
   });
   return [

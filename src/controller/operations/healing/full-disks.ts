@@ -5,11 +5,10 @@
  * 1. A broker is due only after every check of some minutes has found it nearly full. Retention has had its turn then.
  * 2. No broker is due until the replicas that the last job has moved are deleted. Else healing would move too many.
  */
-import { isNearlyFull } from '../../../base/disk-reserve.ts';
+import { DELETION_MS, isNearlyFull } from '../../../base/disk-reserve.ts';
 import { jobsNewestFirst } from '../../../metadata/moves/move-tables.ts';
 import { reserveOf } from '../../configs/disk-reserve.ts';
 import type { Decision } from '../context.ts';
-import { DELETION_MS } from '../space/space-reports.ts';
 
 /** Kafka's brokers apply retention every five minutes. A shorter healing.delayMs counts instead. */
 const FULL_DELAY_MS = 300_000;

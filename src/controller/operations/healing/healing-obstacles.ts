@@ -5,6 +5,7 @@ import { counted } from '../../../base/text/sentences.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../../metadata/configs.ts';
 import { SET_MINIMUM_FOR_ALL, unknownMinimumTexts } from '../../../metadata/min-isr.ts';
 import type { MoveJob } from '../../../metadata/moves/move-records.ts';
+import { removalOf, withWaitingDiskMoves } from '../../../metadata/moves/move-tables.ts';
 import { noLeaderText } from '../../../metadata/partitions/lost-partitions.ts';
 import { servingLeaderAt } from '../../../metadata/partitions/offline-partitions.ts';
 import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
@@ -75,12 +76,12 @@ export function unknownMinimumOf(context: MinimumContext): string | null {
  */
 export function* skipWaitingMoves(state: ReadonlyState, job: MoveJob, outage: string): Generator<MetadataRecord> {
   const waiting = [...state.plannedMoves.values()];
-  for (const { topicId, partition } of waiting) yield { kind: 'RemovePlannedMove', topicId, partition };
+  for (const move of waiting) yield removalOf(move);
   const reason = `healing stopped because ${outage}`;
   const problems = waiting.slice(0, MAX_PROBLEMS).map(({ topic, partition }) => ({ topic, partition, reason }));
   yield {
     kind: 'MoveJob',
-    ...job,
+    ...withWaitingDiskMoves(job, 0),
     skippedMoves: job.skippedMoves + waiting.length,
     skippedBytes: waiting.reduce((sum, { bytes }) => sum + bytes, job.skippedBytes),
     problems: [...job.problems, ...problems].slice(0, MAX_PROBLEMS),

@@ -1,10 +1,13 @@
 /** Plans the healing job that moves replicas away from nearly full disks, and says why some disks stay so. */
 import { DISK_RESERVE } from '../../../base/disk-reserve.ts';
+import { DISK_MOVES, QUORATE_VERSION } from '../../../metadata/features.ts';
 import type { PartitionMove } from '../../../metadata/moves/move-records.ts';
+import { diskMove, jobsNewestFirst, splitPartitionName } from '../../../metadata/moves/move-tables.ts';
 import { maskSize } from '../../../metadata/partitions/isr-mask.ts';
 import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
 import { partitionOf, rowOf } from '../../../metadata/topics.ts';
 import type { Steps } from '../../../planner/draft.ts';
+import { brokerObstacle, planDiskRelief } from '../../../planner/plan-disks.ts';
 import { planRelief, type ReliefBroker, TARGET_MARGIN_PERCENT, type Unrelieved } from '../../../planner/plan-relief.ts';
 import { leaderRacksOf } from '../../configs/leader-racks.ts';
 import { isSameList } from '../moves/move-checks.ts';
@@ -12,8 +15,56 @@ import type { HealingDisks } from './healing-disks.ts';
 import { type HealingContext, type HealingPlan, MAX_MOVES, refusalCheck } from './plan-healing.ts';
 import { targetIds } from './survey.ts';
 
-/** `brokerIds`: those that have had a nearly full disk for long enough. */
+const NEEDS_LEVEL = `its other disks have space, but healing uses them only after: quorate features upgrade --feature ${QUORATE_VERSION}=${DISK_MOVES}`;
+
+/**
+ * `brokerIds`: those that have had a nearly full disk for long enough. Their own disks come first, because that needs
+ * no network. Healing does not raise quorate.version for this, because no operator would have agreed.
+ */
 export function* relieveDisks(
+  context: HealingContext,
+  brokerIds: readonly number[],
+  disks: HealingDisks,
+): Steps<HealingPlan> {
+  const { state } = context;
+  const moves = yield* movesToOwnDisks(state, brokerIds, disks);
+  const hasLevel = state.features.levelOf(QUORATE_VERSION) >= DISK_MOVES;
+  const isCut = moves.length > MAX_MOVES;
+  const onOwnDisks = { moves: moves.slice(0, MAX_MOVES), isCut, lacksBrokers: false, spaceProblem: null };
+  const canUseOwnDisks = hasLevel && moves.length > 0;
+  // If brokers reject such moves, that must not keep healing from the other way.
+  const [last] = jobsNewestFirst(state);
+  if (canUseOwnDisks && !(last?.type === 'HEALING' && last.state === 'INCOMPLETE')) return onOwnDisks;
+  const plan = yield* relieveByOtherBrokers(context, brokerIds, disks);
+  if (plan.moves.length > 0 || moves.length === 0) return plan;
+  return canUseOwnDisks ? onOwnDisks : { ...plan, spaceProblem: NEEDS_LEVEL };
+}
+
+function* movesToOwnDisks(
+  state: ReadonlyState,
+  brokerIds: readonly number[],
+  disks: HealingDisks,
+): Steps<PartitionMove[]> {
+  const moves: PartitionMove[] = [];
+  for (const brokerId of brokerIds) {
+    const report = disks.reportOf(brokerId);
+    if (
+      report === undefined ||
+      report.directories.length === 1 ||
+      report.futures !== undefined ||
+      brokerObstacle(report) !== null
+    )
+      continue;
+    for (const { name, toPath: path, bytes } of yield* planDiskRelief(report, disks.reservePercent)) {
+      const { row, ...partition } = partitionNamed(state, name);
+      if (row >= 0 && state.partitions.isReplica(row, brokerId))
+        moves.push(diskMove(partition, { brokerId, path }, bytes));
+    }
+  }
+  return moves;
+}
+
+function* relieveByOtherBrokers(
   context: HealingContext,
   brokerIds: readonly number[],
   disks: HealingDisks,
@@ -69,8 +120,7 @@ function reliefBrokers(context: HealingContext, sources: readonly number[], disk
 
 /** `row` −1: there is no such partition. */
 function partitionNamed({ topics }: ReadonlyState, name: string): { topic: string; partition: number; row: number } {
-  const dash = name.lastIndexOf('-');
-  const [topic, partition] = [name.slice(0, dash), Number(name.slice(dash + 1))];
+  const { topic, partition } = splitPartitionName(name);
   const found = topics.byName(topic);
   return { topic, partition, row: found === undefined ? -1 : rowOf(found, partition) };
 }

@@ -1,8 +1,8 @@
 /** Measures what each broker's rates have to carry for the active moves, from the sizes that the brokers report. */
 
 import type { ActiveMove } from '../../../metadata/moves/move-records.ts';
-import { gainedBy, moveKey } from '../../../metadata/moves/move-tables.ts';
-import { FOLLOWER_RATE, LEADER_RATE, rateKey } from '../../../metadata/moves/throttles.ts';
+import { gainedBy, isDiskMove, moveKey } from '../../../metadata/moves/move-tables.ts';
+import { DISK_RATE, FOLLOWER_RATE, LEADER_RATE, rateKey } from '../../../metadata/moves/throttles.ts';
 import { servingLeaderAt } from '../../../metadata/partitions/offline-partitions.ts';
 import { rowOf } from '../../../metadata/topics.ts';
 import type { Decision } from '../context.ts';
@@ -42,6 +42,14 @@ export class CopyTraffic {
     for (const move of active) {
       const topic = state.topics.byId(move.topicId);
       if (topic === undefined) continue;
+      if (isDiskMove(move)) {
+        const { brokerId } = move.toDirectory;
+        const load = loadOf(rateKey(brokerId, DISK_RATE), false);
+        load.traffic += this.#growthOf(decision, before, brokerId, move).bytesPerSecond;
+        // The broker copies one replica after the other, so what they gain says nothing about the rate.
+        load.isSettled = false;
+        continue;
+      }
       const row = rowOf(topic, move.partition);
       const leader = servingLeaderAt(state, row);
       const isFetching = (brokerId: number): boolean => brokerId !== leader && state.brokers.isActive(brokerId);

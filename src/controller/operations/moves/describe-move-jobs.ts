@@ -4,14 +4,15 @@ import type { StateView } from '../../../metadata/state-view.ts';
 import type { DescribeMoveJobsReply, HealingStatus } from '../../../schema/commands/commands.ts';
 
 export function describeMoveJobs(state: StateView, healing: HealingStatus | null): DescribeMoveJobsReply {
-  const jobs = jobsNewestFirst(state).map(({ activeMoves, earlierRates: _, ...summary }) => ({
+  const jobs = jobsNewestFirst(state).map(({ activeMoves, earlierRates: _, waitingDiskMoves: __, ...summary }) => ({
     ...summary,
-    movesInProgress: activeMoves.map(({ topic, partition, from, to, bytes }) => ({
+    movesInProgress: activeMoves.map(({ topic, partition, from, to, bytes, toDirectory }) => ({
       topic,
       partition,
       from,
       to,
       bytes,
+      ...(toDirectory && { toDirectory }),
     })),
   }));
   return { kind: 'DescribeMoveJobs', jobs, decommissionedBrokerIds: decommissionedBrokerIds(state), healing };

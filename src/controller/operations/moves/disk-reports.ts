@@ -1,15 +1,18 @@
 /**
  * What Kafka's brokers have said about their disks, and the requests for it. A broker is asked only while a job or
- * healing needs its report. This is soft state, so a new active controller asks again.
+ * healing needs its report. A request also carries the orders that move replicas between its directories.
+ * This is soft state, so a new active controller asks again.
  *
  * Invariants:
  * 1. A report is dated by its request, because the broker may have measured at any time after that.
  * 2. A report counts only for the registration of the broker that was asked.
  * 3. A broker has at most one request in flight.
+ * 4. A report is settled only if the broker has made it after all orders that this controller has given it.
+ * 5. Orders are sent at once or not at all, and never with two requests in a row.
  */
 import type { BrokerRegistration } from '../../../metadata/brokers.ts';
 import type { LogEndFailure } from '../../../metadata/partitions/log-end.ts';
-import type { DiskReport } from '../../../planner/broker-space.ts';
+import type { DirectoryOrder, OrdersReport } from '../../../planner/broker-space.ts';
 import { ByRegistration } from '../../brokers/by-registration.ts';
 import { RequestsInFlight } from '../../brokers/requests-in-flight.ts';
 
@@ -20,18 +23,26 @@ const UNREACHABLE_MS = 30_000;
 
 export interface DiskRequest {
   readonly broker: BrokerRegistration;
+  /** What the broker is asked to do before it reports. */
+  readonly orders: readonly DirectoryOrder[];
 }
 
-export type DiskResult = DiskReport | LogEndFailure;
+export type DiskResult = OrdersReport | LogEndFailure;
 
 /** `isPermanent`: the controller has no way to ask this broker. */
 export type DiskStatus =
-  | { readonly kind: 'known'; readonly report: DiskReport; readonly requestedMs: number }
+  | { readonly kind: 'known'; readonly report: OrdersReport; readonly requestedMs: number }
   | { readonly kind: 'pending' }
   | { readonly kind: 'failed'; readonly reason: string; readonly isPermanent: boolean };
 
 interface Entry {
-  readonly request: DiskRequest;
+  readonly broker: BrokerRegistration;
+  /** For the next request. */
+  orders: DirectoryOrder[];
+  /** Whether the last request had orders. */
+  hadOrders: boolean;
+  /** Invariant 4. */
+  isSettled: boolean;
   dueMs: number;
   known: Extract<DiskStatus, { kind: 'known' }> | null;
   /** Of the last request. `sinceMs`: when the first of the failed requests in a row was sent. */
@@ -49,25 +60,44 @@ export class DiskReports {
     const isAsked = this.#inFlight.has(broker.brokerId);
     let entry = this.#entries.get(broker);
     if (entry === undefined && isAsked) return { kind: 'pending' };
-    entry ??= this.#entries.set(broker, { request: { broker }, dueMs: nowMs, known: null, failure: null });
+    entry ??= this.#entries.set(broker, {
+      broker,
+      orders: [],
+      hadOrders: false,
+      isSettled: true,
+      dueMs: nowMs,
+      known: null,
+      failure: null,
+    });
     if (!isAsked && entry.dueMs <= nowMs) this.#wanted.add(entry);
     const { known, failure } = entry;
-    if (known !== null && known.requestedMs >= sinceMs) return known;
+    if (known !== null && known.requestedMs >= sinceMs && entry.isSettled) return known;
     if (failure === null || failure.atMs < sinceMs) return { kind: 'pending' };
     const isOutOfReach = known === null && failure.atMs - failure.sinceMs >= UNREACHABLE_MS;
     return { kind: 'failed', reason: failure.reason, isPermanent: failure.isPermanent || isOutOfReach };
+  }
+
+  /** Does nothing if the broker cannot be asked now (invariant 5). So call it until a report shows the effect. */
+  order(broker: BrokerRegistration, order: DirectoryOrder): void {
+    const entry = this.#entries.get(broker);
+    if (entry === undefined || entry.hadOrders || this.#inFlight.has(broker.brokerId)) return;
+    entry.orders.push(order);
+    this.#wanted.add(entry);
   }
 
   /** The requests to send now. Each must end with a call of {@link complete}. */
   takeRequests(nowMs: number): readonly DiskRequest[] {
     const requests: DiskRequest[] = [];
     for (const entry of this.#wanted) {
-      if (this.#inFlight.isFull) break;
+      const { broker } = entry;
+      const request = { broker, orders: entry.orders.splice(0) };
+      if (this.#inFlight.isFull) continue;
       this.#wanted.delete(entry);
-      const { broker } = entry.request;
       if (this.#entries.get(broker) !== entry) continue;
-      this.#inFlight.begin(broker.brokerId, entry.request, nowMs);
-      requests.push(entry.request);
+      entry.hadOrders = request.orders.length > 0;
+      if (entry.hadOrders) entry.isSettled = false;
+      this.#inFlight.begin(broker.brokerId, request, nowMs);
+      requests.push(request);
     }
     return requests;
   }
@@ -79,6 +109,8 @@ export class DiskReports {
     if (sentMs === null || entry === undefined) return;
     entry.dueMs = nowMs + REFRESH_MS;
     entry.failure = 'reason' in result ? { ...result, sinceMs: entry.failure?.sinceMs ?? sentMs, atMs: nowMs } : null;
-    if (!('reason' in result)) entry.known = { kind: 'known', report: result, requestedMs: sentMs };
+    if ('reason' in result) return;
+    entry.known = { kind: 'known', report: result, requestedMs: sentMs };
+    entry.isSettled = true;
   }
 }

@@ -1,6 +1,7 @@
 /** Ends a job that has no active moves: drops its waiting moves, restores the rates, and stores the outcome. */
 
 import type { MoveJob, MoveJobState, MoveProblem } from '../../../metadata/moves/move-records.ts';
+import { removalOf, withWaitingDiskMoves } from '../../../metadata/moves/move-tables.ts';
 import { throttleRemovals } from '../../../metadata/moves/throttles.ts';
 import { noLeaderText } from '../../../metadata/partitions/lost-partitions.ts';
 import { servingLeaderAt } from '../../../metadata/partitions/offline-partitions.ts';
@@ -28,12 +29,11 @@ export function endMoveJob(decision: Decision, job: MoveJob): TickOutcome {
 function* endRecords(decision: Decision, job: MoveJob): Generator<MetadataRecord | null, void, void> {
   const { state, now } = decision;
   const { count: replicasLeft, examples } = yield* findReplicasLeft(decision, job);
-  for (const { topicId, partition } of state.plannedMoves.values())
-    yield { kind: 'RemovePlannedMove', topicId, partition };
+  for (const move of state.plannedMoves.values()) yield removalOf(move);
   yield* throttleRemovals(state, job);
   yield {
     kind: 'MoveJob',
-    ...job,
+    ...withWaitingDiskMoves(job, 0),
     state: outcomeOf(job, replicasLeft),
     endTimestampMs: Math.floor(now.wallMs),
     replicasLeft,

@@ -3,13 +3,14 @@
  * the job. Only the timers and the measurements here are soft state.
  *
  * Invariants:
- * 1. A move is an ordinary reassignment, so its old replicas stay until the added ones are in sync.
+ * 1. A move between brokers is an ordinary reassignment, so its old replicas stay until the added ones are in sync.
  * 2. A move never leaves fewer replicas than min.insync.replicas, unless the partition had no more before.
  * 3. A move is undone only if that leaves as many replicas in sync as there are, or all old ones.
  * 4. A partition that another client has changed or is moving is skipped. A client that cancels all of the job's
  *    reassignments cancels the job.
  * 5. No move waits for a broker or a leader without a limit. A copy between available brokers may take any time.
  * 6. A job that has ended has no waiting moves, no active moves and no throttles.
+ * 7. No move between brokers begins before all moves between directories have ended (`disk-moves.ts`).
  */
 
 import type { MoveJob } from '../../../metadata/moves/move-records.ts';
@@ -21,6 +22,7 @@ import { cancellation } from './cancel-move-job.ts';
 import { isCancelledByClient } from './client-cancellation.ts';
 import { CopyLedger } from './copy-ledger.ts';
 import { CopySpace } from './copy-space.ts';
+import { DiskMoves } from './disk-moves.ts';
 import { endMoveJob } from './end-move-job.ts';
 import { inMoveBatches } from './move-batches.ts';
 import { MoveRound } from './move-round.ts';
@@ -37,6 +39,8 @@ export class MoveExecutor {
   readonly #ledger = new CopyLedger();
   #dueMs: number;
   #jobId = 0;
+  /** When this controller first saw the job. */
+  #jobSeenMs = 0;
   /**
    * The position among the shards of the waiting moves. Their order is that of a hash, which spreads moves over
    * brokers.
@@ -74,13 +78,15 @@ export class MoveExecutor {
       );
     if (job.jobId !== this.#jobId) {
       this.#jobId = job.jobId;
+      this.#jobSeenMs = nowMs;
       this.#blockedSinceMs = new Map();
       this.#headroom = null;
       this.#lastActiveMs = nowMs;
     }
     const admitsMoves = job.state === 'RUNNING' && decision.state.plannedMoves.size > 0;
     if (!admitsMoves && job.activeMoves.length === 0) return endMoveJob(decision, job);
-    const round = new MoveRound(decision, job, CopySpace.of(decision, job, this.#ledger));
+    const diskMoves = new DiskMoves(decision, job, this.#jobSeenMs);
+    const round = new MoveRound(decision, job, CopySpace.of(decision, job, this.#ledger), diskMoves);
     this.#advanceActive(round, job, nowMs);
     // Healing looks for outages only every few seconds.
     const isHeld = job.type === 'HEALING' && offlineCount(decision.state) > acceptedOffline;
@@ -88,6 +94,7 @@ export class MoveExecutor {
     if (this.#headroom?.throttle !== job.throttleBytesPerSecond)
       this.#headroom = new ThrottleHeadroom(job.throttleBytesPerSecond, nowMs);
     round.adjustRates(this.#headroom);
+    round.adjustCordons();
     const records = round.records();
     if (records.length === 0) return null;
     return unit(`progress of move job ${job.jobId}`, inMoveBatches(decision.options, records), () => null);

@@ -3,7 +3,13 @@
 import { assertNever } from '../../../base/assert.ts';
 import { sometimes } from '../../../base/coverage.ts';
 import type { ActiveMove, MoveJob, MoveProblem, PlannedMove } from '../../../metadata/moves/move-records.ts';
-import { gainedBy } from '../../../metadata/moves/move-tables.ts';
+import {
+  type DiskMove,
+  gainedBy,
+  isDiskMove,
+  removalOf,
+  withWaitingDiskMoves,
+} from '../../../metadata/moves/move-tables.ts';
 import { Throttles } from '../../../metadata/moves/throttles.ts';
 import { servingLeader } from '../../../metadata/partitions/offline-partitions.ts';
 import type { MetadataRecord, PartitionRecord } from '../../../metadata/records.ts';
@@ -20,6 +26,7 @@ import {
 import { NewReplicas } from '../../topics/new-partitions.ts';
 import type { Decision } from '../context.ts';
 import type { CopySpace } from './copy-space.ts';
+import type { DiskMoves, DiskStep } from './disk-moves.ts';
 import { MoveRules } from './move-checks.ts';
 import { canUndo, type MoveStatus, obstacleOf, type SettledStatus, statusOf } from './move-status.ts';
 import { brokersThrottledByOthers } from './shared-throttles.ts';
@@ -42,6 +49,7 @@ export class MoveRound {
   readonly #rules: MoveRules;
   readonly #throttles: Throttles;
   readonly #space: CopySpace | null;
+  readonly #diskMoves: DiskMoves;
   readonly #acceptable: AcceptableReplicas;
   readonly #newReplicas: NewReplicas;
   readonly #records: MetadataRecord[] = [];
@@ -50,7 +58,8 @@ export class MoveRound {
   readonly #copies = new Map<number, number>();
   #job: MoveJob;
 
-  constructor(decision: Decision, job: MoveJob, space: CopySpace | null) {
+  constructor(decision: Decision, job: MoveJob, space: CopySpace | null, diskMoves: DiskMoves) {
+    this.#diskMoves = diskMoves;
     this.#decision = decision;
     this.#space = space;
     this.#before = job;
@@ -68,6 +77,7 @@ export class MoveRound {
 
   /** Continues an active move. `isOverdue`: it has been blocked for too long, and is given up if it still is. */
   advance(move: ActiveMove, isOverdue: boolean): MoveResult {
+    if (isDiskMove(move)) return this.#takeStep(move, this.#diskMoves.advance(move, isOverdue));
     const status = statusOf(this.#decision.state, move, move.isStarted);
     const result = this.#advance(move, status, isOverdue);
     if (result === 'ended' && status.kind !== 'deleted') this.#throttles.remove(move);
@@ -76,16 +86,19 @@ export class MoveRound {
 
   /** Makes a waiting move active if its brokers have room. Call this after {@link advance} for all active moves. */
   admit(move: PlannedMove, isOverdue: boolean): MoveResult {
-    const result = this.#admit(move, isOverdue);
-    const { topicId, partition } = move;
-    if (result === 'ended' || result === 'active')
-      this.#records.push({ kind: 'RemovePlannedMove', topicId, partition });
+    const result = isDiskMove(move) ? this.#admitDiskMove(move, isOverdue) : this.#admit(move, isOverdue);
+    if (result === 'ended' || result === 'active') this.#records.push(removalOf(move));
     return result;
   }
 
   /** Adapts the brokers' rates to the traffic of the active moves. Call this after {@link admit}. */
   adjustRates(headroom: ThrottleHeadroom): void {
     headroom.adjust(this.#decision, this.#active, this.#throttles);
+  }
+
+  /** Lifts the cordons that would keep brokers from stopping copies, and restores the others. */
+  adjustCordons(): void {
+    this.#diskMoves.adjustCordons(this.#throttles);
   }
 
   /** Empty if nothing has changed. */
@@ -116,7 +129,37 @@ export class MoveRound {
     return obstacle === null ? 'active' : 'blocked';
   }
 
+  #admitDiskMove(move: DiskMove<PlannedMove>, isOverdue: boolean): MoveResult {
+    const step = this.#diskMoves.admit(move, isOverdue);
+    if (step.kind === 'queued' || step.kind === 'blocked') return step.kind;
+    this.#job = withWaitingDiskMoves(this.#job, (this.#job.waitingDiskMoves ?? 1) - 1);
+    return this.#takeStep({ ...move, isStarted: false, throttledLeaders: [], throttledFollowers: [] }, step);
+  }
+
+  #takeStep(move: ActiveMove, step: DiskStep): MoveResult {
+    switch (step.kind) {
+      case 'moved':
+        return this.#complete(move);
+      case 'skipped':
+        return this.#skip(move, step.reason);
+      case 'cancelled':
+        return 'ended';
+      case 'stopping':
+        this.#active.push({ ...move, stopReason: step.reason });
+        return 'active';
+      case 'active':
+      case 'blocked':
+        this.#throttles.add(move, fitsKafka);
+        this.#active.push(move);
+        return step.kind;
+      default:
+        return assertNever(step);
+    }
+  }
+
   #admit(move: PlannedMove, isOverdue: boolean): MoveResult {
+    // Moves between directories make space for the others, and change where a broker puts a new replica.
+    if (this.#job.waitingDiskMoves !== undefined || this.#diskMoves.hasActive) return 'queued';
     const status = statusOf(this.#decision.state, move, false);
     if (status.kind !== 'open') return this.#settle(move, status, false);
     const { partition } = status;
@@ -149,15 +192,16 @@ export class MoveRound {
         return this.#skip(move, status.reason);
       case 'moved':
         if (isOwn) this.#electPreferred(move, status.partition);
-        this.#job = {
-          ...this.#job,
-          completedMoves: this.#job.completedMoves + 1,
-          completedBytes: this.#job.completedBytes + move.bytes,
-        };
-        return 'ended';
+        return this.#complete(move);
       default:
         return assertNever(status);
     }
+  }
+
+  #complete({ bytes }: PlannedMove): 'ended' {
+    const job = this.#job;
+    this.#job = { ...job, completedMoves: job.completedMoves + 1, completedBytes: job.completedBytes + bytes };
+    return 'ended';
   }
 
   #proceed(move: ActiveMove, partition: PartitionRecord): ActiveMove {

@@ -3,9 +3,16 @@
  * The first job raises quorate.version.
  */
 import { type Failure, failure, isFailure } from '../../../base/error.ts';
-import { MOVE_JOBS } from '../../../metadata/features.ts';
+import { DISK_MOVES, MOVE_JOBS } from '../../../metadata/features.ts';
 import type { MoveJob, PartitionMove } from '../../../metadata/moves/move-records.ts';
-import { isDecommissioned, jobsNewestFirst, runningJob } from '../../../metadata/moves/move-tables.ts';
+import {
+  bytesOfMoves,
+  isDecommissioned,
+  isDiskMove,
+  jobsNewestFirst,
+  runningJob,
+  withWaitingDiskMoves,
+} from '../../../metadata/moves/move-tables.ts';
 import type { MetadataRecord } from '../../../metadata/records.ts';
 import { rowOf, type Topic } from '../../../metadata/topics.ts';
 import type { StartMoveJobCommand, StartMoveJobReply } from '../../../schema/commands/commands.ts';
@@ -22,6 +29,7 @@ import {
 } from '../../outcome.ts';
 import { FileBudget } from '../../topics/file-budget.ts';
 import type { Decision } from '../context.ts';
+import { DiskMoveRules } from './disk-move-checks.ts';
 import { inMoveBatches } from './move-batches.ts';
 import { MoveRules } from './move-checks.ts';
 
@@ -34,7 +42,8 @@ interface CheckedPlan {
   readonly job: MoveJob;
   /** The topic of each move. */
   readonly topics: readonly Topic[];
-  readonly raisesQuorateVersion: boolean;
+  /** The quorate.version that the job needs. */
+  readonly level: number;
 }
 
 /** Decides the start of a job for a client. */
@@ -43,8 +52,8 @@ export function startMoveJob(decision: Decision, command: StartMoveJobCommand): 
   if (isFailure(checked)) return failed(checked);
   const tooMany = new FileBudget(decision).takeForJob(command.moves);
   if (tooMany !== null) return failed(tooMany);
-  const { job, raisesQuorateVersion } = checked;
-  const reply: StartMoveJobReply = { kind: 'StartMoveJob', jobId: job.jobId, raisesQuorateVersion };
+  const raisesQuorateVersion = isBelowLevel(decision, checked.level);
+  const reply: StartMoveJobReply = { kind: 'StartMoveJob', jobId: checked.job.jobId, raisesQuorateVersion };
   if (command.validateOnly) return replyOnly(reply);
   return start(decision, command, checked, reply);
 }
@@ -57,15 +66,16 @@ export function beginMoveJob(decision: Decision, plan: MoveJobPlan): TickOutcome
 }
 
 function checkPlan(decision: Decision, plan: MoveJobPlan): CheckedPlan | Failure {
-  const raisesQuorateVersion = isBelowLevel(decision, MOVE_JOBS);
+  const diskMoves = plan.moves.reduce((count, move) => count + Number(isDiskMove(move)), 0);
+  const [level, what] = diskMoves === 0 ? [MOVE_JOBS, 'move job'] : [DISK_MOVES, 'move between disks'];
   const problem =
     requestProblem(plan) ??
     runningJobProblem(decision) ??
     unknownBrokerProblem(decision, plan) ??
-    levelProblem(decision, MOVE_JOBS, 'move job');
+    levelProblem(decision, level, what);
   if (problem !== null) return problem;
   const topics = checkMoves(decision, plan);
-  return isFailure(topics) ? topics : { job: newJob(decision, plan), topics, raisesQuorateVersion };
+  return isFailure(topics) ? topics : { job: withWaitingDiskMoves(newJob(decision, plan), diskMoves), topics, level };
 }
 
 function requestProblem(plan: MoveJobPlan): Failure | null {
@@ -74,7 +84,9 @@ function requestProblem(plan: MoveJobPlan): Failure | null {
   if (reason.length > MAX_REASON_LENGTH) return invalid(`the reason has more than ${MAX_REASON_LENGTH} characters`);
   if (moves.length > MAX_MOVES_PER_JOB)
     return invalid(`the plan has ${moves.length} moves, and a job can have ${MAX_MOVES_PER_JOB}; split it`);
-  if (!Number.isSafeInteger(bytesOf(plan))) return invalid('the bytes of the moves must add up to less than 2^53');
+  if (!Number.isSafeInteger(bytesOfMoves(moves)))
+    return invalid('the bytes of the moves must add up to less than 2^53');
+  if (type === 'LOG_DIRS' && !moves.every(isDiskMove)) return invalid('each move of such a job must name a directory');
   if (type !== 'DECOMMISSION') {
     if (brokerIds.length > 0) return invalid('only a decommission names brokers');
     return moves.length === 0 ? invalid('the plan has no moves') : null;
@@ -113,6 +125,7 @@ function checkMoves(decision: Decision, { moves, brokerIds }: MoveJobPlan): read
   const isNamed = new Uint8Array(decision.state.partitions.rowEnd);
   const leaving = new Set(brokerIds);
   const rules = new MoveRules(decision);
+  const diskRules = new DiskMoveRules(decision);
   let topic: Topic | undefined;
   for (let at = 0; at < moves.length; at++) {
     const move = moves[at] as PartitionMove;
@@ -124,12 +137,13 @@ function checkMoves(decision: Decision, { moves, brokerIds }: MoveJobPlan): read
     const row = rowOf(topic, move.partition);
     if (row < 0)
       return failure('UNKNOWN_TOPIC_OR_PARTITION', `topic '${topic.name}' has no partition ${move.partition}`);
-    const problem =
-      isNamed[row] === 1
+    const problem = isDiskMove(move)
+      ? diskRules.problem(move, row)
+      : isNamed[row] === 1
         ? failure('INVALID_REQUEST', 'the plan names it twice')
         : (leavingTargetProblem(move, leaving) ?? rules.problem(move));
     if (problem !== null) return failure(problem.code, `partition ${topic.name}-${move.partition}: ${problem.message}`);
-    isNamed[row] = 1;
+    if (!isDiskMove(move)) isNamed[row] = 1;
     topics[at] = topic;
   }
   return topics;
@@ -142,10 +156,6 @@ function leavingTargetProblem({ from, to }: PartitionMove, leaving: ReadonlySet<
       return failure('INVALID_REPLICA_ASSIGNMENT', `broker ${brokerId} is being decommissioned`);
   }
   return null;
-}
-
-function bytesOf({ moves }: MoveJobPlan): number {
-  return moves.reduce((sum, { bytes }) => sum + bytes, 0);
 }
 
 function newJob({ state, now }: Decision, plan: MoveJobPlan): MoveJob {
@@ -162,7 +172,7 @@ function newJob({ state, now }: Decision, plan: MoveJobPlan): MoveJob {
     plannedMoves: moves.length,
     completedMoves: 0,
     skippedMoves: 0,
-    plannedBytes: bytesOf(plan),
+    plannedBytes: bytesOfMoves(moves),
     completedBytes: 0,
     skippedBytes: 0,
     replicasLeft: 0,
@@ -180,7 +190,7 @@ function start<R>(
 ): RecordsOutcome<R> | TransactionOutcome<R> {
   const name = `start of move job ${checked.job.jobId}`;
   const steps = inMoveBatches(decision.options, startRecords(decision, plan, checked));
-  return unitAtLevel(decision, MOVE_JOBS, name, steps, () => reply);
+  return unitAtLevel(decision, checked.level, name, steps, () => reply);
 }
 
 function* startRecords({ state }: Decision, plan: MoveJobPlan, checked: CheckedPlan): Generator<MetadataRecord> {
@@ -189,8 +199,8 @@ function* startRecords({ state }: Decision, plan: MoveJobPlan, checked: CheckedP
       yield { kind: 'BrokerDecommission', brokerId, decommissioned: true };
   }
   yield { kind: 'MoveJob', ...checked.job };
-  for (const [index, { partition, from, to, bytes }] of plan.moves.entries()) {
+  for (const [index, { partition, from, to, bytes, toDirectory }] of plan.moves.entries()) {
     const { id: topicId, name: topic } = checked.topics[index] as Topic;
-    yield { kind: 'PlannedMove', topicId, topic, partition, from, to, bytes };
+    yield { kind: 'PlannedMove', topicId, topic, partition, from, to, bytes, ...(toDirectory && { toDirectory }) };
   }
 }

@@ -9,6 +9,7 @@
  */
 
 import { backoffMs } from '../../../base/backoff.ts';
+import { DELETION_MS } from '../../../base/disk-reserve.ts';
 import type { BrokerRegistration } from '../../../metadata/brokers.ts';
 import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
 import type { DiskTotals } from '../../../planner/broker-space.ts';
@@ -26,8 +27,6 @@ const FAILED_DIRECTORY_INTERVAL_MS = 120_000;
 /** The first requests may fail because the broker has not opened its listeners yet. */
 const FIRST_BACKOFF_MS = 1_000;
 const MAX_BACKOFF_MS = 300_000;
-/** A broker deletes the files of a replica about a minute after it has moved away. */
-export const DELETION_MS = 180_000;
 
 /** The response of a broker, or why there is none. */
 export type SpaceResult = DiskTotals | { readonly reason: string };

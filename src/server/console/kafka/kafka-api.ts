@@ -2,8 +2,16 @@
  * The JSON under /api/kafka: data from Kafka's brokers, with the rights of the logged-in user. Types only, as in
  * `../api.ts`.
  */
-import type { DiskUsage, Group, GroupRow, Groups, MessageRange, TopicSize } from '../../../brokers/readings.ts';
-import type { AsOf, Page, WithCommandLine } from '../api.ts';
+import type {
+  DiskUsage,
+  Group,
+  GroupRow,
+  Groups,
+  MessageRange,
+  ReplicaOnDisk,
+  TopicSize,
+} from '../../../brokers/readings.ts';
+import type { AsOf, BrokerReplica, Page, WithCommandLine } from '../api.ts';
 
 /** GET /api/kafka/groups?text=…&offset=0&limit=100 */
 export type GroupList = Groups & Page<GroupRow>;
@@ -18,9 +26,11 @@ export interface TopicSizes {
   readonly topics: readonly TopicSize[];
 }
 
-/** GET /api/kafka/disks/:id takes the parameters of /api/replicas/:id. */
+/** GET /api/kafka/disks/:id takes the parameters of /api/replicas/:id, and `replicas` has those of that page. */
 export interface BrokerDisks extends DiskUsage {
   readonly asOf: AsOf;
+  /** A page of the replicas in another order: the largest first. `onDisk` null: the broker does not report it. */
+  readonly largest: readonly (BrokerReplica & { readonly onDisk: ReplicaOnDisk | null })[];
   /** Why the lists are empty; null: the broker has answered. */
   readonly problem: string | null;
 }

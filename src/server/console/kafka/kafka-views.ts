@@ -9,7 +9,7 @@ import { BrokerQueries } from '../../../brokers/broker-queries.ts';
 import type { ConfigReport } from '../../../brokers/config-reader.ts';
 import type { Visible } from '../../../brokers/console/broker-reader.ts';
 import { BrokerThread } from '../../../brokers/console/broker-thread.ts';
-import type { ReplicaPlace } from '../../../brokers/readings.ts';
+import type { DiskUsage } from '../../../brokers/readings.ts';
 import type { GroupRequests, LogRequests } from '../../../client/broker-requests.ts';
 import { orWhy } from '../../../client/health/survey.ts';
 import type { SizesOf } from '../../../client/moves/cluster-layout.ts';
@@ -23,7 +23,7 @@ import { asOf, type ConsoleNode } from '../console-node.ts';
 import type { Query } from '../query.ts';
 import { UserRights } from '../rights/user-rights.ts';
 import { brokerLogin } from './broker-login.ts';
-import type { BrokerDisks, GroupDetail, GroupList, MessagePage, TopicSizes } from './kafka-api.ts';
+import type { GroupDetail, GroupList, MessagePage, TopicSizes } from './kafka-api.ts';
 
 const MAX_GROUPS = 100;
 const MAX_MESSAGES = 100;
@@ -92,21 +92,14 @@ export class KafkaViews {
     };
   }
 
-  /** `replicas`: those whose sizes are wanted. */
-  async disks(
-    brokerId: number,
-    replicas: readonly Omit<ReplicaPlace, 'brokerId'>[],
-    request: SessionRequest,
-  ): Promise<BrokerDisks> {
-    const found = await orWhy(async () => {
+  /** With all replicas, also those of topics that the user may not see. A text: why they are not known. */
+  disks(brokerId: number, request: SessionRequest): Promise<DiskUsage | string> {
+    return orWhy(async () => {
       const login = await this.#loginOf(request, DESCRIBE_CLUSTER);
       const brokers = login.brokers.filter(({ id }) => id === brokerId);
       if (brokers.length === 0) return `broker ${brokerId} is not active`;
-      const wanted = replicas.map(({ topic, partition }) => ({ topic, partition }));
-      return this.#brokers.ask({ ...login, brokers }, 'disks', wanted);
+      return this.#brokers.ask({ ...login, brokers }, 'disks', null);
     });
-    if (typeof found === 'string') return { asOf: asOf(this.#node), directories: [], replicas: [], problem: found };
-    return { asOf: asOf(this.#node), ...found, problem: null };
   }
 
   /** The sizes of replicas, for the plan of a move job. */
@@ -122,9 +115,13 @@ export class KafkaViews {
 
   /** The free space of the brokers, for the plan of a move job. */
   disksOf(request: SessionRequest): DisksOf {
-    return async (names) => {
+    return async (names, brokerIds) => {
       if (this.#node.driver.inspect().state.brokers.clusterKind() !== 'kafka') return null;
-      return orWhy(async () => this.#brokers.ask(await this.#loginOf(request, DESCRIBE_CLUSTER), 'diskReports', names));
+      return orWhy(async () => {
+        const login = await this.#loginOf(request, DESCRIBE_CLUSTER);
+        const brokers = login.brokers.filter(({ id }) => brokerIds?.includes(id) ?? true);
+        return brokers.length === 0 ? [] : this.#brokers.ask({ ...login, brokers }, 'diskReports', names);
+      });
     };
   }
 

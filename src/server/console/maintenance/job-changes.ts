@@ -1,9 +1,10 @@
 /** The changes that stop move jobs, or let them start again. */
 import { throwFailure } from '../../../base/error.ts';
+import { stoppedCopyWarnings } from '../../../client/moves/prepare-job.ts';
 import { checkHealingSwitch, switchHealing } from '../../../client/moves/switch-healing.ts';
 import { endsWith } from '../../../controller/operations/moves/client-cancellation.ts';
 import type { ActiveMove } from '../../../metadata/moves/move-records.ts';
-import { runningJob } from '../../../metadata/moves/move-tables.ts';
+import { isDiskMove, runningJob } from '../../../metadata/moves/move-tables.ts';
 import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
 import { HEALING_PAUSED } from '../../../schema/commands/move-jobs.ts';
 import type { ChangeResult } from '../api.ts';
@@ -31,6 +32,7 @@ export async function cancelJob(
     `Job ${jobId} ${dryRun ? 'will be' : 'is being'} cancelled: moves in progress are undone, and finished ones stay.`,
     ...(job?.brokerIds ?? []).map((id) => `Broker ${id} stays decommissioned until you recommission it.`),
     ...(job?.type === 'HEALING' ? ['Healing tries again after its delay, unless you turn it off.'] : []),
+    ...(job === undefined ? [] : stoppedCopyWarnings(job)),
   ];
   return { command: line('jobs', 'cancel', String(jobId)), message: sentences.join(' ') };
 }
@@ -38,7 +40,8 @@ export async function cancelJob(
 /** What becomes of the running job if this reassignment is cancelled, as sentences to append. */
 export function effectOnJob(state: ReadonlyState, topic: string, partition: number): string {
   const job = runningJob(state);
-  const isCancelled = (move: ActiveMove): boolean => move.topic === topic && move.partition === partition;
+  const isCancelled = (move: ActiveMove): boolean =>
+    move.topic === topic && move.partition === partition && !isDiskMove(move);
   if (job?.state !== 'RUNNING' || !job.activeMoves.some(isCancelled)) return '';
   if (endsWith(state, job, isCancelled))
     return ` That also cancels job ${job.jobId} (${job.reason}), which has no other move in progress.`;

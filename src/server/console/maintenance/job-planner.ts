@@ -12,6 +12,7 @@ import { counted } from '../../../base/text/sentences.ts';
 import { type FoundDefaults, findDefaults } from '../../../client/minimums/find-minimums.ts';
 import type { JobRequest } from '../../../client/moves/plan-job.ts';
 import {
+  changedPartitions,
   type JobSources,
   nothingToDoText,
   type PreparedJob,
@@ -74,9 +75,17 @@ export class JobPlanner {
       return { command, message: `${nothingToDoText(requestOf(change))}${notes}`, isNeedless: true };
     }
     if (change.dryRun) {
-      const { moves, copiedReplicas, copiedBytes, brokers, worstTopic, notes } = prepared.plan;
+      const { copiedReplicas, copiedBytes, brokers, disks, worstTopic, notes } = prepared.plan;
       const id = this.#keep(asked, prepared);
-      const plan = { id, partitions: moves.length, copiedReplicas, copiedBytes, brokers, notes };
+      const plan = {
+        id,
+        partitions: changedPartitions(prepared.plan),
+        copiedReplicas,
+        copiedBytes,
+        brokers,
+        ...(disks && { disks }),
+        notes,
+      };
       return { command, message: purposeOf(change), plan: { ...plan, worstTopicLines: worstTopicLines(worstTopic) } };
     }
     const jobId = await startJob(context, prepared.command, prepared.lastJobId);

@@ -1,9 +1,12 @@
-/** GET /api/replicas/:id: the partitions that have a replica on a broker, from this node's own state. */
-import { partitionOf } from '../../../metadata/topics.ts';
+/** GET /api/replicas/:id and /api/kafka/disks/:id: the partitions that have a replica on a broker. */
+import type { DiskUsage } from '../../../brokers/readings.ts';
+import { nameOf, type TopicPartition } from '../../../client/partitions/described-partitions.ts';
+import { partitionOf, rowOf } from '../../../metadata/topics.ts';
 import type { NameFilter } from '../../http/request-rights.ts';
 import type { BrokerReplica, Page } from '../api.ts';
 import { withCommandLine } from '../command-line.ts';
-import type { ConsoleNode } from '../console-node.ts';
+import { asOf, type ConsoleNode } from '../console-node.ts';
+import type { BrokerDisks } from '../kafka/kafka-api.ts';
 import type { Query } from '../query.ts';
 import { type Viewer, visibleTopics } from '../rights/visible-topics.ts';
 import type { Slices } from '../slices.ts';
@@ -11,7 +14,7 @@ import { partitionRow } from '../topic-rows.ts';
 
 const ROWS_AT_ONCE = 4_096;
 
-/** Parameters `offset`, `limit`. */
+/** From this node's own state. Parameters `offset`, `limit`. */
 export async function replicasView(
   node: ConsoleNode,
   slices: Slices,
@@ -19,34 +22,65 @@ export async function replicasView(
   query: Query,
   viewer: Viewer,
 ): Promise<Page<BrokerReplica>> {
-  return slices.run(scan(node, brokerId, query.page(), await visibleTopics(viewer)));
+  const { offset, limit } = query.page();
+  const all = await slices.run(scan(node, brokerId, await visibleTopics(viewer)));
+  const items = described(node, all.slice(offset, offset + limit));
+  return { total: all.length, items, ...withCommandLine(node, 'topics', 'describe') };
 }
 
-/** The state may change between the steps, so each partition is described in the step that finds it. */
-function* scan(
+/** `usage`: what the broker reports, or why it does not. */
+export async function disksView(
   node: ConsoleNode,
+  slices: Slices,
   brokerId: number,
-  { offset, limit }: ReturnType<Query['page']>,
-  maySee: NameFilter | null,
-): Generator<void, Page<BrokerReplica>> {
+  query: Query,
+  viewer: Viewer,
+  usage: DiskUsage | string,
+): Promise<BrokerDisks> {
+  const { offset, limit } = query.page();
+  if (typeof usage === 'string')
+    return { asOf: asOf(node), directories: [], replicas: [], largest: [], problem: usage };
+  const reported = new Map(usage.replicas.map((replica) => [nameOf(replica), replica]));
+  const all = await slices.run(scan(node, brokerId, await visibleTopics(viewer)));
+  const bySize = all
+    .map((replica) => ({ ...replica, bytes: reported.get(nameOf(replica))?.bytes ?? -1 }))
+    .sort((a, b) => b.bytes - a.bytes);
+  return {
+    asOf: asOf(node),
+    directories: usage.directories,
+    replicas: all.slice(offset, offset + limit).flatMap((replica) => reported.get(nameOf(replica)) ?? []),
+    largest: described(node, bySize.slice(offset, offset + limit)).map((replica) => ({
+      ...replica,
+      onDisk: reported.get(nameOf(replica)) ?? null,
+    })),
+    problem: null,
+  };
+}
+
+/** The state may change between the steps, so each partition is named in the step that finds it. */
+function* scan(node: ConsoleNode, brokerId: number, maySee: NameFilter | null): Generator<void, TopicPartition[]> {
   const rows = new Int32Array(ROWS_AT_ONCE);
-  const items: BrokerReplica[] = [];
-  const defaults = node.metrics.survey.minimums();
-  let total = 0;
+  const replicas: TopicPartition[] = [];
   for (let next = 0; ; yield) {
     const { state } = node.driver.inspect();
-    if (next >= state.partitions.rowEnd) break;
+    if (next >= state.partitions.rowEnd) return replicas;
     const { found, nextRow } = state.partitions.scanReplicas(brokerId, next, ROWS_AT_ONCE, rows);
-    const topicAt = (row: number) => state.topics.byNumber(state.partitions.topicNumberOf(row));
-    const all = rows.subarray(0, found);
-    const visible = maySee === null ? all : all.filter((row) => maySee(topicAt(row)?.name ?? ''));
-    for (const row of visible.subarray(Math.max(0, offset - total), Math.max(0, offset + limit - total))) {
-      const topic = topicAt(row);
-      if (topic === undefined) continue;
-      items.push({ topic: topic.name, ...partitionRow(state, defaults, topic, partitionOf(topic, row)) });
+    for (const row of rows.subarray(0, found)) {
+      const topic = state.topics.byNumber(state.partitions.topicNumberOf(row));
+      if (topic !== undefined && (maySee?.(topic.name) ?? true))
+        replicas.push({ topic: topic.name, partition: partitionOf(topic, row) });
     }
-    total += visible.length;
     next = nextRow;
   }
-  return { total, items, ...withCommandLine(node, 'topics', 'describe') };
+}
+
+/** Leaves out those that were deleted meanwhile. */
+function described(node: ConsoleNode, partitions: readonly TopicPartition[]): BrokerReplica[] {
+  const { state } = node.driver.inspect();
+  const defaults = node.metrics.survey.minimums();
+  return partitions.flatMap(({ topic: name, partition }) => {
+    const topic = state.topics.byName(name);
+    if (topic === undefined || rowOf(topic, partition) < 0) return [];
+    return { topic: name, ...partitionRow(state, defaults, topic, partition) };
+  });
 }

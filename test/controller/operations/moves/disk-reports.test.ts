@@ -25,7 +25,7 @@ test('does not use a report from before the restart of its broker', () => {
   const { reports, respond } = asked();
   respond(100);
   expect(reports.request(restarted, 0, 100).kind).toBe('pending');
-  expect(reports.takeRequests(100)).toEqual([{ broker: restarted }]);
+  expect(reports.takeRequests(100)).toEqual([{ broker: restarted, orders: [] }]);
 });
 
 test('asks a broker again only a second after it has answered', () => {
@@ -41,6 +41,6 @@ test('asks a broker again only a second after it has answered', () => {
 
 test('ignores the response to a request from an earlier time as the active controller', () => {
   const { reports } = asked();
-  reports.complete({ broker }, { reason: 'it was sent in the last term', isPermanent: false }, 200);
+  reports.complete({ broker, orders: [] }, { reason: 'it was sent in the last term', isPermanent: false }, 200);
   expect(reports.request(broker, 0, 200).kind).toBe('pending');
 });

@@ -66,3 +66,16 @@ export const DescribeLogDirs = {
     ],
   },
 } as const;
+
+export const AlterReplicaLogDirs = {
+  key: 34,
+  versions: [1, 2],
+  flexible: 2,
+  request: {
+    dirs: [{ path: 'string', topics: [{ name: 'string', partitions: '[]int32' }] }],
+  },
+  response: {
+    throttleTimeMs: 'int32 = 0',
+    results: [{ topicName: 'string', partitions: [{ partitionIndex: 'int32', errorCode: 'int16' }] }],
+  },
+} as const;

@@ -1,0 +1,153 @@
+/** `quorate brokers disks` and `brokers empty-disk`. */
+import { bytesText } from '../../base/text/amount-text.ts';
+import { counted } from '../../base/text/sentences.ts';
+import { shellWord } from '../../base/text/shell-word.ts';
+import { textTable } from '../../base/text/text-table.ts';
+import { diskRequests } from '../../client/broker-requests.ts';
+import {
+  cordonDirectories,
+  type DiskSources,
+  type Emptying,
+  prepareEmptying,
+  readDisks,
+} from '../../client/moves/empty-disk.ts';
+import { CORDONED_LOG_DIRS } from '../../metadata/configs.ts';
+import { splitPartitionName } from '../../metadata/moves/move-tables.ts';
+import { freeText } from '../../schema/disk-space-text.ts';
+import type { CliContext } from '../cli-context.ts';
+import { command, type OptionsOf } from '../command.ts';
+import { confirm, YES } from '../confirm.ts';
+import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
+import { withAdmin } from '../connection/cluster-access.ts';
+import { EXIT_CODES } from '../exit-codes.ts';
+import { argument, DRY_RUN, idNumber } from '../options.ts';
+import { NO_FOLLOW, THROTTLE } from './job-options.ts';
+import { runPreparedJob } from './run-job.ts';
+
+const ID = argument('<id>', "the broker's id").argParser(idNumber);
+const PATHS = argument('<directories...>', 'the log directories on that disk, as quorate brokers disks shows them');
+const DISKS = [BROKER_COMMAND_CONFIG, ID] as const;
+const EMPTY_DISK = [THROTTLE, NO_FOLLOW, BROKER_COMMAND_CONFIG, YES, DRY_RUN, ID, PATHS] as const;
+
+export const DISKS_COMMAND = command(
+  'disks',
+  "show a broker's log directories, and which replica is in which, the largest first",
+  DISKS,
+  showDisks,
+);
+export const EMPTY_DISK_COMMAND = command(
+  'empty-disk',
+  'move all replicas of a disk to the other disks of its broker, so that it can be removed',
+  EMPTY_DISK,
+  emptyDisk,
+);
+
+async function showDisks({ io, print }: CliContext, options: OptionsOf<typeof DISKS>, id: number): Promise<void> {
+  const report = await withAdmin(io, options, (admin) =>
+    readDisks({ admin, disksOf: diskRequests(io, admin, options) }, id),
+  );
+  const { directories, hasFailedDirectory = false } = report;
+  const replicas = [...report.replicas]
+    .sort(([a, one], [b, other]) => other.bytes - one.bytes || (a < b ? -1 : 1))
+    .map(([name, { bytes, directory }]) => ({
+      ...splitPartitionName(name),
+      bytes,
+      directory: directories[directory]?.path ?? null,
+      movingTo: directories[report.futures?.get(name)?.directory ?? -1]?.path ?? null,
+    }));
+  print({ id, directories, hasFailedDirectory, replicas }, () => [
+    ...textTable(directories, {
+      Directory: ({ path }) => path,
+      Replicas: (directory) => directory.replicas,
+      Size: ({ bytes }) => bytesText(bytes),
+      Free: freeText,
+      ...(directories.some(({ isCordoned }) => isCordoned) && {
+        Cordoned: ({ isCordoned }: { readonly isCordoned: boolean }) => (isCordoned ? 'yes' : 'no'),
+      }),
+    }),
+    ...(hasFailedDirectory ? [`Another directory has failed. See: quorate brokers explain ${id}`] : []),
+    '',
+    ...textTable(replicas, {
+      Partition: ({ topic, partition }) => `${topic}-${partition}`,
+      Size: ({ bytes }) => bytesText(bytes),
+      Directory: ({ directory, movingTo }) => (movingTo === null ? directory : `${directory} -> ${movingTo}`),
+    }),
+  ]);
+}
+
+function emptyDisk(
+  context: CliContext,
+  options: OptionsOf<typeof EMPTY_DISK>,
+  brokerId: number,
+  paths: readonly string[],
+): Promise<void> {
+  const { io, print } = context;
+  return withAdmin(io, options, async (admin) => {
+    const sources = { admin, disksOf: diskRequests(io, admin, options) };
+    const emptying = await prepareEmptying(sources, brokerId, paths, options.throttle ?? 0);
+    const { prepared, cordon } = emptying;
+    const plan = { ...prepared.plan, notes: [...cordonNotes(emptying), ...prepared.plan.notes] };
+    const beforeStart = (): Promise<void> => cordonDirectories(admin, emptying, false);
+    if (prepared.command !== null) {
+      const job = { ...prepared, command: prepared.command, plan };
+      const afterCompletion = (): Promise<readonly string[]> => resultLines(context, sources, emptying);
+      await runPreparedJob(context, admin, options, job, { beforeStart, afterCompletion });
+      return;
+    }
+    const dryRun = options.dryRun === true;
+    const added = cordon?.added ?? [];
+    if (!dryRun && added.length > 0) {
+      await confirm(io, options, `Broker ${brokerId} will put no new replicas into ${added.join(', ')}`);
+      await beforeStart();
+    }
+    print({ dryRun, plan, jobId: null, job: null }, () => [
+      ...(dryRun ? plan.notes.map((note) => `note: ${note}`) : []),
+      ...removalLines(emptying),
+    ]);
+  });
+}
+
+function cordonNotes(emptying: Emptying): readonly string[] {
+  const { paths, cordon } = emptying;
+  if (cordon === null)
+    return [`these brokers cannot cordon a directory, so a new replica may still be put into ${paths.join(', ')}`];
+  if (cordon.added.length === 0) return [];
+  return [
+    `the command cordons ${cordon.added.join(', ')}, and that stays if the job is cancelled. To undo it, run: ${uncordonCommand(emptying)}`,
+  ];
+}
+
+/** A replica may have been created after the plan was made. */
+async function resultLines(context: CliContext, sources: DiskSources, emptying: Emptying): Promise<readonly string[]> {
+  const { brokerId, paths } = emptying;
+  const { directories } = await readDisks(sources, brokerId);
+  const left = directories.reduce((sum, { path, replicas }) => sum + (paths.includes(path) ? replicas : 0), 0);
+  if (left === 0) return removalLines(emptying);
+  context.exitWith(EXIT_CODES.unhealthy);
+  return [`Broker ${brokerId} still has ${counted(left, 'replica')} in ${paths.join(', ')}. Run the command again.`];
+}
+
+function removalLines(emptying: Emptying): readonly string[] {
+  const { brokerId, cordon } = emptying;
+  const paths = emptying.paths.join(', ');
+  const steps = [
+    `Stop broker ${brokerId}.`,
+    ...(cordon === null ? [] : [`Lift the cordon: ${uncordonCommand(emptying)}`]),
+    `Take ${paths} out of log.dirs. If it has a folder __cluster_metadata-0, move the metadata first: see docs/disks.md#remove-a-disk`,
+    'Start the broker.',
+  ];
+  return [
+    `Broker ${brokerId} has no replicas in ${paths}. To remove the disk:`,
+    ...steps.map((step, at) => `  ${at + 1}. ${step}`),
+  ];
+}
+
+/** The broker's other cordons stay. */
+function uncordonCommand({ brokerId, paths, cordon }: Emptying): string {
+  const others = cordon?.all.filter((path) => !paths.includes(path)) ?? [];
+  const change =
+    others.length === 0
+      ? `--delete-config ${CORDONED_LOG_DIRS}`
+      : `--add-config ${shellWord(`${CORDONED_LOG_DIRS}=[${others.join()}]`)}`;
+  return `quorate configs alter --broker ${brokerId} ${change}`;
+}

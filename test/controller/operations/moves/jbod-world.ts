@@ -1,0 +1,76 @@
+/** A controller whose broker 1 has several disks, and all replicas of the topic `t`. The other brokers have one. */
+import type { ControllerOptions } from '../../../../src/controller/options.ts';
+import { CORDONED_LOG_DIRS } from '../../../../src/metadata/configs.ts';
+import type { MoveJob, PartitionMove } from '../../../../src/metadata/moves/move-records.ts';
+import { diskMove, jobsNewestFirst } from '../../../../src/metadata/moves/move-tables.ts';
+import { BrokerDisks, type TestDisk } from '../../../fixtures/broker-disks.ts';
+import { GIB } from '../../../fixtures/disks.ts';
+import { createTopics, startKafkaBroker, topic } from '../../requests.ts';
+import { activeWorld, type World } from '../../world.ts';
+import { successorOf } from './move-world.ts';
+
+const STEP_MS = 100;
+const NEWEST_METADATA = 33;
+
+/** A move of 10 GiB on broker 1. */
+export function toDisk(partition: number, path: string): PartitionMove {
+  return diskMove({ topic: 't', partition }, { brokerId: 1, path }, 10 * GIB);
+}
+
+export class JbodWorld {
+  world: World;
+  readonly broker: BrokerDisks;
+  readonly brokers: readonly BrokerDisks[];
+  gibPerStep = 0.1;
+  /** Whether broker 1 responds. It follows orders even if not. */
+  responds = true;
+
+  constructor(disks: readonly TestDisk[], options: Partial<ControllerOptions> = {}) {
+    this.world = activeWorld({ brokerSessionTimeoutMs: 1e9, requestsDisks: true, ...options });
+    this.broker = new BrokerDisks(1, disks);
+    this.brokers = [this.broker, new BrokerDisks(2, [{ path: '/data' }])];
+    for (const { brokerId } of this.brokers) startKafkaBroker(this.world, brokerId, NEWEST_METADATA);
+    const assignments = [...this.broker.logs.keys()].map((_, partition) => ({ partition, replicas: [1] }));
+    createTopics(this.world, [topic('t', { assignments })]);
+  }
+
+  get job(): MoveJob | undefined {
+    return jobsNewestFirst(this.world.state)[0];
+  }
+
+  get problems(): readonly string[] {
+    return this.job?.problems.map(({ reason }) => reason) ?? [];
+  }
+
+  configOf(name: string): string | null {
+    return this.world.state.configs.valueOf('BROKER', '1', name);
+  }
+
+  failOver(): void {
+    this.world = successorOf(this.world);
+  }
+
+  pass(ms: number): void {
+    const { world, broker } = this;
+    for (let passed = 0; passed < ms; passed += STEP_MS) {
+      world.nowMs += STEP_MS;
+      while (world.controller.nextDeadlineMs() <= world.nowMs) world.tick();
+      const cordoned = this.configOf(CORDONED_LOG_DIRS)?.split(',') ?? [];
+      for (const disk of broker.disks) disk.isCordoned = cordoned.includes(disk.path);
+      for (const { request } of world.take('requestDisks')) {
+        const report = this.#brokerOf(request.broker.brokerId).report(request.orders);
+        const result = this.responds ? report : { reason: 'it has timed out', isPermanent: false };
+        world.controller.noteDisks(request, result, world.nowMs);
+      }
+      for (const { broker: asked } of world.take('requestSpace')) {
+        const { directories, hasFailedDirectory = false } = this.#brokerOf(asked.brokerId).report();
+        world.controller.noteSpace(asked, { directories, hasFailedDirectory }, world.nowMs);
+      }
+      broker.copy(this.gibPerStep);
+    }
+  }
+
+  #brokerOf(brokerId: number): BrokerDisks {
+    return this.brokers[brokerId - 1] as BrokerDisks;
+  }
+}
