@@ -11,15 +11,17 @@ export function mountSmallDisks(
   brokerIds: readonly number[],
   sizeMib: number,
   skip: (why: string) => never,
-): (brokerId: number) => string {
-  const diskOf = (id: number): string => join(cluster.dir, `broker-${id}`, '0');
+  disksPerBroker = 1,
+): (brokerId: number, index?: number) => string {
+  const diskOf = (id: number, index = 0): string => join(cluster.dir, `broker-${id}`, String(index));
+  const disks = brokerIds.flatMap((id) => Array.from({ length: disksPerBroker }, (_, index) => diskOf(id, index)));
   const mounted: string[] = [];
   onTestFinished(async () => {
     for (const id of brokerIds) await cluster.kill(`broker-${id}`);
     for (const disk of mounted) spawnSync('umount', [disk]);
     await cluster.destroy();
   });
-  for (const disk of brokerIds.map(diskOf)) {
+  for (const disk of disks) {
     mkdirSync(disk, { recursive: true });
     const mount = spawnSync('mount', ['-t', 'tmpfs', '-o', `size=${sizeMib}m`, 'tmpfs', disk], { encoding: 'utf8' });
     if (mount.status !== 0) skip(`cannot mount a tmpfs: ${mount.error?.message ?? mount.stderr}`);
