@@ -129,6 +129,8 @@ test.skipIf(kafkaProblem() !== null).for(['3.9.2', KAFKA_VERSION])(
     expect(readdirSync(full).filter((name) => /^bulk-\d$/.test(name))).toHaveLength(PARTITIONS);
 
     fillUp(full, 7);
+    // Disks of one size with the same free space can count as one.
+    fillUp(first, DISK_MIB - 1);
     const health = async (): Promise<string> => (await run(operator.args('cluster health'))).stdout;
     await operator.until(async () => (await health()).includes('nearly full'), 'the nearly full disk');
     expect(await operator.run('cluster health')).toMatch(/free in \S+101\/[02]; to move replicas there, run/);
@@ -193,7 +195,7 @@ test.skipIf(kafkaProblem() !== null).for(['3.9.2', KAFKA_VERSION])(
     expect(outcome, applications.errors).toMatchObject(UNHARMED);
     expect(outcome.transactions.committed).toBeGreaterThan(0);
     // Only the broker whose replicas have moved serves these reads.
-    for (const id of [102, 103]) await operator.run(`brokers demote ${id} --yes`);
+    for (const id of [102, 103]) await operator.run(`brokers demote ${id} --yes --force`);
     expect(await readMessages(cluster.brokers, ['bulk'])).toEqual(new Set(values));
   },
 );
