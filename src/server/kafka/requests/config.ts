@@ -5,16 +5,18 @@ import { CONFIG_RESOURCE_TYPES } from '../../../metadata/records.ts';
 import type { RequestBody, ResponseFields } from '../../../net/kafka/wire/apis.ts';
 import { nameOfNumber } from '../../../net/kafka/wire/schema.ts';
 import type {
+  AlterConfigsCommand,
   AlterConfigsReply,
   ConfigChange,
   ConfigDescription,
   ConfigOperation,
   ConfigResource,
+  IncrementalAlterConfigsCommand,
   Replies,
 } from '../../../schema/commands/commands.ts';
 import { CONFIG_SOURCES, CONFIG_TYPES } from '../../../schema/commands/configs.ts';
 import { problemOf } from '../errors.ts';
-import { askForList, type Handler, run } from '../serving.ts';
+import { askForList, type Context, type Handler, run } from '../serving.ts';
 import { alterLoggers, BROKER_LOGGER, describeLoggers, loggerRefusal, withOwnConfigs } from './own-node.ts';
 
 const OPERATIONS: readonly ConfigOperation[] = ['SET', 'DELETE', 'APPEND', 'SUBTRACT'];
@@ -27,7 +29,7 @@ interface Named {
 
 export const alterConfigs: Handler<'AlterConfigs'> = ({ body }, context, respond) => {
   const { known, unknown, loggers } = sorted(body.resources);
-  run(context, { kind: 'AlterConfigs', resources: known, validateOnly: body.validateOnly }, (reply, problem) =>
+  change(context, { kind: 'AlterConfigs', resources: known, validateOnly: body.validateOnly }, (reply, problem) =>
     respond({ responses: [...responses(known, reply, problem), ...[...unknown, ...loggers].map(ofUnknownType)] }),
   );
 };
@@ -45,12 +47,28 @@ export const incrementalAlterConfigs: Handler<'IncrementalAlterConfigs'> = ({ bo
     return changes === null ? [] : [{ resourceType, resourceName, configs: changes }];
   });
   const ofInvalid = responses(invalid, null, failure('INVALID_REQUEST', 'the config operation is not known'));
-  run(context, { kind: 'IncrementalAlterConfigs', resources, validateOnly: body.validateOnly }, (reply, problem) =>
+  change(context, { kind: 'IncrementalAlterConfigs', resources, validateOnly: body.validateOnly }, (reply, problem) =>
     respond({
       responses: [...responses(resources, reply, problem), ...ofInvalid, ...unknown.map(ofUnknownType), ...ofLoggers],
     }),
   );
 };
+
+/**
+ * Tools read a config back from a broker as soon as they have changed it. Kafka's controllers send records to the brokers
+ * before the commit, and Quorate only after it. So the response waits a moment for the brokers.
+ */
+function change(
+  context: Context,
+  command: AlterConfigsCommand | IncrementalAlterConfigsCommand,
+  done: (reply: Pick<AlterConfigsReply, 'resources'> | null, problem: Failure) => void,
+): void {
+  const { positions, service, turns } = context;
+  run(context, command, (reply, problem) => {
+    if (reply === null || command.validateOnly) done(reply, problem);
+    else positions.afterFetches(service.status().stableOffset, turns, () => done(reply, problem));
+  });
+}
 
 type Change = RequestBody<'IncrementalAlterConfigs'>['resources'][number]['configs'][number];
 
