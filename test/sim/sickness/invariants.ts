@@ -37,7 +37,7 @@ const INVARIANTS = {
   W16: 'a single fault tears no transaction, unless it takes the only replica away for a session',
   W17: "no broker loses its session because the controllers' disks or their leader's link are slow, or that leader changes",
   W18: 'what the controllers and nodes have done to a broker ends by itself when the cause is gone',
-  W19: 'a node ends no connection that works, unless the broker at its other end is fenced or sidelined',
+  W19: 'a node ends no connection that works, unless the broker at its other end is fenced',
   W20: 'at a broken link, the watch changes only partitions that take no write, and no leadership crosses the link',
   W21: 'a broker that loses leaderships while its clients are locked out is fenced',
 } as const;
@@ -72,6 +72,8 @@ export class Invariants {
   readonly #heardMs = new Map<number, number>();
   /** When each broker was last heard again after a whole session. Its fencing may be committed only then. */
   readonly #returnedMs = new Map<number, number>();
+  /** When each broker was last unfenced. An order may still be on its way then. */
+  readonly #unfencedMs = new Map<number, number>();
   readonly #arrivedMs = new WeakMap<Command, number>();
   /** The ISRs that leaders have asked for, as "topic id, partition, partition epoch, members". */
   readonly #requestedIsrs = new Set<string>();
@@ -138,6 +140,7 @@ export class Invariants {
     const { trace } = this.#world;
     for (const [id, { fenced, brokerEpoch }] of after.brokers) {
       const old = before.brokers.get(id);
+      if (!fenced && old?.fenced === true) this.#unfencedMs.set(id, this.#nowMs);
       if (fenced && old?.fenced === false && this.#world.plan.story === 'slowControllers') this.#checkSlowFencing(id);
       if (fenced && old?.fenced === false && old.brokerEpoch === brokerEpoch && !this.#isGone(id, before))
         this.#noteAction(`broker ${id} was fenced`);
@@ -183,11 +186,11 @@ export class Invariants {
 
   /** The node is about to end its broker's connections to another broker. */
   checkReset(nodeId: number, brokerId: number): void {
-    const { truth, committed, brokers } = this.#world;
-    if (committed.view.brokers.get(brokerId)?.fenced === true || this.sidelinedIds.includes(brokerId)) return;
-    if (brokers.get(brokerId)?.responds !== true) return;
-    const isNetworkFault = ({ kind }: Fault): boolean => kind !== 'frozenBroker' && kind !== 'noNewConnections';
-    if (!truth.recent(AFTERMATH_MS).some(isNetworkFault)) this.fail('W19', `node ${nodeId} to broker ${brokerId}`);
+    const { committed, counters } = this.#world;
+    counters.add('check.W19');
+    const wasFenced = this.#nowMs - (this.#unfencedMs.get(brokerId) ?? Number.NEGATIVE_INFINITY) < STALE_MS;
+    if (committed.view.brokers.get(brokerId)?.fenced !== true && !wasFenced)
+      this.fail('W19', `node ${nodeId} to broker ${brokerId}`);
   }
 
   noteCutOff(id: number): void {

@@ -6,14 +6,14 @@
  *    for a blocked port.
  * 2. Afterwards the node learns which metadata its broker must have applied first. A controller that does not know the
  *    change names all of its log.
- * 3. The other brokers' connections are ended only when their requests have another broker to go to.
+ * 3. The other brokers' connections are ended only towards a broker that has just been fenced. Those at a broken link
+ *    stay, because they work again after the repair, and new ones may fail.
  * 4. No order reaches a node that is cut off, so each reply says in advance what the node must do then.
  */
 import { HANG_FACTOR, LASTING_MS, LATE_LOCK_OUT_MS } from '../../../base/brokers/watch-times.ts';
 import type { BrokerRegistration } from '../../../metadata/brokers.ts';
 import type { LetInOrder, ReportNodeReply } from '../../../schema/commands/commands.ts';
 import type { Decision } from '../context.ts';
-import { CutLinks } from './network/cut-links.ts';
 import type { Removal } from './removal.ts';
 import { type SickCase, settingRestraintOf } from './sick-case.ts';
 import { isHang } from './symptoms.ts';
@@ -33,7 +33,7 @@ export function nodeOrders(decision: Decision, { nodeId, lockOutId }: WatchRepor
   const own = sickness.caseOf(nodeId);
   const cases = sickness.sidelinedIds.flatMap((brokerId) => sickness.caseOf(brokerId) ?? []);
   const mayAct = settingRestraintOf(options) === null;
-  const disconnectFrom = (mayAct ? stuckPeersOf(decision, cases, nodeId) : []).map(
+  const disconnectFrom = (mayAct ? stuckPeersOf(decision, nodeId) : []).map(
     ({ brokerId, brokerEpoch, listeners }) => ({ brokerId, brokerEpoch, listeners }),
   );
   const locksOut = own !== null && mustLockOut(decision, own);
@@ -73,23 +73,15 @@ function letInOrder({ sessions, options, nextOffset }: Decision, brokerId: numbe
 }
 
 /** Invariant 3. The brokers at which requests of this node's broker would wait for their timeout. */
-function stuckPeersOf(decision: Decision, cases: readonly SickCase[], nodeId: number): readonly BrokerRegistration[] {
+function stuckPeersOf(decision: Decision, nodeId: number): readonly BrokerRegistration[] {
   const { state, sessions, sickness, now } = decision;
   const isRecent = (atMs: number): boolean => now.monotonicMs - atMs < DISCONNECT_FOR_MS;
-  const moved = cases.filter(
-    ({ mandate, finding, removal }) =>
-      mandate !== 'NOTHING' && finding.blocked === 'REPLICAS' && isRecent(removal.changedMs),
-  );
-  const isAtLink = ({ finding }: SickCase): boolean => finding.symptom === 'LINK_BROKEN';
-  const unreachableIds = moved.filter((sick) => !isAtLink(sick)).map(({ brokerId }) => brokerId);
-  const links = moved.some(isAtLink) ? new CutLinks(sickness.reports.current(now.monotonicMs), state.brokers) : null;
-  const hasJustExpired = ({ brokerId, fenced }: BrokerRegistration): boolean => {
-    const session = fenced ? sessions.get(brokerId) : undefined;
-    return session?.fencing?.cause === 'session-expired' && isRecent(session.fencedMs);
+  const hasJustLeft = (brokerId: number): boolean => {
+    const session = sessions.get(brokerId);
+    if (session?.fencing?.cause === 'session-expired' && isRecent(session.fencedMs)) return true;
+    const sick = sickness.sidelinedIds.includes(brokerId) ? sickness.caseOf(brokerId) : null;
+    if (sick === null || sick.mandate === 'NOTHING') return false;
+    return sick.finding.blocked === 'REPLICAS' && isRecent(sick.removal.changedMs);
   };
-  return state.brokers.all().filter((broker) => {
-    const { brokerId } = broker;
-    if (brokerId === nodeId) return false;
-    return unreachableIds.includes(brokerId) || links?.isCut(nodeId, brokerId) === true || hasJustExpired(broker);
-  });
+  return state.brokers.all().filter(({ brokerId, fenced }) => fenced && brokerId !== nodeId && hasJustLeft(brokerId));
 }

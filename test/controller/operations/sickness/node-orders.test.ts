@@ -12,7 +12,7 @@ import {
 import type { WatchReport } from '../../../../src/controller/operations/sickness/watch-report.ts';
 import { startBroker } from '../../requests.ts';
 import { activeWorld } from '../../world.ts';
-import { append, beginComparison, comparisonAt, finding, report, TAIL, unreachable } from './evidence.ts';
+import { append, beginComparison, comparisonAt, finding, report, TAIL } from './evidence.ts';
 import { SickScene } from './scene.ts';
 
 const idsOf = (brokers: readonly { brokerId: number }[] = []): number[] => brokers.map(({ brokerId }) => brokerId);
@@ -115,13 +115,9 @@ test.each<[string, Finding, number[][]]>([
   expect(disconnections(scene).flat()).toEqual([]);
 });
 
-test('for 5 s after a move at a broken link, each node disconnects from the brokers that it cannot connect to', () => {
+test('nobody disconnects from a broker with a blocked port that is not fenced', () => {
   const scene = new SickScene();
-  scene.sideline(finding('LINK_BROKEN')).removal.noteChange(scene.nowMs);
-  scene.pass(4_999);
-  scene.store(report(1, { brokers: [unreachable(2)] }), report(2, { brokers: [unreachable(1)] }));
-  expect(disconnections(scene)).toEqual([[2], [1], []]);
-  scene.pass(1);
+  scene.sideline(finding('UNREACHABLE', { peers: [2] })).removal.noteChange(scene.nowMs);
   expect(disconnections(scene)).toEqual([[], [], []]);
 });
 

@@ -32,22 +32,19 @@ describe('at a broken link', () => {
     expect(nodes.lockOuts).toEqual([]);
   });
 
-  test('no connection is reset if only followers are dropped', () => {
-    const nodes = new ReportingNodes(SPREAD);
-    nodes.inject(...cutsBetween([2], [3]));
-    nodes.pass(5_000, () => expect(resetsOf(nodes)).toEqual([[], [], []]));
-    expect(nodes.layout).toEqual(['1: 1,2,3', '2: 1,2', '3: 1,3']);
-  });
-
-  test('both ends reset their connections to each other after leaderships have moved', () => {
+  test('no connection is reset, because it works again after the repair, and a new one may fail', () => {
     const nodes = new ReportingNodes(SPREAD, { minInsyncReplicas: 3 });
     nodes.inject(...cutsBetween([2], [3]));
-    nodes.pass(3_000);
+    nodes.pass(8_000, () => expect(resetsOf(nodes)).toEqual([[], [], []]));
     expect(nodes.layout).toEqual(['1: 1,2,3', '1: 1,2,3', '1: 1,2,3']);
-    expect(resetsOf(nodes)).toEqual([[], [3], [2]]);
     expect(nodes.lockOuts).toEqual([]);
+  });
+
+  test('each end drops the other as a follower', () => {
+    const nodes = new ReportingNodes(SPREAD);
+    nodes.inject(...cutsBetween([2], [3]));
     nodes.pass(5_000);
-    expect(resetsOf(nodes)).toEqual([[], [], []]);
+    expect(nodes.layout).toEqual(['1: 1,2,3', '2: 1,2', '3: 1,3']);
   });
 
   test('both ends get their leaderships back after the repair', () => {
