@@ -59,7 +59,8 @@ describe.skipIf(kafkaProblem() !== null)('the leaders of a topic that prefers a 
     await untilLeads(cluster, 'chosen', { 101: 4, 102: 4, 103: 4 });
 
     await quorate(cluster, PREFER_A);
-    expect(await quorate(cluster, 'partitions rebalance --yes --measure 1')).toContain('copies nothing');
+    expect(await quorate(cluster, 'partitions rebalance --dry-run --measure 0')).toContain('copies nothing');
+    await quorate(cluster, 'partitions rebalance --yes --measure 1');
     await untilLeads(cluster, 'chosen', { 101: 12 });
 
     await startInRacks(cluster, { 104: 'a' });

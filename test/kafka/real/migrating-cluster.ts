@@ -1,7 +1,7 @@
 /** A cluster that begins with Kafka's own controllers. Each of its nodes can run Kafka or `quorate server`. */
 import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { createReadStream, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { createReadStream, existsSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
@@ -235,6 +235,7 @@ export class MigratingCluster {
 
   /** The last lines, without Kafka's lines at the level INFO. */
   logTail(id: number): string {
+    if (!existsSync(this.#logFile(id))) return 'It has not run.';
     return this.log(id)
       .split('\n')
       .filter((line) => !/\] INFO |"level":(30|"info").*"kafka-log"/.test(line))
