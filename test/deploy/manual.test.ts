@@ -26,7 +26,7 @@ test('the server.properties for a new cluster is accepted without warnings', () 
   expect([config.controllers.map(({ id }) => id), warnings]).toEqual([[1, 2, 3], []]);
 });
 
-test.each(['README.md', 'docs/outages.md'])('%s runs the tools of the release that dev fetches', (page) => {
+test.each(['README.md', 'docs/benchmarks.md'])('%s runs the tools of the release that dev fetches', (page) => {
   expect(readFileSync(page, 'utf8')).toContain(`/.cache/quorate/kafka/${KAFKA_VERSION}/*`);
 });
 

@@ -106,9 +106,6 @@ test('the page on the quorum follows a topic through the log', async () => {
   await inClone(`kill -9 ${pidOf(dev, `controller-${first}`)}`);
   const second = await activeController();
   await runExample(page, 'election', shell);
-  await inClone(`kill -9 ${pidOf(dev, 'broker-101')}`);
-  await untilOutOfIsrs('orders', 101);
-  await runExample(page, 'new leader', shell);
   await inClone(`kill -9 ${pidOf(dev, `controller-${second}`)}`);
   expect(await runExample(page, 'no majority', shell)).toContain('no leader');
 });

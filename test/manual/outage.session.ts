@@ -9,7 +9,7 @@ import { readMessages } from '../kafka/real/messages.ts';
 import { runExample } from './examples.ts';
 import { shellIn } from './shell.ts';
 
-const PAGE = 'docs/outages.md';
+const PAGE = 'docs/benchmarks.md';
 const START_MS = 180_000;
 /** The load generator prints one such line every five seconds. */
 const FOUR_LINES = /(?:.* records sent.*\n){4}/;
@@ -17,7 +17,7 @@ const FOUR_LINES = /(?:.* records sent.*\n){4}/;
 const cwd = scratchForEachTest();
 const shell = shellIn(cwd, { ...process.env, PATH: `${resolve('bin')}${delimiter}${process.env.PATH}` });
 
-test('the page on outages measures the crash of a broker', { timeout: 2 * START_MS }, async () => {
+test('the page on benchmarks measures the crash of a broker', { timeout: 2 * START_MS }, async () => {
   const dev = Program.quorate(['dev', '--kafka'], { cwd });
   onTestFinished(async () => void (await dev.stop('SIGINT')));
   await dev.prints(/^Kafka's clients and tools/m, START_MS);
