@@ -22,7 +22,7 @@ export const USAGE: string = `usage: npm test -- twins [options] [CASE…]
   --cases LIST         default: all before ${CLOUD_CASES[0]?.name}
 ${ALL_CASES.map(({ name, title }) => `      ${name.padEnd(25)}${title}`).join('\n')}
   --restarts           the rolling restarts are the default
-  --pairs FIRST-LAST   in place of cases, the pairs of faults with these numbers, such as 1-40 or 7
+  --pairs LIST         in place of cases, the pairs of faults with these numbers, such as 1-40 or 7,9
   --producers LIST     default: all but the last
 ${PRODUCERS.map(({ name }) => `      ${name}`).join('\n')}
   --slower N           those producers send N times as rarely
@@ -112,7 +112,7 @@ export function parseOptions(args: string[]): Options {
     throw new TypeError(`--release needs a version such as ${KAFKA_VERSION}, not ${values.release}`);
   const controllers = oneOf('--controllers', values.controllers, [...CONTROLLERS, 'both']);
   const runs = positiveInteger('--runs', values.runs);
-  const pairs = values.pairs === undefined ? null : numbersIn(values.pairs).map(drawPair);
+  const pairs = values.pairs === undefined ? null : values.pairs.split(',').flatMap(numbersIn).map(drawPair);
   const usualKafkaRuns = controllers === 'both' && pairs === null ? Math.max(2, runs) : runs;
   const kafkaRuns = positiveInteger('--kafka-runs', values['kafka-runs'] ?? `${usualKafkaRuns}`);
   const cases = [values.cases ?? [], positionals].flat().join() || undefined;

@@ -63,6 +63,7 @@ export const ZONE_CASES: readonly Case[] = [
     goals: { fencings: 0, lost: 0 },
   },
   ZONE_LINK,
+  ...variants([ZONE_LINK], 'tuned', 'and clients have short timeouts', SHORT_TIMEOUTS),
   // The sessions of the brokers beyond the cut must end first.
   ...variants([ZONE_LINK], 'active', WITH_ACTIVE, { role: 'active', goals: atACut(12_000) }),
   ...OF_ZONES,
