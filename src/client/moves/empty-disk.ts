@@ -1,5 +1,5 @@
 /** Plans the job that moves all replicas out of some log directories, into the other ones of their broker. */
-import { resolve } from 'node:path/posix';
+import { isAbsolute, resolve } from 'node:path/posix';
 import { QuorateError, succeeded, throwFailure } from '../../base/error.ts';
 import { CORDONED_LOG_DIRS } from '../../metadata/configs.ts';
 import { CORDONED_DIRECTORIES, METADATA_VERSION } from '../../metadata/features.ts';
@@ -37,7 +37,8 @@ export async function prepareEmptying(
   throttle: number,
 ): Promise<Emptying> {
   const { admin } = sources;
-  const paths = [...new Set(given.map((path) => resolve('/', path)))];
+  // A relative path stays as it is, and so names none of the broker's directories.
+  const paths = [...new Set(given.map((path) => (isAbsolute(path) ? resolve(path) : path)))];
   const report = await readDisks(sources, brokerId);
   const reason = `empty ${paths.join(', ')} of broker ${brokerId}`;
   const prepared = await prepareDiskJob(admin, reason, throttle, async () => {

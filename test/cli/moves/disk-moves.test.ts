@@ -126,6 +126,7 @@ describe('brokers empty-disk', () => {
   test.for([
     ['1 /a', 'broker 1 lacks 3.0 GiB in /b'],
     ['1 /x', 'has no working log directory /x; choose one of /a, /b'],
+    ['1 a', 'has no working log directory a; choose one of /a, /b'],
     ['1 /a /b', 'quorate brokers decommission 1'],
     ['2 /data', 'has no other log directory'],
     ['9 /a', 'not registered'],
