@@ -54,7 +54,7 @@ export class BrokerPositions {
     }
   }
 
-  /** Calls back once: when the brokers that follow the log have its records up to `endOffset`, or after a short time. */
+  /** Calls back once: when the brokers that follow the log have it up to `endOffset`, or after a short time. */
   afterFetches(endOffset: number, turns: Turns, done: () => void): void {
     const since = this.#wallMs() - FOLLOWS_WITHIN_MS;
     const awaited = this.all().filter((each) => each.lastFetchTimestamp >= since && each.logEndOffset < endOffset);

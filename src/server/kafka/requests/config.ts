@@ -55,8 +55,8 @@ export const incrementalAlterConfigs: Handler<'IncrementalAlterConfigs'> = ({ bo
 };
 
 /**
- * Tools read a config back from a broker as soon as they have changed it. Kafka's controllers send records to the brokers
- * before the commit, and Quorate only after it. So the response waits a moment for the brokers.
+ * Tools read a config back from a broker as soon as they have changed it. Kafka's controllers send records to the
+ * brokers before the commit, and Quorate only after it. So the response waits a moment for the brokers.
  */
 function change(
   context: Context,
