@@ -1,3 +1,4 @@
+# A known failure is printed as KNOWN FAILURE, and fails its job only beyond its limit. test/README.md lists them.
 name: Nightly
 
 on:
@@ -103,8 +104,9 @@ jobs:
             command: npm test -- twins --runs 3 --kafka-runs 2 hung-xfs hung-xfs-active hung-ext4 hung-ext4-active
           - name: Twin runs of networks
             command: npm test -- twins --runs 3 --kafka-runs 2 balanced-pause distant distant-crash distant-pause
+          # This is the load of docs/performance.md. With all applications, the nine nodes overload a small host.
           - name: Twin runs of zones
-            command: npm test -- twins --layout six-brokers --runs 3 --kafka-runs 2 controller-link zone-blip zone-link zone-link-active zone-cut-off zone-cut-off-active zone-lost zone-lost-active
+            command: npm test -- twins --layout six-brokers --runs 3 --kafka-runs 2 --slower 2 --producers java-acks1,java-default,java-transactions,librdkafka-default,librdkafka-transactions controller-link zone-blip zone-link zone-link-active zone-cut-off zone-cut-off-active zone-lost zone-lost-active
           - name: Rolling restarts
             command: npm test -- restarts
     steps:

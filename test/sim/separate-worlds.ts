@@ -30,6 +30,8 @@ export interface SeparateRun {
   /** null: the run has kept all invariants. */
   readonly violation: Violation | null;
   readonly report: string | null;
+  /** All that the run has broken, if it goes on after the first violation. */
+  readonly violations?: readonly Violation[];
 }
 
 /** Decides whether a fault, a step or a topic stays in the plan. A seed always offers its parts in the same order. */
@@ -50,14 +52,15 @@ export const SEPARATE_WORLDS: Readonly<Record<SeparateProfile, SeparateWorld>> =
     const plan = { ...drawn, topics, incidents: drawn.incidents.filter(keep) };
     tracing?.write(JSON.stringify(plan));
     const { on, violations } = runComparison(plan, tracing?.write);
-    return runOf(seed, plan.incidents.map(({ kind }) => kind).join(', '), on.world, violations[0] ?? null);
+    const story = plan.incidents.map(({ kind }) => kind).join(', ');
+    return { ...runOf(seed, story, on.world, violations[0] ?? null), violations };
   },
   async zones(seed, keep, tracing) {
     const drawn = drawZones(seed);
     const plan = { ...drawn, topics: drawn.topics.filter((topic, at) => at === 0 || keep(topic)) };
     tracing?.write(JSON.stringify(plan));
     const { on, violations } = runZones(plan, tracing?.write);
-    return runOf(seed, describeZones(plan), on.world, violations[0] ?? null);
+    return { ...runOf(seed, describeZones(plan), on.world, violations[0] ?? null), violations };
   },
   async restart(seed, keep, tracing) {
     const plan = reduced(drawRestart(seed), keep);

@@ -10,12 +10,15 @@ export interface GoalResult {
   readonly verdict: 'reached' | 'unclear' | 'missed';
   /** The figures of all runs, the limit and the verdict. */
   readonly line: string;
+  /** The goal limits how long applications wait. */
+  readonly isWait: boolean;
 }
 
 interface Rule {
   readonly title: string;
   /** Which of Quorate's runs counts. */
   readonly run: 'median' | 'worst';
+  readonly isWait?: true;
   figureOf(run: Outcome, loads: readonly Load[]): number;
   /** The limit, if it depends on Kafka's figure. */
   limitOf?(goal: number, kafka: number): number;
@@ -37,6 +40,7 @@ function loss(title: string, figure: keyof Figures): Rule {
 const WAIT: Rule = {
   title: 'the wait of the slowest application, without the return (ms)',
   run: 'median',
+  isWait: true,
   figureOf: (run, loads) => Math.max(...figuresIn(run, loads, 'outageMs')),
 };
 
@@ -60,6 +64,7 @@ const RULES: Readonly<Record<keyof Goals, Rule>> = {
   wholeWaitMs: {
     title: 'the wait of the slowest application, with the return (ms)',
     run: 'median',
+    isWait: true,
     figureOf: (run, loads) => Math.max(...figuresIn(run, loads, 'longestMs')),
   },
   overKafkaMs: { ...WAIT, limitOf: (goal, kafka) => kafka + goal },
@@ -84,7 +89,7 @@ export function goalResults(
   twins: Twins,
 ): readonly GoalResult[] {
   return (Object.entries(goals) as [keyof Goals, number][]).flatMap(([name, goal]) => {
-    const { title, run, figureOf, limitOf } = RULES[name];
+    const { title, run, figureOf, limitOf, isWait = false } = RULES[name];
     const [kafka = [], quorate = []] = [twins.kafka, twins.quorate].map((runs) =>
       runs.map((one) => figureOf(one, loads)),
     );
@@ -96,6 +101,6 @@ export function goalResults(
     else if (value <= limitAt(1)) verdict = 'unclear';
     const runs = `kafka ${kafka.map(Math.round).join(' ') || 'none'}, quorate ${quorate.map(Math.round).join(' ')}`;
     const figures = `the ${run} is ${Math.round(value)}, and the limit is ${Math.round(limitAt(0.5))}`;
-    return { verdict, line: `goal ${verdict}: ${title}: ${runs}; ${figures}` };
+    return { verdict, line: `goal ${verdict}: ${title}: ${runs}; ${figures}`, isWait };
   });
 }

@@ -80,13 +80,17 @@ async function tryRun(options: Options): Promise<boolean> {
   const missing = kafkaProblem(options.release) ?? kafkaProblem();
   const schedule = missing === null ? scheduleOf(options) : [];
   const problems = missing === null ? [] : [missing];
+  const knownFailures: string[] = [];
   const results: Result[] = [];
   for (const series of schedule) {
     const ofSeries = await runSeries(options, series, dir, print);
     results.push(...ofSeries.results);
     problems.push(...ofSeries.problems);
+    knownFailures.push(...ofSeries.knownFailures);
   }
-  print(['', ...summaryLines(results), '', ...problems.map((problem) => `PROBLEM: ${problem}`)].join('\n'));
+  print(['', ...summaryLines(results), ''].join('\n'));
+  for (const text of knownFailures) print(`KNOWN FAILURE: ${text}`);
+  for (const text of problems) print(`PROBLEM: ${text}`);
   if (problems.length > 0) {
     print(`The run FAILED. Its files are in ${dir}`);
     return false;
@@ -94,7 +98,8 @@ async function tryRun(options: Options): Promise<boolean> {
   const neededOnKafka = options.cases.every(({ hiddenFault }) => hiddenFault !== undefined) ? 1 : 2;
   const hasCompared =
     options.runs.kafka >= neededOnKafka && options.runs.quorate > 0 && schedule.length > 0 && options.loads.length > 0;
-  print(hasCompared ? 'Quorate was no worse than Kafka.' : 'No problem was found, but nothing was compared.');
+  if (knownFailures.length > 0) print('Quorate was worse than Kafka only in known failures, and within their limits.');
+  else print(hasCompared ? 'Quorate was no worse than Kafka.' : 'No problem was found, but nothing was compared.');
   if (options.logDir === null) rmSync(dir, { recursive: true });
   return true;
 }

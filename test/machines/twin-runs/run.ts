@@ -7,13 +7,14 @@ import type { Setup } from './cases.ts';
 import { Cluster, type ClusterOptions } from './cluster.ts';
 import type { Outcome } from './figures.ts';
 import { goalResults } from './goals.ts';
+import { applyKnownLimit, type CaseVerdict, type Complaints } from './known-failures.ts';
 import type { Load } from './loads.ts';
 import type { Options } from './options.ts';
 import { evaluatePair } from './pair-verdict.ts';
 import { findingText, type Result, runText, tableLines } from './report.ts';
 import { withOldRelease } from './restart-procedures.ts';
 import type { Episode, Series } from './schedule.ts';
-import { blamedBrokers, brokenPromises, findingsOf, needlessLoads, needlessMoves } from './verdict.ts';
+import { blamedBrokers, brokenPromises, type Finding, findingsOf, needlessLoads, needlessMoves } from './verdict.ts';
 
 type Print = (line: string) => void;
 
@@ -23,7 +24,7 @@ export async function runSeries(
   series: Series,
   dir: string,
   print: Print,
-): Promise<{ readonly results: readonly Result[]; readonly problems: readonly string[] }> {
+): Promise<CaseVerdict & { readonly results: readonly Result[] }> {
   const { user, runs, ...common } = options;
   const loads = steadyLoadsOf(options.loads, series.setup);
   const loadsOf = ({ load }: Episode): readonly Load[] => (load === undefined ? loads : [...loads, load]);
@@ -36,6 +37,7 @@ export async function runSeries(
     .toSorted((a, b) => Number(a.procedure !== undefined) - Number(b.procedure !== undefined));
   const repeated = series.episodes.filter((episode) => !single.includes(episode));
   const problems: string[] = [];
+  const knownFailures: string[] = [];
   const measured: { readonly controllers: Controllers; readonly episode: Episode; readonly outcome: Outcome }[] = [];
   for (const controllers of (['kafka', 'quorate'] as const).filter((one) => runs[one] > 0)) {
     const report: Print = (line) => print(`${new Date().toISOString().slice(11, -1)} ${controllers}: ${line}`);
@@ -74,10 +76,14 @@ export async function runSeries(
       twins: { kafka: of('kafka'), quorate: of('quorate') },
     };
     const evaluate = episode.hiddenFault === undefined ? compare : comparePair;
-    problems.push(...evaluate(episode, result, print, layout));
+    const verdict = applyKnownLimit(episode.name, layout, result.twins, evaluate(episode, result, print, layout));
+    for (const text of verdict.knownFailures) print(`KNOWN FAILURE: ${text}`);
+    for (const text of verdict.problems) print(`WORSE: ${text}`);
+    knownFailures.push(...verdict.knownFailures.map((text) => `${episode.name}: ${text}`));
+    problems.push(...verdict.problems.map((text) => `${episode.name}: ${text}`));
     return result;
   });
-  return { results, problems };
+  return { results, problems, knownFailures };
 }
 
 function steadyLoadsOf(chosen: readonly Load[], setup: Setup): readonly Load[] {
@@ -91,32 +97,43 @@ export function episodeText({ name, title, role, lengthMs }: Episode): string {
   return `${name}: ${title} (${lengthMs / 1000} s, role ${role})`;
 }
 
-function comparePair(episode: Episode, { loads, twins }: Result, print: Print): readonly string[] {
+function comparePair(episode: Episode, { loads, twins }: Result, print: Print): Complaints {
   print(['', episodeText(episode), ...tableLines(loads, twins)].join('\n'));
   const verdicts = twins.quorate.flatMap((ours, run) => {
     const theirs = twins.kafka[run];
     return theirs === undefined ? [] : evaluatePair(loads, theirs, ours);
   });
-  const worse = verdicts.length > 0 ? verdicts.flatMap(({ problems }) => problems) : brokenPromises(loads, twins);
   for (const text of verdicts.flatMap(({ notes }) => notes)) print(`note: ${text}`);
-  for (const text of worse) print(`WORSE: ${text}`);
-  return worse.map((text) => `${episode.name}: ${text}`);
+  return {
+    waits: verdicts.flatMap(({ waits }) => waits),
+    others: verdicts.length > 0 ? verdicts.flatMap(({ problems }) => problems) : brokenPromises(loads, twins),
+  };
 }
 
-function compare(episode: Episode, { loads, twins }: Result, print: Print, layout: Layout): readonly string[] {
+function compare(episode: Episode, { loads, twins }: Result, print: Print, layout: Layout): Complaints {
   // The goals are for brokers under `quorate server`. Others must only fare no worse than on Kafka.
   const goals = hasPlainBrokers(layout) ? [] : goalResults(episode, loads, twins);
   print(['', episodeText(episode), ...tableLines(loads, twins), ...goals.map(({ line }) => line)].join('\n'));
   const canCompare = twins.kafka.length >= 2 && twins.quorate.length > 0;
   const findings = canCompare ? findingsOf(episode, layout, loads, twins) : [];
-  const worse = [
-    ...findings.filter(({ isExcused }) => !isExcused).map(findingText),
-    ...(canCompare ? needlessMoves(episode, twins) : brokenPromises(loads, twins)),
-    ...goals.filter(({ verdict }) => verdict === 'missed').map(({ line }) => line),
-    ...needlessLoads(twins),
-    ...blamedBrokers(twins),
-  ];
   for (const finding of findings) if (finding.isExcused) print(`note: ${findingText(finding)}`);
-  for (const text of worse) print(`WORSE: ${text}`);
-  return worse.map((text) => `${episode.name}: ${text}`);
+  const worse = findings.filter(({ isExcused }) => !isExcused);
+  const missed = goals.filter(({ verdict }) => verdict === 'missed');
+  return {
+    waits: [
+      ...worse.filter(isAboutWait).map(findingText),
+      ...missed.filter(({ isWait }) => isWait).map(({ line }) => line),
+    ],
+    others: [
+      ...worse.filter((finding) => !isAboutWait(finding)).map(findingText),
+      ...(canCompare ? needlessMoves(episode, twins) : brokenPromises(loads, twins)),
+      ...missed.filter(({ isWait }) => !isWait).map(({ line }) => line),
+      ...needlessLoads(twins),
+      ...blamedBrokers(twins),
+    ],
+  };
+}
+
+function isAboutWait({ measure }: Finding): boolean {
+  return measure === 'longestMs' || measure === 'p99Ms';
 }

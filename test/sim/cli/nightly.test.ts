@@ -1,7 +1,10 @@
-import { expect, test } from 'vitest';
-import { type Progress, remainingBatches } from './nightly.ts';
+import { afterEach, expect, test, vi } from 'vitest';
+import { KNOWN_FAILURE_COUNTER } from '../known-failures.ts';
+import { type Progress, printVerdict, remainingBatches } from './nightly.ts';
 import { byAnyProfile } from './profiles.ts';
 import { NO_SEEDS } from './seed-batch.ts';
+
+afterEach(() => vi.restoreAllMocks());
 
 const PROGRESS: Progress = {
   first: 5000,
@@ -39,4 +42,15 @@ test('a nightly run continues after the finished seeds and alternates between th
 test('a nightly run starts no batch after its time is up', () => {
   let batchesLeft = 3;
   expect(outline(1, () => batchesLeft-- > 0)).toEqual(['lite 5100-5199', 'swarm 5000-5004', 'evidence 5000-5024']);
+});
+
+test.each([
+  [2, 2, true, 'KNOWN FAILURE  2 of 50 zones seeds break D3 or Z1; the goal is 0, and the limit is 2'],
+  [3, 3, false, 'FAILED  3 of 50 zones seeds break D3 or Z1'],
+  [2, 1, false, '50 zones seeds: 2 failed'],
+])('with %i failed seeds, of which %i are known failures, the verdict is %s', (failures, known, passes, line) => {
+  const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
+  const done = { ...NO_SEEDS, seeds: 50, failures, counts: [[KNOWN_FAILURE_COUNTER, known] as const] };
+  expect(printVerdict('zones', done)).toBe(passes);
+  expect(write).toHaveBeenCalledWith(expect.stringContaining(line));
 });

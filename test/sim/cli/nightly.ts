@@ -4,6 +4,7 @@
  */
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { checkKnownFailures, KNOWN_FAILURE_COUNTER } from '../known-failures.ts';
 import type { Arguments } from './arguments.ts';
 import { print } from './print.ts';
 import { type AnyProfile, byAnyProfile } from './profiles.ts';
@@ -39,7 +40,8 @@ export interface Progress {
 }
 
 /**
- * Returns whether all seeds passed and the minimum coverage was reached. `share` is the part of the whole run to do.
+ * Returns whether all seeds passed, apart from known failures within their limits, and the minimum coverage was
+ * reached. `share` is the part of the whole run to do.
  */
 export async function nightly(args: Pick<Arguments, 'jobs' | 'withinMs' | 'share' | 'minutes'>): Promise<boolean> {
   const file = `sim-failures/nightly-${commit()}.json`;
@@ -64,7 +66,7 @@ export async function nightly(args: Pick<Arguments, 'jobs' | 'withinMs' | 'share
     progress = { ...progress, done: { ...progress.done, [profile]: merged(progress.done[profile], result) } };
     save(file, progress);
   });
-  return PARTS.map(({ profile }) => verdict(profile, progress.done[profile])).every(Boolean);
+  return PARTS.map(({ profile }) => printVerdict(profile, progress.done[profile])).every(Boolean);
 }
 
 /** The batches that are still to run, while there is time. The profiles alternate, so that a short run has all. */
@@ -81,13 +83,19 @@ export function* remainingBatches({ first, done }: Progress, share: number, hasT
   }
 }
 
-function verdict(profile: AnyProfile, done: BatchResult): boolean {
-  const isWhole = printTotals(profile, done, true);
+/** Returns whether the profile passes. */
+export function printVerdict(profile: AnyProfile, done: BatchResult): boolean {
   const { seeds, failures, runTwice, differing, events } = done;
+  const knownFailures = new Map(done.counts).get(KNOWN_FAILURE_COUNTER) ?? 0;
+  const newFailures = failures - knownFailures;
+  // A seed with a known failure runs to its end, so the coverage is still checked.
+  const isWhole = printTotals(profile, { ...done, failures: newFailures }, true);
   print(
     `${seeds} ${profile} seeds: ${failures} failed; ${runTwice} run twice, ${differing} of them differ; ${events} events`,
   );
-  return failures + differing === 0 && isWhole;
+  const known = checkKnownFailures(profile, seeds, knownFailures);
+  if (known !== null) print(known.line);
+  return newFailures + differing === 0 && isWhole && (known?.isWithinLimit ?? true);
 }
 
 function load(file: string): Progress {

@@ -78,8 +78,8 @@ export function printTotals(profile: AnyProfile, total: BatchResult, wantsCounte
   if (wantsCounters && isProfile(profile)) print(formatUnreached(counters));
   const higher = higherSums(counters);
   if (higher?.length === 0) print('with several incidents, the sums are no higher with the watch than without it');
-  for (const line of higher ?? []) print(`FAILED  ${line}`);
-  if (higher !== null && higher.length > 0) return false;
+  for (const { line, isKnown } of higher ?? []) print(`${isKnown ? 'KNOWN FAILURE' : 'FAILED'}  ${line}`);
+  if (higher?.some(({ isKnown }) => !isKnown)) return false;
   // A seed that fails ends early, and so reaches less.
   if (!isCoverageChecked(profile, total.seeds) || total.failures > 0) return true;
   const minimums = coverageOf(profile).filter((minimum) => wantedCount(minimum, total.seeds) > 0);

@@ -1,6 +1,7 @@
 /** Runs the profiles that have a world of their own. A seed and the parts that are kept name a run. */
 import { parseArgs } from 'node:util';
 import { Counters } from '../counters.ts';
+import { isKnownFailure, KNOWN_FAILURE_COUNTER } from '../known-failures.ts';
 import { SEPARATE_WORLDS, type SeparateRun } from '../separate-worlds.ts';
 import { keepOnly, shrinkPlan } from '../shrink/shrink-plan.ts';
 import type { Arguments } from './arguments.ts';
@@ -26,7 +27,7 @@ export async function runSeparateWorld(
     const run = await SEPARATE_WORLDS[profile](seed, keepOnly(parts), tracing).catch((cause: unknown) => {
       throw new Error(`seed ${seed} has thrown an error; ${replay}`, { cause });
     });
-    const { world, report } = run;
+    const { world, report, violations = [] } = run;
     done++;
     events += world.timeline.trace.count;
     simulatedMs += world.timeline.nowMs;
@@ -37,6 +38,10 @@ export async function runSeparateWorld(
     }
     failures++;
     print(`${report}\n${replay}`);
+    if (isKnownFailure(profile, violations)) {
+      counters.add(KNOWN_FAILURE_COUNTER);
+      print('KNOWN FAILURE  some seeds of this profile are known to break this invariant; see test/README.md');
+    }
     if (options.shrinkFailures) await shrinkSeed(profile, seed, options.withinMs);
     if (!options.keepGoing) break;
   }

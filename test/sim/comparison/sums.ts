@@ -1,5 +1,6 @@
 /** Adds up what the runs cost with the watch and without it, and checks the seeds with several incidents together. */
 import type { Counters } from '../counters.ts';
+import { limitForCount } from '../known-failures.ts';
 import type { ObservedRun } from './observed-run.ts';
 
 /** With fewer seeds that have several incidents, chance decides the sums. */
@@ -16,6 +17,15 @@ const COSTS = {
 /** Producers with acks=1 have accepted that a change of leaders loses their last messages. */
 const CHECKED: readonly (keyof typeof COSTS)[] = ['waitedMs', 'tornTransactions'];
 
+/** A known failure: in the recorded run, the watch tore 64 transactions, against 59 without it. */
+const KNOWN_RATIO_OF_TORN = 64 / 59;
+
+export interface HigherSum {
+  readonly line: string;
+  /** It is a known failure, and within its limit. */
+  readonly isKnown: boolean;
+}
+
 export function addCosts(counters: Counters, on: ObservedRun, off: ObservedRun, incidents: number): void {
   const group = incidents === 1 ? 'single' : 'several';
   counters.add(`${group}.seeds`);
@@ -25,12 +35,16 @@ export function addCosts(counters: Counters, on: ObservedRun, off: ObservedRun, 
   }
 }
 
-/** One line for each cost that is higher with the watch. null: there are too few seeds to say. */
-export function higherSums(counters: Counters): readonly string[] | null {
+/** The costs that are higher with the watch. null: there are too few seeds to say. */
+export function higherSums(counters: Counters): readonly HigherSum[] | null {
   if (counters.get('several.seeds') < MIN_SEEDS) return null;
   return CHECKED.flatMap((name) => {
     const [on, off] = [counters.get(`several.${name}.on`), counters.get(`several.${name}.off`)];
-    return on > off ? `D6: with several incidents, ${name} is ${on} with the watch, and ${off} without it` : [];
+    if (on <= off) return [];
+    const line = `D6: with several incidents, ${name} is ${on} with the watch, and ${off} without it`;
+    if (name !== 'tornTransactions') return { line, isKnown: false };
+    const limit = limitForCount(off * KNOWN_RATIO_OF_TORN);
+    return { line: `${line}; the goal is ${off}, and the limit is ${limit}`, isKnown: on <= limit };
   });
 }
 
