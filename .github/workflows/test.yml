@@ -31,9 +31,27 @@ jobs:
       - uses: ./.github/actions/install
         with:
           node: ${{ matrix.node }}
-      # Includes `npm run check`.
       - run: npm run check
       - run: npm test
+
+  # Brokers of the newest and the oldest supported release serve a producer and a group, through a fail-over.
+  kafka:
+    name: Real Kafka brokers
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    env:
+      # A test that skips itself fails the job.
+      TEST_NO_SKIPS: '1'
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/install
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: '17'
+      - run: npm test -- kafka test/kafka/real/smoke.test.ts
 
   laptops:
     name: ${{ matrix.os }}

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
 /** Parts of suites that run as a whole. */
@@ -23,7 +23,22 @@ test('the check for a release has a step for every suite that .ci/run lacks', ()
   expect(suites.filter((suite) => !inCi.includes(suite) && !steps.includes(`npm test -- ${suite} `))).toEqual([]);
 });
 
-test('CONTRIBUTING.md describes every suite', () => {
-  const page = readFileSync('CONTRIBUTING.md', 'utf8');
+test('a pull request runs a test with real Kafka brokers', () => {
+  const workflow = readFileSync('.github/workflows/test.yml', 'utf8');
+  const file = /^ +- run: npm test -- kafka (\S+)$/m.exec(workflow)?.[1] ?? '';
+  expect(file).toMatch(/^test\/kafka\/real\//);
+  expect(existsSync(file)).toBe(true);
+});
+
+test('.ci/run --help names the packages that it installs', () => {
+  const usage = execFileSync('.ci/run', ['--help'], { encoding: 'utf8' });
+  const packages = /apt-get.*\n +(.+)/.exec(usage)?.[1]?.split(', ') ?? [];
+  expect(packages).toContain('chromium');
+  const head = readFileSync('.ci/run', 'utf8');
+  expect(packages.filter((name) => !head.includes(name))).toEqual([]);
+});
+
+test("the tests' README describes every suite", () => {
+  const page = readFileSync('test/README.md', 'utf8');
   expect(suites.filter((suite) => !page.includes(`\`${suite}`))).toEqual([]);
 });
