@@ -14,6 +14,10 @@ test('the newest release in the changelog is the version of the package', () => 
   expect(/^## (\d.*)$/m.exec(read('CHANGELOG.md'))?.[1]).toBe(VERSION);
 });
 
+test('every release in the changelog has a date', () => {
+  expect(read('CHANGELOG.md').match(/^## \d.*$(?!\n\nReleased on \d{4}-\d\d-\d\d\.)/gm)).toBeNull();
+});
+
 test('the chart has the version of the package', () => {
   expect(read('deploy/helm/quorate/Chart.yaml')).toContain(`version: ${VERSION}\nappVersion: ${VERSION}\n`);
 });
