@@ -47,7 +47,9 @@ export async function runControllers({ first, count, jobs, dir, checkout, isVerb
         console.log([`seed ${seed}: ${verdictOn(findings)}`, quirks.join('; '), ...abridged(story)].join('\n  '));
       const limit = KNOWN_FAILURES.get(seed) ?? 0;
       if (onlyBy.Quorate > 0 && onlyBy.Quorate <= limit)
-        knownFailures.push(`seed ${seed}: only Quorate allows ${onlyBy.Quorate} clients something; the goal is 0, and the limit is ${limit}`);
+        knownFailures.push(
+          `seed ${seed}: only Quorate allows ${onlyBy.Quorate} clients something; the goal is 0, and the limit is ${limit}`,
+        );
       if (onlyBy.Quorate === 0) rmSync(own, { recursive: true });
       else writeFileSync(join(own, 'story.txt'), [...quirks, ...story, ''].join('\n'));
     }
