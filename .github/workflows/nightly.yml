@@ -106,7 +106,7 @@ jobs:
             command: npm test -- twins --runs 3 --kafka-runs 2 balanced-pause distant distant-crash distant-pause
           # This is the load of docs/performance.md. With all applications, the nine nodes overload a small host.
           - name: Twin runs of zones
-            command: npm test -- twins --layout six-brokers --runs 3 --kafka-runs 2 --slower 2 --producers java-acks1,java-default,java-transactions,librdkafka-default,librdkafka-transactions controller-link zone-blip zone-link zone-link-active zone-cut-off zone-cut-off-active zone-lost zone-lost-active
+            command: npm test -- twins --layout six-brokers --runs 3 --kafka-runs 2 --slower 2 --producers java-acks1,java-default,java-transactions,librdkafka-default,librdkafka-transactions controller-link zone-blip zone-link zone-link-tuned zone-link-active zone-cut-off zone-cut-off-active zone-lost zone-lost-active
           - name: Rolling restarts
             command: npm test -- restarts
     steps:
