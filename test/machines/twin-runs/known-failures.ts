@@ -20,7 +20,6 @@ interface KnownFailure {
 /** test/README.md has their goals and causes. */
 export const KNOWN_FAILURES: readonly KnownFailure[] = [
   { name: 'slow-link', layout: 'combined', quorateMs: 15_600, kafkaMs: 13_300 },
-  { name: 'busy-broker', layout: 'combined', quorateMs: 15_500, kafkaMs: 14_700 },
   { name: 'zone-link', layout: 'six-brokers', quorateMs: 30_700, kafkaMs: 29_000 },
   { name: 'pair-20', layout: 'four-brokers', quorateMs: 31_900, kafkaMs: 13_000 },
   { name: 'pair-21', layout: 'six-brokers', quorateMs: 21_000, kafkaMs: 13_200 },
