@@ -96,7 +96,7 @@ test('a controller without a leader shows only the state of the quorum', () => {
 });
 
 test('on a listener without logins, only a voter at its own address needs no ACL', () => {
-  expectDifference('Without logins, a voter needs no ACL', (state) =>
+  expectDifference('Without authentication, a voter needs no ACL', (state) =>
     (['voter at its address', 'voter elsewhere', 'no voter'] as const).map((sender) => ({
       ...({ name: 'Fetch', like: 'Fetch', item: WHOLE, kafka: verdictOn(CLUSTER_ACTION, state, alice()) } as const),
       situation: sender === 'voter at its address' ? 'voter without a login' : 'usual',
@@ -114,7 +114,7 @@ test('the roles of members allow what members do, and no change', () => {
     ['UnregisterBroker', onCluster('ALTER')],
     ['AlterConfigs', onPayroll('ALTER_CONFIGS')],
   ] as const;
-  expectDifference('The roles of members count', (state) =>
+  expectDifference('The roles of brokers and controllers grant permissions', (state) =>
     (['broker', 'controller'] as const).flatMap((role) =>
       requests.map(([like, need]) => ({
         ...({ situation: `role ${role}`, name: like, like } as const),

@@ -139,15 +139,15 @@ export const DIFFERENCES: readonly Difference[] = [
       v.situation === 'no leader' && STATE_OF_QUORUM.includes(v.name) && !v.aclDenies('DESCRIBE') ? ALLOWED : null,
   },
   {
-    title: 'Without logins, a voter needs no ACL',
+    title: 'Without authentication, a voter needs no ACL',
     verdict: (v) => (v.situation === 'voter without a login' && !v.aclDenies('CLUSTER_ACTION') ? ALLOWED : null),
   },
   {
-    title: 'With logins, no ACL opens the raft port',
+    title: 'With authentication, no ACL lets a controller join the quorum',
     verdict: (v) => (v.situation === 'usual' && v.way === 'raft port' && !v.hasJavaAuthorizer ? DENIED : null),
   },
   {
-    title: 'The roles of members count',
+    title: 'The roles of brokers and controllers grant permissions',
     verdict: (v) => {
       const operation = OF_MEMBERS[v.like];
       if (operation === undefined) return null;
@@ -156,7 +156,7 @@ export const DIFFERENCES: readonly Difference[] = [
     },
   },
   {
-    title: 'The console needs a right on the cluster',
+    title: 'The console needs a permission on the cluster',
     verdict: (v) => (v.way !== 'HTTP' || mayUseRoute(v) ? null : v.aspect === 'error' ? DENIED : HIDDEN),
   },
   {
@@ -170,7 +170,7 @@ export const DIFFERENCES: readonly Difference[] = [
     },
   },
   {
-    title: 'In the console, that right is enough',
+    title: 'In the console, a permission on the cluster is enough',
     verdict: (v) => {
       const operation = IN_CONSOLE[v.like];
       if (v.way !== 'HTTP' || v.hasJavaAuthorizer || v.aspect !== 'error' || operation === undefined) return null;
@@ -187,7 +187,7 @@ export const DIFFERENCES: readonly Difference[] = [
     },
   },
   {
-    title: 'A Deny on a topic wins over a right on the cluster',
+    title: 'A Deny on a topic overrides a permission on the cluster',
     verdict: (v) => {
       const [operation, topic] = [CLUSTER_WIDE[v.like], topicOf(v)];
       if (v.hasJavaAuthorizer) return null;
