@@ -28,17 +28,32 @@ const ROWS = [
     title: 'Now',
     height: 4,
     panels: [
-      stat('Active controllers', 'One, or nothing can be changed.', `sum(quorate_active_controller{${CLUSTER}})`, [
-        [0, 'red'],
-        [1, 'green'],
-        [2, 'red'],
-      ]),
+      stat(
+        'Active controllers',
+        'Must be 1. Without one, the metadata cannot change.',
+        `sum(quorate_active_controller{${CLUSTER}})`,
+        [
+          [0, 'red'],
+          [1, 'green'],
+          [2, 'red'],
+        ],
+      ),
       stat('Leader', 'Its node id.', `max(quorate_leader_id{${CLUSTER}})`, [[0, 'blue']]),
       stat('Epoch', 'Rises with every election.', `max(quorate_epoch{${CLUSTER}})`, [[0, 'blue']]),
       stat('Controllers that answer', 'Prometheus reaches them.', `sum(up{${CLUSTER}})`, [[0, 'blue']]),
-      stat('Fenced brokers', 'They lead nothing.', `max(quorate_brokers{${CLUSTER}, state="fenced"})`, bad('orange')),
+      stat(
+        'Fenced brokers',
+        'Clients are not sent to them.',
+        `max(quorate_brokers{${CLUSTER}, state="fenced"})`,
+        bad('orange'),
+      ),
       stat('Offline partitions', 'They have no leader.', `max(quorate_partitions_offline{${CLUSTER}})`, bad('red')),
-      stat('Under min ISR', 'They take no writes.', `max(quorate_partitions_under_min_isr{${CLUSTER}})`, bad('red')),
+      stat(
+        'Under min ISR',
+        'They reject writes with acks=all.',
+        `max(quorate_partitions_under_min_isr{${CLUSTER}})`,
+        bad('red'),
+      ),
       stat(
         'Under-replicated',
         'Some of their replicas are not in sync.',
@@ -52,16 +67,16 @@ const ROWS = [
     height: 8,
     panels: [
       lines('Role', 'Who leads, by controller.', 'none', [[`quorate_role{${CHOSEN}, role="leader"}`, '{{instance}}']]),
-      lines('Committed records', 'A second.', 'ops', [
+      lines('Committed records', 'Per second.', 'ops', [
         [`max(rate(quorate_high_watermark{${CLUSTER}}[$__rate_interval]))`, 'records'],
       ]),
-      lines('Records behind', 'What is committed and not in the state of a controller yet.', 'short', [
+      lines('Records behind', 'Committed records that a controller has not applied yet.', 'short', [
         [
           `max by (namespace, job) (quorate_high_watermark{${CLUSTER}}) - on (namespace, job) group_right () quorate_applied_offset{${CHOSEN}}`,
           '{{instance}}',
         ],
       ]),
-      lines('Leader changes and elections', 'In an hour.', 'short', [
+      lines('Leader changes and elections', 'Per hour.', 'short', [
         [`max(increase(quorate_leader_changes_total{${CLUSTER}}[1h]))`, 'leader changes'],
         [`sum(increase(quorate_elections_total{${CLUSTER}}[1h]))`, 'elections'],
       ]),
@@ -92,11 +107,11 @@ const ROWS = [
         [`max(quorate_partitions_under_replicated{${CLUSTER}})`, 'under-replicated'],
         [`max(quorate_partitions_not_preferred{${CLUSTER}})`, 'not led by the preferred replica'],
       ]),
-      lines('Topics and partitions', 'All there are.', 'short', [
+      lines('Topics and partitions', 'In the whole cluster.', 'short', [
         [`max(quorate_topics{${CLUSTER}})`, 'topics'],
         [`max(quorate_partitions{${CLUSTER}})`, 'partitions'],
       ]),
-      lines('Refused for a bound', 'A second, by bound.', 'ops', [
+      lines('Refused for a bound', 'Requests per second that were rejected, by limit.', 'ops', [
         [`sum by (bound) (rate(quorate_bound_refused_total{${CHOSEN}}[$__rate_interval])) > 0`, '{{bound}}'],
       ]),
     ],
