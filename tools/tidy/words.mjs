@@ -19,12 +19,10 @@ export const BANNED_EVERYWHERE = [
   ['laws?', 'invariant'],
   ['(?:im)?patien(?:ce|t|tly)', 'timeout, backoff, non-blocking'],
   ['plots?', 'fault sequence'],
-  ['somebody|whoever', 'the client, the user, the node'],
   ['standstills?', 'stall'],
   ['strangers?', 'unknown node'],
   ['surroundings', 'environment'],
   ['takers?', 'handler'],
-  ['troubl(?:e|es|ed)', 'error, fault, problem'],
   ['unfold(?:s|ed|ing)?', 'expand'],
   ['untold', 'dropped, not logged'],
 ];
@@ -36,8 +34,10 @@ export const BANNED_IN_NAMES = [
   ['^most(?! complete| idle)', 'max'],
   ['questions?', 'query, read, request'],
   ['rooms?', 'capacity, budget, size limit'],
+  ['somebody|whoever', 'client, user, node'],
   ['stands?(?! by|[ -]ins?\\b)', 'campaign, election deadline'],
   ['tells?|told', 'send, log, notify, report'],
+  ['troubl(?:e|es|ed)', 'error, fault, problem'],
 ];
 
 /**

@@ -16,11 +16,11 @@ test.each([
   ['a name after an acronym', 'class ACLJudge {}', '"judge" in ACLJudge, write: check'],
   ['a private member', 'class A { #told = 0; }', '"told" in told, write: send'],
   ['a property of a type', 'interface A { answer: string }', '"answer" in answer, write: response'],
-  ['a message', "throw new Error('disk trouble');", '"trouble", write: error'],
+  ['a message', "throw new Error('a chore failed');", '"chore", write: task'],
   // biome-ignore lint/suspicious/noTemplateCurlyInString: this is source text
   ['a template', 'let a = `${b} tried in vain`;', '"in vain", write: without success'],
   ['a test name', "test('breaks no law', () => {});", '"law", write: invariant'],
-  ['the text of a page', 'let a = <p>No trouble here</p>;', '"trouble", write: error'],
+  ['the text of a page', 'let a = <p>No strangers here</p>;', '"strangers", write: unknown node'],
   ['a comment', '// Starts anew.', '"anew", write: again'],
 ])('rejects a banned word in %s and names the replacement', (_, text, message) => {
   expect(bannedWords(source(text))).toEqual([expect.stringContaining(`src/a.tsx:1: instead of ${message}`)]);
@@ -30,6 +30,7 @@ test.each([
   ['a longer word that contains a banned one', 'let folder, flaw, aggregate;'],
   ['"most" at the end of a name', 'let atMost;'],
   ['a word in a sentence that is banned only in names', '// The leader answers.'],
+  ['ordinary words of the field', "let a = 'troubleshooting: if you have trouble, ask somebody';"],
   ['a string that is a key', "let kind = 'stranger';"],
   ['a released name', '/** Calls `onTrouble`. */ let onTrouble;'],
 ])('accepts %s', (_, text) => {
