@@ -55,7 +55,7 @@ export const ERROR_NUMBERS = {
    * `quorate brokers list`.
    */
   INVALID_REPLICA_ASSIGNMENT: 39,
-  /** The setting is unknown, or its value is not allowed. To do: see the message, and docs/topic-settings.md. */
+  /** The config is unknown, or its value is not allowed. To do: see the message, and docs/topic-settings.md. */
   INVALID_CONFIG: 40,
   /**
    * This controller is not the active one, and the command had no effect. To do: connect to the active controller,
@@ -66,7 +66,7 @@ export const ERROR_NUMBERS = {
   INVALID_REQUEST: 42,
   /**
    * The request breaks a rule in `policies` of the controllers' configuration, creates too many partitions at once, or
-   * would harm the cluster. To do: follow the rule in the message, or take the way out that it names.
+   * would harm the cluster. To do: follow the rule in the message, or use the override that it names.
    */
   POLICY_VIOLATION: 44,
   /**
@@ -80,11 +80,11 @@ export const ERROR_NUMBERS = {
   DELEGATION_TOKEN_AUTH_DISABLED: 61,
   /** The delegation token does not exist, or was removed. To do: see `quorate tokens list`. */
   DELEGATION_TOKEN_NOT_FOUND: 62,
-  /** The client is neither the owner nor a renewer of the delegation token. To do: log in as one of them. */
+  /** The client is neither the owner nor a renewer of the delegation token. To do: authenticate as one of them. */
   DELEGATION_TOKEN_OWNER_MISMATCH: 63,
   /**
-   * The client is not authenticated, or logged in with a delegation token. To do: log in with a password or a
-   * certificate.
+   * The client is not authenticated, or has authenticated with a delegation token. To do: authenticate with a
+   * password or a certificate.
    */
   DELEGATION_TOKEN_REQUEST_NOT_ALLOWED: 64,
   /**

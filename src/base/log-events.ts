@@ -14,7 +14,7 @@ export const LOG_EVENTS = {
   'bound-reached':
     'A request was rejected because a limit was reached (docs/settings.md). At most once a minute for each limit.',
   'adopted-too-early':
-    "This node runs Quorate's controller while Kafka's quorum goes on, so it finds no leader. The message says how to undo that.",
+    "This node was migrated to Quorate's controller while Kafka's controllers still run the quorum, so it finds no leader. The message says how to undo that.",
   'authentication-failed':
     'A client sent a wrong password, or none in time. Logged once for each address, user and reason, at most ten times an hour for an address, and ten times a second in all.',
   'audit-log-failed':
@@ -23,33 +23,35 @@ export const LOG_EVENTS = {
   'backup-failed': 'A scheduled backup could not be saved, or old ones could not be deleted. It is tried again.',
   'backup-saved': 'A scheduled backup was saved and read back: its file, end offset and size.',
   'broker-awaited':
-    'A new active controller has had no heartbeat from a broker for a session, but does not fence it yet, and why.',
+    'A new active controller has had no heartbeat from a broker for a whole session timeout, but does not fence it yet. The line says why.',
   'broker-cut-off':
-    'A broker does not reach the active controller, although other nodes reach the broker. Its session decides.',
+    'A network partition separates a broker from the active controller, although other nodes reach the broker. It is fenced only when its session expires.',
   'broker-decommissioned': 'A broker was marked as decommissioned. It gets no new replicas.',
   'broker-demoted': 'A broker was demoted. It leads only partitions that no other replica can lead.',
   'broker-directory-failed':
     'A running broker has reported a failed log directory: the ids of those that are still online, and how many partitions have a new leader or none.',
   'broker-fenced': 'A broker was fenced: why, how long that took, and how many partitions have a new leader or none.',
   'broker-has-newer-metadata':
-    "After a restore, a broker's copy of the metadata is newer than the restored one: both offsets. Later changes are lost, and the broker sets the logs of later topics aside.",
+    "After a restore, a broker's copy of the metadata is newer than the restored one: both offsets. Later changes are lost, and the broker renames the directories of later topics to `…-stray`.",
   'broker-held-back':
     'After a restore, a running broker gets no metadata, because it may delete logs that the metadata lacks.',
   'broker-promoted': 'A broker is no longer demoted: it was promoted or unregistered.',
   'broker-recommissioned': 'A broker is no longer marked as decommissioned: it was recommissioned or unregistered.',
-  'broker-recovering': 'The symptom of a sick broker is gone. It returns if it stays well.',
+  'broker-recovering':
+    'The symptom of a sick broker is gone. The broker returns to service if the symptom does not come back.',
   'broker-registered': 'A broker has registered after a start, with a new incarnation id.',
   'broker-registration-rejected':
     'A broker could not register: its id, the error code and the reason. At most three lines an hour for each host and error code; `untold` counts the others.',
   'broker-sick':
-    'A broker runs, but does not work: its symptom, who saw what, what the controller did, and what to fix.',
+    'A broker runs, but does not work: its symptom, what each node has observed, what the controller did, and what to fix.',
   'broker-stopping': 'A broker is shutting down. Its partitions get other leaders first.',
   'broker-unfenced': 'A broker is unfenced, so it can lead partitions.',
   'broker-unregistered': 'A broker was removed from the cluster.',
-  'broker-well': 'A broker that was sick has stayed well. It may lead again.',
+  'broker-well': 'A broker that was sick has recovered. It may lead again.',
   'change-refused':
     'A change was rejected, all of it or in part: which command, its target, the error codes, by whom, and from where. With OUTCOME_UNKNOWN it may have been applied. At most ten lines a second; `untold` counts the others.',
-  'change-passed-on': "A change was made in this controller's console, and the active controller applied it.",
+  'change-passed-on':
+    "A change was made in this controller's console and forwarded to the active controller, which applied it.",
   'certificates-loaded': 'The certificates of the gRPC listener were read at the start: until when they are valid.',
   'certificates-refused': 'New certificates on disk are not usable. The old ones stay in use.',
   'certificates-reloaded': 'New certificates were read from disk. New connections use them.',
@@ -57,7 +59,7 @@ export const LOG_EVENTS = {
     'A client must wait because it creates or deletes partitions faster than its quota allows: who, and how long. At most one line a second; others are at level debug.',
   'command-done':
     "An election, a move of replicas, or a change of quotas, features, delegation tokens or brokers was carried out. Of one user's changes of tokens, 30 an hour are logged.",
-  'configs-altered': 'Settings were changed. The values are not logged, because they may be secret.',
+  'configs-altered': 'Configs were changed. The values are not logged, because they may be secret.',
   'controller-log-shrank':
     'A controller has restarted without records that it had flushed. It copies them again from this leader.',
   'connection-failed':
@@ -67,7 +69,7 @@ export const LOG_EVENTS = {
   'connection-limited':
     'A connection is closed or has to wait, because of a limit such as `max.connections.per.ip`. Logged once for each address and limit.',
   'controller-started': 'The controller has started: cluster, directory, address.',
-  'cut-records-not-saved': 'The disk had no space for a copy of the records that were cut off the log.',
+  'cut-records-not-saved': 'The log was truncated, and the disk had no space for a copy of the removed records.',
   diagnostics: 'The state of the controller and figures of its process, on request (SIGQUIT or SIGUSR2).',
   'election-history-lost':
     'The history of elections could not be read or written. The controller continues without it.',
@@ -84,7 +86,7 @@ export const LOG_EVENTS = {
   'grpc-listening': 'The gRPC listener accepts connections at this address.',
   'hand-back-failed': 'The node cannot become a stand-in. It tries again, and its broker keeps running.',
   'hand-back-started':
-    "The controller has stopped for a rolling hand-back, and its log is converted: what Kafka's format could not hold.",
+    "The controller has stopped for a rolling hand-back, and its log is converted. The line names the metadata that Kafka's format could not hold.",
   'healing-waits':
     'Healing has found missing replicas or a new broker, and does not act yet, or lacks disk space. Logged once each time the reason changes.',
   'http-failed': 'A request to the HTTP listener failed because of a bug: path and stack. At most three a minute.',
@@ -94,7 +96,7 @@ export const LOG_EVENTS = {
   'kafka-broker-copy-replaced':
     "The Kafka broker's copy of the metadata was damaged: the file, and where the node has moved the copy. The broker fetches a new one.",
   'kafka-broker-copy-unchecked':
-    "The node could not read its Kafka broker's copy of the metadata, and starts the broker all the same.",
+    "The node could not read its Kafka broker's copy of the metadata, and starts the broker anyway.",
   'kafka-broker-not-started':
     "The Kafka broker's copy of the metadata is damaged, and cannot be replaced now: why, and what to do.",
   'kafka-broker-config-suspected':
@@ -104,10 +106,10 @@ export const LOG_EVENTS = {
   'kafka-broker-configs-unchecked':
     "After a failed start, the node could not compare the configs in its Kafka broker's snapshot with the stored ones.",
   'kafka-broker-dumping':
-    'The Kafka broker of this node does not respond, and writes large blocks, as for a heap dump. The node does not kill it while that goes on.',
+    'The Kafka broker of this node does not respond, but writes much data, as it does for a heap dump. The node does not kill it while it writes.',
   'kafka-broker-ended':
-    'The Kafka broker of this node has ended: how, and after how long it is started again. Without that time it was told to stop, or cannot start.',
-  'kafka-broker-hung': 'The node ends its Kafka broker, because the active controller found that it hangs.',
+    'The Kafka broker of this node has exited: how, and the delay until its restart. If the line has no delay, the broker was told to stop, or cannot start.',
+  'kafka-broker-hung': 'The node kills its Kafka broker, because the active controller found that it hangs.',
   'kafka-broker-orphaned':
     'The last run of this node died, and its Kafka broker is still stopping. The next broker starts when it has ended.',
   'kafka-broker-killed':
@@ -117,7 +119,7 @@ export const LOG_EVENTS = {
     'The controllers cannot be asked about the Kafka broker of this node. Until they respond, it is ready as soon as its listeners are open.',
   'kafka-broker-ready': 'The Kafka broker of this node is registered and unfenced, and accepts connections.',
   'kafka-broker-started':
-    'The Kafka broker of this node was started: its process id, its .properties file, and the means to shut down its sockets.',
+    'The Kafka broker of this node was started: its process id, its .properties file, and how the node can shut down its sockets.',
   'kafka-broker-status-failed':
     'The file from which `quorate ready` reads the state of the Kafka broker cannot be written.',
   'kafka-broker-stopped-from-outside': 'Another program has signalled the Kafka broker to stop, so its node stops too.',
@@ -126,12 +128,12 @@ export const LOG_EVENTS = {
   'kafka-broker-stuck':
     'The killed Kafka broker has not ended, because a thread waits for a disk. It is started again when that disk responds.',
   'kafka-broker-stops-alone':
-    'The quorum has had no leader for a broker session, so the stopping broker of this node closes its logs without handing over its partitions.',
+    'The quorum has had no leader for a whole session timeout, so the stopping broker of this node closes its logs without handing over its partitions.',
   'kafka-broker-unregistered':
     'The Kafka broker of this node was unregistered while it ran, and still has replicas. The node restarts it, so that it registers again.',
   'kafka-clients-disconnected':
-    'The node has disconnected the clients of its broker, which is sick or cut off, so that they ask for the new leaders.',
-  'kafka-clients-let-in': 'The node no longer locks out the clients of its broker.',
+    'The node has disconnected the clients of its broker, which is sick or isolated by a network partition, so that they ask for the new leaders.',
+  'kafka-clients-let-in': 'The node lets clients connect to its broker again.',
   'kafka-clients-not-disconnected':
     'The node could not disconnect the clients of its sick broker, so they wait for their timeouts.',
   'kafka-connections-reset':
@@ -158,16 +160,16 @@ export const LOG_EVENTS = {
   'leadership-transferred': 'Leadership was transferred on request.',
   'listener-memory-failed': 'This node cannot read or write the file that says which listeners have worked.',
   'node-fault-reachable':
-    'This version of Node has a known fault by which a client can end the controller. Logged at each start.',
+    'This version of Node.js has a known vulnerability by which a client can crash the controller. Logged at each start.',
   'setting-not-obeyed':
-    "By this setting, Kafka's controller keeps out clients that this one lets in. Logged at each start.",
+    "This controller does not enforce a setting, so it accepts clients that Kafka's controller would reject. Logged at each start.",
   'listener-open': 'A listener has no access control: every client may do everything. Logged at each start.',
   'log-ends-unavailable':
-    'A broker cannot be asked where its logs end, because the controller has no login for it, or the login lacks a right.',
+    'The controller cannot ask a broker for its log end offsets, because it has no credentials for that broker, or its principal lacks a permission.',
   'log-file-failed': 'Lines for the files in `LOG_DIR` are lost. At most once a minute.',
   'log-lines-dropped': 'Log lines were dropped because their reader was too slow.',
-  'log-recovered': 'The log was read at the start: batches, bytes, and whether an incomplete end was cut off.',
-  'log-trimmed': 'Old log that a snapshot covers was deleted: where the log begins now.',
+  'log-recovered': 'The log was read at the start: batches, bytes, and whether an incomplete end was truncated.',
+  'log-trimmed': 'Old segments of the log were deleted, because a snapshot covers them: where the log begins now.',
   'log-truncated':
     'The end of the log was removed because the leader has other records there. `copy` names the file that keeps it.',
   'logs-not-read':
@@ -175,7 +177,7 @@ export const LOG_EVENTS = {
   'logs-read': 'The node has read the ends of logs, to choose the successors of a sick broker: how many, and the time.',
   'loop-stalled': 'The event loop was blocked for too long: the longest time.',
   'min-isr-unknown':
-    "Repeated requests for the min.insync.replicas in a broker's file have failed. The controller keeps asking.",
+    'The controller has repeatedly failed to ask a broker for the min.insync.replicas in its server.properties. It keeps asking.',
   'move-job-ended':
     'A move job has ended: its outcome, how many moves were completed or skipped, and which partitions were left and why.',
   'move-job-started':
@@ -183,9 +185,9 @@ export const LOG_EVENTS = {
   'no-space':
     'The disk is full. The controller rejects writes and hands over leadership until there is space. At the start, it waits for space.',
   'node-cut-off':
-    'The node has lost the active controller, and its broker is fenced or isolated. It sends the clients away for a fixed time.',
+    'The node cannot reach the active controller, as in a network partition, and its broker is fenced or isolated. It disconnects the clients for a fixed time, so that they turn to other brokers.',
   'node-report-failed':
-    'This node cannot report what its probes show, because its login, its rights or its cluster id are wrong. The controllers then notice fewer failures of its broker.',
+    'This node cannot report what its probes show, because its credentials, its permissions or its cluster id are wrong. The controllers then notice fewer failures of its broker.',
   'node-restarting': 'The node stops for a rolling restart, and then starts again: what has changed on its machine.',
   'notify-failed': 'systemd could not be told that the controller is ready or alive.',
   'partitions-created': 'Partitions were added to topics.',
@@ -199,7 +201,7 @@ export const LOG_EVENTS = {
   'plugin-started': 'A Java plug-in of the controller is ready.',
   'probe-delay-ended': "A directory or a broker responds to this node's probes promptly again, or is no longer probed.",
   'probe-delayed':
-    "A directory of this node, or a broker, has kept this node's probes waiting or has been slow for a second. Logged once for each delay.",
+    "This node's probes of one of its directories, or of a broker, have been unanswered or slow for a second. Logged once for each delay.",
   'probe-failed': 'This node cannot probe a directory or a broker, so it reports no delay of it.',
   'process-failed': 'The controller stops because of an error.',
   'process-started': 'The process has started: its id, the release of Node, the directory.',
@@ -214,15 +216,16 @@ export const LOG_EVENTS = {
   'record-not-applicable':
     'Records could not be applied or encoded because of a bug. They were discarded, and this controller gave up leadership.',
   'records-lost':
-    'A leader lacks records that this controller has committed. This controller is held back until an operator acts.',
-  'directory-is-back': "The controller's directory has its meta.properties again.",
+    'A leader lacks records that this controller has committed. This controller neither votes nor leads until an operator acts.',
+  'directory-is-back':
+    "The controller's directory has its meta.properties again, as after its volume was mounted again.",
   'hold-ended':
-    'Release 0.7.0 had held this controller back for the position of a broker. It takes part in the quorum again.',
+    'Under release 0.7.0, this controller had stopped voting because a broker had metadata that the controllers lacked. It takes part in the quorum again.',
   'broker-history-differs':
-    'A broker has metadata that the controllers lack, so it gets no records. The quorum goes on.',
+    'A broker has metadata that the controllers lack, so they send it no metadata. The quorum keeps working.',
   'restart-check-failed': 'The node was asked whether it could start again, and could not. It keeps running.',
   'restart-job-changed':
-    'A rolling restart has begun, gone on or ended: its state, the nodes whose turn it is, and why it has failed.',
+    'A rolling restart has started, advanced or ended: its state, the nodes whose turn it is, and the reason if it has failed.',
   'role-changed':
     'The role in the quorum changed: from, to, and the cause as a name and in words. Repeats within an epoch are at level debug.',
   'snapshot-failed': 'A snapshot could not be written. It is tried again.',
@@ -249,10 +252,10 @@ export const LOG_EVENTS = {
   'stored-stores-used':
     "A listener uses the key store or trust store of these configs, which were set with kafka-configs. If it names none, the stores of the node's file count again.",
   'stranger-refused':
-    'A message from another process was rejected: it belongs to another cluster or voter, or is not possible. Logged once for each.',
+    'A message from another process was rejected, because it is meant for another cluster or voter, or its content is not valid. Logged once for each.',
   'stop-marker-failed': '`kafka-server-stop.sh` will not find this node, so stop it with SIGTERM.',
   'tail-expired':
-    'The node has deleted a saved tail, or the marker of an unsaved one, at the end of its retention: the file.',
+    'The retention time of a saved tail has passed, so the node has deleted its file, or the marker of a tail that it could not save: the file.',
   'tail-not-saved': 'The node could not save messages that the next leader lacks: the partition, the offset, and why.',
   'tail-saved': 'The node has saved messages that the next leader lacks: the partition, the offset, and the file.',
   'tail-scan-failed': 'The node cannot list or update the files of saved tails: the directory, and why.',
@@ -264,11 +267,11 @@ export const LOG_EVENTS = {
     'The node could not keep, read or remove the files of deleted topics: what it was doing, and why it failed.',
   'topics-kept': 'The node keeps the files of deleted topics: how many, the first names, and their size.',
   'topics-released':
-    'The node removes kept files, because their time has run out, it needs the space, they were purged, or Kafka runs the cluster.',
+    "The node removes the files of deleted topics that it had kept, because their time has run out, it needs the space, they were purged, or Kafka's controllers run the cluster.",
   'topics-created': 'Topics were created.',
   'topics-deleted': 'Topics were deleted.',
   'unclean-elections':
-    'Partitions without in-sync replicas elected leaders that may lack records. All complete replicas had stopped uncleanly, or settings allowed it, or someone requested it. Partitions with one replica are not counted.',
+    'Partitions without in-sync replicas got leaders that may lack messages, which means possible data loss. Either all complete replicas had stopped uncleanly, or a config allowed it, or an operator requested it. Partitions with one replica are not counted.',
   'users-altered': "Users' passwords were set or removed.",
   'voters-changed': 'A controller became a voter, or is no longer one.',
 } as const;

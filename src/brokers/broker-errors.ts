@@ -44,6 +44,6 @@ export function notAvailable(cause: unknown): QuorateError {
 export function requestFailure(thrown: unknown): LogEndFailure {
   const code = thrown instanceof QuorateError ? thrown.code : null;
   if (code === 'CLUSTER_AUTHORIZATION_FAILED')
-    return { reason: 'the broker rejects the login, or the login lacks a permission', isPermanent: true };
+    return { reason: 'the broker rejects the credentials, or their principal lacks a permission', isPermanent: true };
   return { reason: messageOf(thrown), isPermanent: code === 'INVALID_ARGUMENT' };
 }

@@ -50,7 +50,7 @@ export function controllerLogin(
   broker: Broker,
   config: Pick<NodeConfig, 'file' | 'security' | 'overrides' | 'kafkaOriginals'>,
 ): BrokerLogin {
-  let problem = `${config.file} has no login for a listener of this broker`;
+  let problem = `${config.file} has no credentials for a listener of this broker`;
   try {
     const ofBrokers = loadInterBrokerLogin(config.file, hostEnvironmentOf({ override: config.overrides }));
     const login = ofBrokers === null ? null : loginWith(broker, ofBrokers);
@@ -65,5 +65,5 @@ export function controllerLogin(
     const login = loginWith(broker, credentials);
     if (login !== null) return login;
   }
-  throw new QuorateError('INVALID_ARGUMENT', `the controller cannot log in: ${problem}`);
+  throw new QuorateError('INVALID_ARGUMENT', `the controller cannot authenticate: ${problem}`);
 }

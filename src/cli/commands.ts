@@ -39,7 +39,7 @@ const COMMANDS: Readonly<Record<string, Readonly<Record<string, TopCommand>>>> =
       load: async () => (await import('./topics/partitions-commands.ts')).PARTITIONS_COMMANDS,
     },
     configs: {
-      what: 'show and change settings of topics, brokers, groups and client metrics',
+      what: 'show and change the configs of topics, brokers, groups and client metrics',
       load: async () => (await import('./topics/configs-commands.ts')).CONFIGS_COMMANDS,
     },
   },
@@ -60,7 +60,7 @@ const COMMANDS: Readonly<Record<string, Readonly<Record<string, TopCommand>>>> =
     },
     server: {
       isSingle: true,
-      what: "run a node as Kafka's server.properties describes it: controller, Kafka broker, or both",
+      what: 'run a node from its server.properties: a controller, a Kafka broker, or both',
       load: async () => (await import('./node/server-command.ts')).SERVER_COMMAND,
     },
     config: {
@@ -69,7 +69,7 @@ const COMMANDS: Readonly<Record<string, Readonly<Record<string, TopCommand>>>> =
     },
     doctor: {
       isSingle: true,
-      what: "check a node's configuration, Java, disks and network, or with --cluster a whole cluster; changes nothing",
+      what: "troubleshoot a node's configuration, Java, disks and network, or with --cluster a whole cluster; changes nothing",
       load: async () => (await import('./node/doctor-command.ts')).DOCTOR_COMMAND,
     },
     ready: {
@@ -101,7 +101,7 @@ const COMMANDS: Readonly<Record<string, Readonly<Record<string, TopCommand>>>> =
     },
     audit: {
       isSingle: true,
-      what: 'show who changed what, and when',
+      what: 'show the audit log: who changed what, and when',
       load: async () => (await import('./quorum/audit-command.ts')).AUDIT_COMMAND,
     },
   },
@@ -111,7 +111,7 @@ const COMMANDS: Readonly<Record<string, Readonly<Record<string, TopCommand>>>> =
       load: async () => (await import('./moves/jobs-commands.ts')).JOBS_COMMANDS,
     },
     healing: {
-      what: 'turn the automatic repair of replicas on and off',
+      what: 'turn on or off the automatic replacement of lost replicas',
       load: async () => (await import('./moves/healing-commands.ts')).HEALING_COMMANDS,
     },
     features: {
@@ -119,7 +119,7 @@ const COMMANDS: Readonly<Record<string, Readonly<Record<string, TopCommand>>>> =
       load: async () => (await import('./quorum/features-commands.ts')).FEATURES_COMMANDS,
     },
     snapshot: {
-      what: 'save, restore, import and export metadata snapshots',
+      what: 'back up, restore, import and export the metadata',
       load: async () => (await import('./snapshot/snapshot-commands.ts')).SNAPSHOT_COMMANDS,
     },
     log: {
@@ -136,7 +136,7 @@ const COMMANDS: Readonly<Record<string, Readonly<Record<string, TopCommand>>>> =
       load: async () => (await import('./quorum/watch-command.ts')).WATCH_COMMAND,
     },
   },
-  "Come from Kafka's controllers:": {
+  "Migrate from Kafka's controllers:": {
     shadow: {
       isSingle: true,
       what: "watch Kafka's own controllers without changing anything: show their health, and whether they can migrate",
@@ -144,18 +144,18 @@ const COMMANDS: Readonly<Record<string, Readonly<Record<string, TopCommand>>>> =
     },
     adopt: {
       isSingle: true,
-      what: "move a node from Kafka's own controller to Quorate's, or back",
+      what: "migrate a node from Kafka's own controller to Quorate's, or back",
       load: async () => (await import('./migration/adopt-command.ts')).ADOPT_COMMAND,
     },
   },
   [OTHER_HEADING]: {
     'check-broker': {
       isSingle: true,
-      what: 'test a broker that you have written, by crashing it, pausing it and cutting its network links',
+      what: 'test a broker that you have written, with crashes, pauses and network partitions',
       load: async () => (await import('./node/check-broker-command.ts')).CHECK_BROKER_COMMAND,
     },
     kubernetes: {
-      what: 'what the pods of the Helm chart run before they start, stop or are dropped',
+      what: 'hooks that the pods of the Helm chart run before they start, stop or are removed',
       load: async () => (await import('./node/kubernetes-commands.ts')).KUBERNETES_COMMANDS,
     },
   },

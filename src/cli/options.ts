@@ -51,10 +51,10 @@ const CONNECTION_OPTIONS = [
     .argParser(addresses)
     .conflicts('bootstrapController'),
   option('--bootstrap-controller <host:port,…>', 'the same as --bootstrap-server', addresses),
-  option('--tls-ca <file>', 'connect with TLS, and trust the authorities in this PEM file'),
+  option('--tls-ca <file>', 'connect with TLS, and trust the CA certificates in this PEM file'),
   option('--tls-cert <file>', 'PEM file with the client certificate'),
   option('--tls-key <file>', "PEM file with the certificate's private key"),
-  option('--command-config <file>', 'take certificates and user from the .properties file of a Kafka client'),
+  option('--command-config <file>', 'read the TLS and SASL settings from the .properties file of a Kafka client'),
 ] as const;
 
 export function isConnectionOption(given: object): boolean {
@@ -67,7 +67,7 @@ export const COMMON_OPTIONS = [
   option('--json', 'the same as -o json'),
   option('--timeout <seconds>', `how long to wait for a response (default: ${DEFAULT_TIMEOUT_SECONDS})`, seconds),
   option('--debug', 'print stack traces of errors'),
-  option('-c, --config <file>', `cluster.yaml or a Kafka .properties file (default: ${DEFAULT_CONFIG_FILE})`),
+  option('-c, --config <file>', `server.properties or cluster.yaml (default: ${DEFAULT_CONFIG_FILE})`),
   ...CONNECTION_OPTIONS,
 ] as const;
 export type GlobalOptions = ValuesOf<typeof COMMON_OPTIONS>;

@@ -137,7 +137,9 @@ async function request<K extends BrokerQuery>(
   } catch (thrown) {
     if (!(thrown instanceof QuorateError)) throw thrown;
     const isRefused = thrown.code.endsWith('_AUTHORIZATION_FAILED');
-    return isRefused ? `the brokers reject the login, or it lacks the right ${right}` : messageOf(thrown);
+    return isRefused
+      ? `the brokers reject the credentials, or their principal lacks the permission ${right}`
+      : messageOf(thrown);
   }
 }
 
@@ -188,7 +190,7 @@ async function chooseLogin(
     () => (ofNode === null ? null : caught(() => loadInterBrokerLogin(ofNode))),
     () => NO_CREDENTIALS,
   ];
-  let problem = 'the brokers need a login: give a client file with --broker-command-config';
+  let problem = 'the brokers require authentication: give a client file with --broker-command-config';
   for (const read of candidates) {
     const credentials = read();
     if (credentials instanceof QuorateError) problem += ` (${credentials.message})`;

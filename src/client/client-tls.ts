@@ -25,7 +25,7 @@ export interface ClientTls {
 export interface SecurityOptions {
   /** Certificates, if the controllers use TLS. Default: plain text. */
   readonly tls?: ClientTls;
-  /** The login, if the controllers require one (SASL). Default: none. */
+  /** The credentials, if the controllers require them (SASL). Default: none. */
   readonly sasl?: ClientLogin;
 }
 

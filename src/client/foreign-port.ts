@@ -43,7 +43,7 @@ function foundInstead(hasTls: boolean, error: ServiceError): string | null {
   if (problem === undefined) return null;
   if (problem.includes('has expired')) return `${problem}: renew it (docs/security.md, "Renew certificates")`;
   const where = 'the trusted ones are in --tls-ca, in ssl.truststore.location or, in the library, in tls.caFile';
-  return problem.includes('trusted authority') ? `${problem}; ${where}` : problem;
+  return problem.includes('trusted certificate authority') ? `${problem}; ${where}` : problem;
 }
 
 /**
@@ -62,8 +62,7 @@ export async function silentPort(address: string, hasTls: boolean): Promise<stri
   const { kind } = await probePort({ host, port }, { hasTls: isTlsPort, timeoutMs: HANDSHAKE_MS });
   if (kind === 'broker') return A_BROKER;
   if (hasTls) return null;
-  if (isTlsPort)
-    return 'this port has TLS: give the authority of its certificate with --tls-ca (in the library, tls.caFile)';
+  if (isTlsPort) return 'this port has TLS: give the CA certificate with --tls-ca (in the library, tls.caFile)';
   return (await probeHttp(host, port)) ? NO_GRPC : null;
 }
 

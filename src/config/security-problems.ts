@@ -144,7 +144,7 @@ function loginProblems({ mechanisms, controller, users, java }: SaslConfig, list
   // A further listener that lets nobody in must not keep a controller from starting, as it does not on Kafka.
   if (listener === QUORATE && mechanisms.includes('PLAIN') && users.length === 0 && controller === null)
     problems.push(
-      problem([...path, 'users'], 'is empty, so no client could log in with PLAIN; allowed: at least one user'),
+      problem([...path, 'users'], 'is empty, so no client could authenticate with PLAIN; allowed: at least one user'),
     );
   const names = users.map(({ name }) => name);
   for (const [index, name] of names.entries())
@@ -174,7 +174,8 @@ function controllerProblems(
 ): ConfigProblem[] {
   const path = ['security', 'listeners', QUORATE, 'sasl', 'controller'];
   if (controller === null) {
-    const why = 'is not given, so controllers could not log in to each other; allowed: mechanism, name and password';
+    const why =
+      'is not given, so controllers could not authenticate to each other; allowed: mechanism, name and password';
     return hasOthers ? [problem(path, why)] : [];
   }
   // A Java authorizer needs no super users, and a principal builder may give the user another name.
@@ -182,7 +183,7 @@ function controllerProblems(
   const principal = `User:${controller.name}`;
   if (superUsers.includes(principal) || roles.controller.some((entry) => fits(entry, principal))) return [];
   if (!hasOthers && authorizer === 'acls') return [];
-  const what = `does not contain ${principal}, the user that controllers log in as; allowed: a list with ${principal}`;
+  const what = `does not contain ${principal}, the user that controllers authenticate as; allowed: a list with ${principal}`;
   return [problem(['security', 'roles', 'controller'], what)];
 }
 

@@ -76,15 +76,15 @@ const defaults = {
     kafka: { key: 'default.replication.factor' },
   }),
   minInsyncReplicas: count(1, 1, 32, {
-    what: "In-sync replicas that a partition needs to accept writes. A Kafka broker's own value counts instead, once it is known.",
+    what: "In-sync replicas that a partition needs to accept writes. Once the controller knows a Kafka broker's own value, it uses that instead.",
     kafka: { key: 'min.insync.replicas', min: 1 },
   }),
   uncleanLeaderElection: trueOrFalse(false, {
-    what: 'A partition without in-sync replicas may elect a leader that lacks records.',
+    what: 'Whether a partition without in-sync replicas may get a leader that is out of sync, which can lose messages.',
     kafka: { key: 'unclean.leader.election.enable' },
   }),
   deleteTopicEnable: trueOrFalse(true, {
-    what: 'Topics can be deleted.',
+    what: 'Whether topics can be deleted.',
     kafka: { key: 'delete.topic.enable' },
   }),
   remoteStorageEnable: trueOrFalse(false, {
@@ -111,7 +111,7 @@ const timers = {
     what: 'The longest random time added to each election timeout, so that candidates do not collide again and again.',
   }),
   kafkaResponseTimeoutMs: milliseconds(2000, 10, HOUR_MS, {
-    what: "How long a stand-in waits for a response of Kafka's controllers, if that is more than 2 s and than fetchTimeoutMs. They get five times as long for an election.",
+    what: "During a migration, how long a node waits for a response from Kafka's controllers. It waits at least 2 s, and at least fetchTimeoutMs. It allows five times as long for an election.",
     kafka: { key: 'controller.quorum.request.timeout.ms' },
   }),
   // Tolerate short stalls: the other voters continue to commit, and a change of leader costs more.
@@ -136,7 +136,7 @@ const timers = {
     what: '`quorate server` kills its broker if that takes longer to stop. The broker then recovers its logs at the next start.',
   }),
   fastFencing: trueOrFalse(true, {
-    what: 'A broker is fenced as soon as there is evidence that its process is gone. false: only its session decides, also if it is sick.',
+    what: 'A broker is fenced as soon as there is evidence that its process is gone. false: a broker is fenced only when its session expires, and sick brokers are only reported.',
   }),
   leaderImbalanceCheckIntervalMs: milliseconds(300_000, 0, 24 * HOUR_MS, {
     what: 'How often partitions get their preferred leaders back. 0: never.',
@@ -146,10 +146,10 @@ const timers = {
     what: 'How long a restarted broker must be up before it gets its leaderships back. Raise it if brokers return with new addresses.',
   }),
   moveWaitTimeoutMs: milliseconds(300_000, 100, 24 * HOUR_MS, {
-    what: 'A move job gives up a partition that has waited this long for a broker or a leader.',
+    what: 'A job that moves replicas skips a partition that has waited this long for a broker or a leader.',
   }),
   quotaWindowMs: milliseconds(1000, 1000, HOUR_MS, {
-    what: 'Length of a window for quotas and the rates of connections. See limits.quotaWindows.',
+    what: 'Length of one sample window for quotas and connection rates. See limits.quotaWindows.',
     kafka: { key: 'controller.quota.window.size.seconds', factor: 1000, min: 1 },
   }),
   commandTimeoutMs: milliseconds(30_000, 100, HOUR_MS, {
@@ -229,13 +229,13 @@ const healing = {
     what: 'How long a broker or log directory must be gone before its replicas are copied elsewhere.',
   }),
   throttleBytesPerSecond: bytes(0, 0, 1024 * GIB, {
-    what: 'How much of the copies each broker may send and receive per second, on top of new messages. 0: no limit.',
+    what: 'The replication throttle for healing: bytes per second that each broker may send and receive, on top of new messages. 0: no limit.',
   }),
 };
 
 const sickBrokers = {
   enabled: trueOrFalse(true, {
-    what: 'Nodes probe their disks and the brokers, and the controller takes a sick broker out of leaderships and ISRs.',
+    what: 'Nodes probe their disks and the brokers, and the controller takes a sick broker (one that runs but does not work) out of leaderships and ISRs.',
   }),
   reportOnly: trueOrFalse(false, {
     what: 'The controller reports a sick broker, but does not act.',
@@ -246,7 +246,7 @@ const sickBrokers = {
     what: 'A broker is sick when it has been unreachable for longer than this. A process or a disk that hangs gets 1.5 times as long.',
   }),
   endAfterMs: milliseconds(0, 0, YEAR_MS, {
-    what: 'A broker that has hung for this long loses leaderships even without a lock-out, and its node ends it. 0: a session, and at least 30 s.',
+    what: 'When a broker has hung for this long, its node kills it, and its leaderships move even if the node cannot disconnect its clients. 0: the session timeout, but at least 30 s.',
   }),
 };
 
@@ -258,7 +258,7 @@ const backup = {
     what: 'How many backups each controller keeps. It deletes its older ones.',
   }),
   timeoutMs: milliseconds(600_000, 1000, 24 * HOUR_MS, {
-    what: 'A backup that takes longer is given up, and tried again.',
+    what: 'A backup that takes longer is aborted, and tried again.',
   }),
 };
 

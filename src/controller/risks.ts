@@ -19,5 +19,5 @@ export function refusal(risk: Risk, harm: string): Failure {
 export function wayOut(name: string, value: string): string {
   const own = `quorate configs alter --broker-defaults --add-config ${name}=${value}`;
   const kafkas = 'with kafka-configs 4.0 or later: --entity-type brokers --entity-default';
-  return `To do it all the same, first run \`${own}\` (${kafkas}), and delete that config afterwards`;
+  return `To do it anyway, first run \`${own}\` (${kafkas}), and delete that config afterwards`;
 }

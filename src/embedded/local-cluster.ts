@@ -34,7 +34,7 @@ export class LocalCluster {
   readonly bootstrap: readonly string[];
   /** The controllers, with the ids 1, 2, 3 and so on. Stop one to test a fail-over. */
   readonly controllers: readonly Controller[];
-  /** A client of this cluster, without TLS or a login. */
+  /** A client of this cluster, without TLS or authentication. */
   readonly admin: AdminClient;
   readonly #dir: string;
 

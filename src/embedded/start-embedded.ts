@@ -30,7 +30,7 @@ export function startEmbedded({ config, format, logger, ports }: EmbeddedStart):
 function formatNew(config: NodeConfig): void {
   // Such a node may have a broker, whose directories must be checked and formatted too.
   if (config.hasKafkaKey !== undefined)
-    throw usageError(`${config.file} is a Kafka file: format its node with \`quorate storage format\``);
+    throw usageError(`${config.file} is a .properties file: format its node with \`quorate storage format\``);
   if (config.clusterId === null) {
     const cure = 'create one with newUuid(), and give the same one to all controllers';
     throw usageError(`cannot format ${config.dir}, because ${config.file} has no clusterId: ${cure}`);

@@ -168,7 +168,8 @@ export function failureOf(address: string, thrown: unknown): LinkFailure {
   if (thrown instanceof UntrustedServerError)
     return { failure: 'rejected', message: `${address}: ${TLS_FAILED}${thrown.message}` };
   if (thrown instanceof QuorateError) {
-    const why = thrown.code === 'CLUSTER_AUTHORIZATION_FAILED' ? `the login failed: ${thrown.message}` : thrown.message;
+    const why =
+      thrown.code === 'CLUSTER_AUTHORIZATION_FAILED' ? `the authentication failed: ${thrown.message}` : thrown.message;
     return { failure: thrown.code === 'UNREACHABLE' ? 'silent' : 'rejected', message: `${address}: ${why}` };
   }
   const code = systemCodeOf(thrown) ?? '';

@@ -208,7 +208,7 @@ function obstacleOf({ code, message: problem }: Failure): Obstacle {
   switch (code) {
     case 'CLUSTER_AUTHORIZATION_FAILED': {
       const rights = 'CLUSTER_ACTION (to follow the log) and DESCRIBE (to see the quorum)';
-      return { code: 'missing-right', problem, cure: `use a login with the rights ${rights} on the cluster` };
+      return { code: 'missing-right', problem, cure: `use a principal with the permissions ${rights} on the cluster` };
     }
     case 'INCONSISTENT_CLUSTER_ID':
       return { code: 'other-cluster', problem, cure: "check the controllers' addresses and the cluster id" };
@@ -220,7 +220,7 @@ function obstacleOf({ code, message: problem }: Failure): Obstacle {
       return {
         code: 'not-following',
         problem,
-        cure: "check that Kafka's controllers run and have a leader, and that addresses, certificates and login are right",
+        cure: "check that Kafka's controllers run and have a leader, and that addresses, certificates and credentials are correct",
       };
   }
 }

@@ -140,7 +140,7 @@ export class VoterConfigs {
           new Map(configs.map((each) => [each.name, each.configSource === DYNAMIC_TOPIC_CONFIG])),
         );
       else if (errorCode === ERROR_NUMBERS.TOPIC_AUTHORIZATION_FAILED)
-        problems.set(id, 'use a login with the right DESCRIBE_CONFIGS on all topics');
+        problems.set(id, 'use a principal with the permission DESCRIBE_CONFIGS on all topics');
       else if (errorCode !== ERROR_NUMBERS.UNKNOWN_TOPIC_OR_PARTITION)
         problems.set(id, `it responds with error ${errorCode} for topic ${resourceName}`);
     }

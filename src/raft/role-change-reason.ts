@@ -15,7 +15,7 @@ export const ROLE_CHANGE_CAUSES = {
   'higher-epoch': 'Another controller started a newer epoch.',
   'leader-found': 'The controller learned who leads.',
   'foreign-leader': 'The leader has a different log with the same cluster id.',
-  'records-lost': 'A leader lacks committed records, and this controller is held back.',
+  'records-lost': 'A leader lacks committed records, so this controller neither votes nor leads.',
   'no-majority': 'The leader lost contact with the majority of the voters.',
   'slow-flush': 'A flush of the leader took longer than `quorate.timers.flushBoundMs`.',
   'no-space': "The leader's disk is full.",

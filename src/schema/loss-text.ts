@@ -61,7 +61,7 @@ export function removedAcls(acls: readonly Acl[]): readonly Loss[] {
 }
 
 export function removedPassword(user: { readonly name: string; readonly mechanism: ScramMechanism }): Loss {
-  return lossOf(`User ${user.name} will not be able to log in with ${user.mechanism} any more`);
+  return lossOf(`User ${user.name} will not be able to authenticate with ${user.mechanism} any more`);
 }
 
 /** `before` null: not known. */

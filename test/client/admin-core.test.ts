@@ -504,7 +504,7 @@ describe('AdminCore', () => {
   test('fails with the authentication error once every address has rejected the login', () => {
     const h = new Harness();
     h.submit(1, REGISTER);
-    const why = failure('CLUSTER_AUTHORIZATION_FAILED', 'login refused: the user or the password is wrong');
+    const why = failure('CLUSTER_AUTHORIZATION_FAILED', 'authentication refused: the user or the password is wrong');
     h.step({ kind: 'linkForeign', link: h.link, failure: why });
     expect([...h.settled]).toEqual([]);
     h.tick();
@@ -515,7 +515,7 @@ describe('AdminCore', () => {
   test('forgets a rejected login once the same address has accepted one', () => {
     const h = new Harness();
     h.submit(1, LIST);
-    const why = failure('CLUSTER_AUTHORIZATION_FAILED', 'login refused: the user or the password is wrong');
+    const why = failure('CLUSTER_AUTHORIZATION_FAILED', 'authentication refused: the user or the password is wrong');
     const first = h.address;
     h.step({ kind: 'linkForeign', link: h.link, failure: why });
     h.tick();

@@ -110,9 +110,7 @@ describe('a client that connects to the wrong kind of port', () => {
 
   test('says at once that the port needs TLS', async () => {
     const port = await grpcServer(await withTls());
-    expect(await whyNot(port)).toEqual(
-      reports('this port has TLS: give the authority of its certificate with --tls-ca'),
-    );
+    expect(await whyNot(port)).toEqual(reports('this port has TLS: give the CA certificate with --tls-ca'));
   });
 
   test('says at once that another CA has signed the certificate, and what to check', async () => {

@@ -90,7 +90,7 @@ afterAll(() => Promise.all([...running.values()].map((program) => program.crash(
 
 test('accepts files that work, and names the expired authority', async () => {
   const { code, stdout, stderr } = await run(['config', 'validate', '-c', fileOf(1)]);
-  expect([code, stdout + stderr]).toEqual([0, expect.stringContaining('the authority CN=ca')]);
+  expect([code, stdout + stderr]).toEqual([0, expect.stringContaining('the CA CN=ca')]);
 });
 
 test.each([

@@ -15,7 +15,7 @@ test('examines a cluster, and writes the archive even when the majority is down'
   await createTopic(admin, 'orders', 1);
   const { code, stdout } = await doctor('--cluster');
   expect(code).toBe(10);
-  expect(stdout).toMatch(/nodes 1, 2, 3: listener \w+ needs no login.*topic orders: with 1 replica/s);
+  expect(stdout).toMatch(/nodes 1, 2, 3: listener \w+ requires no authentication.*topic orders: with 1 replica/s);
   expect(stdout).not.toContain('not checked');
 
   const leader = await running.activeController(admin);

@@ -46,7 +46,7 @@ test('names the node whose login a standby controller rejects, until that contro
   await restartWith(voter, securityLine(NODE, [{ ...SECOND, password: 'an old one' }]));
   const hidden = await untilHealthSays(/cannot open a new connection/);
   const what = `node ${node} cannot open a new connection to voter ${voter} at ${cluster.bootstrap[voter - 1]}`;
-  expect(hidden.match(/Problem: .*/g)).toEqual([expect.stringContaining(`${what}: the login is rejected`)]);
+  expect(hidden.match(/Problem: .*/g)).toEqual([expect.stringContaining(`${what}: the credentials are rejected`)]);
   expect(leaderLine(hidden)).toBe(leader);
 
   await cluster.kill(voter);

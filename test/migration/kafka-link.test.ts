@@ -176,7 +176,7 @@ describe('KafkaConnections', () => {
 
   it('names a wrong password without showing it', async () => {
     const { fake, request } = await linked({ ...USER, password: 'guess' });
-    const message = `127.0.0.1:${fake.address.port}: the login failed: wrong password`;
+    const message = `127.0.0.1:${fake.address.port}: the authentication failed: wrong password`;
     expect(await request()).toEqual({ failure: 'rejected', message });
   });
 

@@ -15,7 +15,7 @@ const VIEWS = [
 
 const USERS: readonly Column<UserRow>[] = [
   { head: 'User', look: 'topic', by: ({ name }) => name, cell: ({ name }) => <bdi>{name}</bdi> },
-  { head: 'Can log in with', cell: ({ mechanisms }) => mechanisms.join(', ') },
+  { head: 'SASL mechanisms', cell: ({ mechanisms }) => mechanisms.join(', ') },
   { head: CHANGES, look: 'change', cell: ({ name }) => <RemoveUser user={name} /> },
 ];
 

@@ -14,7 +14,7 @@ type Entry = Audit['entries'][number];
 
 const COLUMNS: readonly Column<Entry>[] = [
   { head: 'Time', cell: ({ wallMs }) => <Time at={wallMs} /> },
-  { head: 'User', isLabelled: true, cell: ({ principal }) => <bdi>{principal ?? 'no login'}</bdi> },
+  { head: 'User', isLabelled: true, cell: ({ principal }) => <bdi>{principal ?? 'not authenticated'}</bdi> },
   { head: 'System user', isLabelled: true, cell: ({ systemUser }) => systemUser && <bdi>{systemUser}</bdi> },
   { head: 'Address', look: 'minor', cell: (entry) => entry.address },
   { head: 'Command', cell: ({ command, isUncertain }) => (isUncertain ? `${command} (outcome unknown)` : command) },

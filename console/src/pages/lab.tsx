@@ -112,13 +112,13 @@ function stateOf({ state, isCutOff, ended, pid }: LabProcess): string {
   if (state === 'ended') return ended ?? 'ended';
   if (state === 'external') return 'runs, started outside the lab';
   const text = state === 'paused' ? 'paused' : `runs, pid ${pid}`;
-  return isCutOff ? `${text}, cut off` : text;
+  return isCutOff ? `${text}, isolated` : text;
 }
 
 function actionsOf({ state, kind, isCutOff }: LabProcess): readonly (readonly [LabRequest['action'], string])[] {
   if (state === 'ended') return [['start', 'start']];
   if (state === 'external') return [];
-  const link = isCutOff ? (['reconnect', 'reconnect'] as const) : (['cut-off', 'cut off'] as const);
+  const link = isCutOff ? (['reconnect', 'reconnect'] as const) : (['cut-off', 'isolate'] as const);
   return [
     state === 'paused' ? ['continue', 'continue'] : ['pause', 'pause'],
     ...(kind === 'controller' ? [link] : []),
@@ -132,12 +132,12 @@ const EXPERIMENTS: readonly (readonly [title: string, text: string])[] = [
     'the controller with the crown. The others notice within milliseconds and elect a new leader. Start it again: it follows the new leader and catches up.',
   ],
   [
-    'Take the majority away',
+    'Lose the majority',
     'pause two of three controllers. The third one cannot lead alone: nothing can be changed, and brokers keep running with the metadata that they have. Continue one of the two, and there is a leader again.',
   ],
   [
-    'Cut the leader off',
-    'it runs, but cannot reach the others. They elect a new leader in a newer epoch, and the old one steps down by itself. Reconnect it: records that only it had written are gone, acknowledged changes are not.',
+    'Isolate the leader',
+    'it runs, but cannot reach the others, as in a network partition. They elect a new leader in a newer epoch, and the old one steps down by itself. Reconnect it: records that only it had written are gone, acknowledged changes are not.',
   ],
 ];
 

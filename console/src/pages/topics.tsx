@@ -103,7 +103,7 @@ function columnsOf(sizes: readonly TopicSize[] | null): readonly Column<TopicRow
         ]),
     { head: 'Problems', cell: (topic) => <Alerts topic={topic} /> },
     {
-      head: 'Settings of its own',
+      head: 'Config overrides',
       look: 'settings',
       cell: ({ configs }) =>
         configs.map(({ name, value }) => (

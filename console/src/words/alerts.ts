@@ -44,7 +44,7 @@ export function alertsOf({ partitions, brokers, verdict }: Overview): readonly A
       code: 'offline-partitions',
       count: offline,
       what: `${partition(offline)} offline`,
-      meaning: 'No replica in sync is alive, so nobody can read or write there.',
+      meaning: 'No in-sync replica is available, so clients can neither read nor write there.',
       href: '/topics?only=offline',
     },
     {

@@ -33,7 +33,7 @@ function command(parent: Command, name: string, description: string): Command {
     .command(name)
     .description(description)
     .option('--bootstrap <host:port,…>', 'controllers', addresses, addresses(DEFAULT_BOOTSTRAP))
-    .option('--tls-ca <file>', 'connect to the controllers with TLS, and trust the authorities in this PEM file')
+    .option('--tls-ca <file>', 'connect to the controllers with TLS, and trust the CA certificates in this PEM file')
     .option('--tls-cert <file>', 'PEM file with the client certificate for the controllers')
     .option('--tls-key <file>', "PEM file with the certificate's private key");
 }

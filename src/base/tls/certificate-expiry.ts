@@ -4,4 +4,4 @@
 export const EXPIRY_NOTICE_MS = 31 * 86_400_000;
 
 export const AUTHORITY_ADVICE =
-  'renew or replace it, because most clients other than Java reject an expired authority (docs/certificates.md#dates)';
+  'renew or replace it, because most clients other than Java reject an expired CA certificate (docs/certificates.md#dates)';

@@ -153,7 +153,7 @@ function keyOf({ topic, partition }: Pick<RequestedPartition, 'topic' | 'partiti
 
 function failureOf(errorCode: number = ERROR_NUMBERS.NONE): LogEndFailure {
   if (errorCode === ERROR_NUMBERS.TOPIC_AUTHORIZATION_FAILED)
-    return { reason: 'the login is not allowed to read this topic', isPermanent: true };
+    return { reason: 'the principal is not allowed to read this topic', isPermanent: true };
   if (errorCode === ERROR_NUMBERS.NONE) return { reason: 'the broker left it out of its response', isPermanent: false };
   if (OTHER_METADATA.has(errorCode))
     return { reason: 'the broker has not loaded this metadata yet', isPermanent: false };

@@ -17,7 +17,7 @@ import { migrationStatusLines } from './status-text.ts';
 export const STATUS_OPTIONS = [
   option(
     '--status',
-    'show where a rolling migration (or with --back, a hand-back) stands, and whether the next node may be stopped',
+    'show the progress of a rolling migration (with --back, of the migration back), and whether the next node may be stopped',
   ),
   option('--id <id>', 'with --status: check whether this node may be stopped', idNumber),
   WAIT,

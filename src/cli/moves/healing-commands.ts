@@ -13,11 +13,16 @@ import { healingLines } from './job-text.ts';
 const CHANGE = [YES, DRY_RUN] as const;
 
 export const HEALING_COMMANDS = group(
-  command('status', 'show whether healing is on, what has decided that, and why it waits', [], status),
-  command('on', 'turn healing on and end a pause, whatever the setting says', CHANGE, (context, options) =>
+  command(
+    'status',
+    'show whether healing is on, whether a command or the setting decides that, and why it waits',
+    [],
+    status,
+  ),
+  command('on', 'turn healing on, or resume it; overrides quorate.healing.enabled', CHANGE, (context, options) =>
     change(context, options, true),
   ),
-  command('off', 'turn healing off and cancel its job, whatever the setting says', CHANGE, (context, options) =>
+  command('off', 'turn healing off and cancel its job; overrides quorate.healing.enabled', CHANGE, (context, options) =>
     change(context, options, false),
   ),
   command('reset', `let the controllers' setting ${HEALING_ENABLED} decide again`, CHANGE, (context, options) =>

@@ -30,7 +30,7 @@ export const JOB_OPTIONS = [
   option('--disable-rack-aware', 'ignore racks'),
   option(
     '--measure <seconds>',
-    `how long to measure the writes for the plan; 0 ignores them (default: ${DEFAULT_MEASURE_SECONDS})`,
+    `how long to measure the producers' traffic before planning the moves; 0 ignores the traffic (default: ${DEFAULT_MEASURE_SECONDS})`,
     wholeNumber(0, MAX_MEASURE_SECONDS),
   ),
   NO_FOLLOW,

@@ -28,7 +28,7 @@ const CHECK = [
     'the command that starts your client, which takes requests as lines of JSON; it may contain {bootstrap}',
   ),
   option('--model <model>', 'what the broker offers: a log of messages, or a store of keys').choices(MODELS),
-  option('--seconds <n>', 'how long the faults go on', wholeNumber(5, 3_600)).default(120),
+  option('--seconds <n>', 'how long to inject faults', wholeNumber(5, 3_600)).default(120),
   option('--seed <n>', 'the same seed gives the same faults', wholeNumber(0, Number.MAX_SAFE_INTEGER)).default(1),
   option(
     '--dir <directory>',

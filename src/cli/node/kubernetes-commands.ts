@@ -46,7 +46,7 @@ const PRE_STOP = [
 ] as const;
 
 const CHECK_SCALE_DOWN = [
-  argument('<ids...>', 'the nodes whose pods would be dropped').argParser(
+  argument('<ids...>', 'the nodes whose pods would be removed').argParser(
     (text: string, before: readonly number[] | undefined): readonly number[] => [...(before ?? []), idNumber(text)],
   ),
 ] as const;
@@ -55,11 +55,16 @@ export const KUBERNETES_COMMANDS = group(
   command('prepare-pod', "write a broker's rack and outside address to a file", PREPARE_POD, preparePod),
   command(
     'prepare-strimzi',
-    'adopt or hand back a Strimzi pod, and print what it starts',
+    "migrate a Strimzi pod to Quorate's controller or back, and print which program the pod starts",
     PREPARE_STRIMZI,
     prepareStrimzi,
   ),
-  command('pre-stop', "wait until this pod's node may stop, and it is its turn", PRE_STOP, preStop),
+  command(
+    'pre-stop',
+    "wait until it is safe to stop this pod's node, and it is this pod's turn to stop",
+    PRE_STOP,
+    preStop,
+  ),
   command('check-scale-down', 'check that nodes have no replicas and no vote', CHECK_SCALE_DOWN, checkScaleDown),
 );
 

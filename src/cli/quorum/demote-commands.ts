@@ -39,7 +39,7 @@ const PROMOTE = [RACK, WAIT, DRY_RUN, IDS] as const;
 
 export const DEMOTE_COMMAND = command(
   'demote',
-  'move leadership off brokers and keep it off, such as before maintenance',
+  'move partition leadership away from brokers until you promote them, for example before maintenance',
   DEMOTE,
   (context, options, ids) => withAdmin(context.io, options, (admin) => demote(context, admin, options, ids)),
 );

@@ -36,8 +36,10 @@ type ChangeOptions = OptionsOf<typeof UPGRADE> & OptionsOf<typeof DOWNGRADE>;
 
 export const FEATURES_COMMANDS = group(
   command('describe', 'show all features and their levels', [CONSISTENCY], describe),
-  command('upgrade', 'raise levels', UPGRADE, (context, options) => update(context, 'UPGRADE', options)),
-  command('downgrade', 'lower levels', DOWNGRADE, (context, options) =>
+  command('upgrade', 'raise feature levels, such as metadata.version', UPGRADE, (context, options) =>
+    update(context, 'UPGRADE', options),
+  ),
+  command('downgrade', 'lower feature levels', DOWNGRADE, (context, options) =>
     update(context, options.unsafe === true ? 'UNSAFE_DOWNGRADE' : 'SAFE_DOWNGRADE', options),
   ),
 );

@@ -30,7 +30,7 @@ export const QUORUM_COMMANDS = group(
   QUORUM_CHANGE_COMMANDS,
   command(
     'recover',
-    'create a new quorum from the directory of one controller, after a majority is lost for good',
+    'disaster recovery: create a new quorum from the directory of one controller, after a majority of the voters is permanently lost',
     RECOVER,
     recover,
   ),

@@ -27,7 +27,7 @@ export const RECOVER = [
   TRUST_ISR,
   option(
     '--accept-data-loss',
-    'carry out the recovery; metadata changes that only the lost controllers had are lost for good',
+    'carry out the recovery; metadata changes that only the lost controllers had are permanently lost',
   ),
 ] as const;
 

@@ -37,7 +37,7 @@ type RemoveOptions = OptionsOf<typeof REMOVE_NODE>;
 
 export const REMOVE_NODE_COMMAND = command(
   'remove-node',
-  'remove a node, running or lost: its replicas, its vote and its registration',
+  'remove a running or lost node: move its replicas away, remove it from the voters, and unregister it',
   REMOVE_NODE,
   (context, options, nodeId) => withAdmin(context.io, options, (admin) => removeNode(context, admin, options, nodeId)),
 );

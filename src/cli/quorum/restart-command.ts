@@ -29,7 +29,7 @@ const OPTIONS = [
   option('--by-rack', 'restart the nodes of a rack together'),
   option(
     '--accept-change <keys>',
-    'accept a risky change of these settings (a,b), which a refusal has named',
+    'restart although these settings have changed in a risky way; give the names that the refused restart has printed, separated by commas',
     gatherKeys,
   ),
   ACCEPT_NO_SPARE_OPTION,
@@ -50,7 +50,7 @@ type Status = RestartJob & {
 
 export const RESTART_COMMAND = command(
   'restart',
-  'restart the nodes in turn, so that changed files and new releases take effect',
+  'do a rolling restart of the nodes, so that changed files and new releases take effect',
   OPTIONS,
   restart,
 );

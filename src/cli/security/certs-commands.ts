@@ -20,8 +20,13 @@ const INIT = [
 ] as const;
 
 export const CERTS_COMMANDS = group(
-  command('init', 'create an authority, and certificates for all controllers, brokers and an admin', INIT, init),
-  command('issue', 'create one more certificate, signed by the authority that certs init created', ISSUE, issue),
+  command(
+    'init',
+    'create a certificate authority (CA), and certificates for all controllers, brokers and an admin',
+    INIT,
+    init,
+  ),
+  command('issue', 'create one more certificate, signed by the CA that certs init created', ISSUE, issue),
   command('renew', 'replace certificates by new ones with the same names and hosts', RENEW, renew),
 );
 
@@ -34,7 +39,7 @@ async function init({ io, print }: CliContext, options: OptionsOf<typeof INIT>):
   if (options.dryRun === true) {
     const hosts = Object.fromEntries(planned.map((each) => [each.name, each.hosts]));
     print({ dir, files, hosts, dryRun: true }, () => [
-      `An authority and ${planned.length} certificates can be created in ${dir}:`,
+      `A certificate authority and ${planned.length} certificates can be created in ${dir}:`,
       ...planned.map((each) => `  ${each.name}${each.hosts.length > 0 ? `, for ${each.hosts.join(', ')}` : ''}`),
     ]);
     return;
@@ -42,7 +47,7 @@ async function init({ io, print }: CliContext, options: OptionsOf<typeof INIT>):
   const { advice, settings } = config.nodeId === null ? yamlSetup(config, shown(dir, base)) : kafkaSetup(config, dir);
   const data = { dir, files, validTo: validTo.toISOString(), settings };
   print(data, () => [
-    `Created an authority and ${planned.length} certificates in ${dir}, valid until ${data.validTo}.`,
+    `Created a certificate authority and ${planned.length} certificates in ${dir}, valid until ${data.validTo}.`,
     'Keep ca.key in a safe place: with it, anyone can create valid certificates. Give each machine only its own files and ca.crt.',
     ...advice,
     '',

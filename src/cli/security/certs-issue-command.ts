@@ -29,7 +29,7 @@ export const SIGNING = [
     '--dir <directory>',
     'directory with ca.crt, where the new files go too (default: certs, beside the configuration)',
   ),
-  option('--ca-key <file>', "the authority's key (default: ca.key beside ca.crt)"),
+  option('--ca-key <file>', "the CA's private key (default: ca.key beside ca.crt)"),
   option('--days <n>', 'days until it expires', wholeNumber(1, AUTHORITY_DAYS)).default(365),
   option('--dry-run', 'check everything, write nothing'),
 ] as const;
@@ -81,7 +81,7 @@ function nameFor(kind: Kind, { name, id }: IssueOptions): string {
   const chosen = name ?? (id === undefined ? kind : `${kind}-${id}`);
   if (!/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/.test(chosen))
     throw usageError(`'${chosen}' cannot be used as a name; allowed: up to 64 letters, digits, '.', '_' and '-'`);
-  if (chosen === 'ca') throw usageError("'ca' is the authority itself; choose another --name");
+  if (chosen === 'ca') throw usageError("'ca' is the certificate authority itself; choose another --name");
   const reserved = RESERVED_NAMES.find(({ form, notFor }) => notFor.includes(kind) && form.test(chosen));
   if (reserved !== undefined)
     throw usageError(

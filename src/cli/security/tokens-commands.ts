@@ -101,7 +101,7 @@ async function expire(context: CliContext, options: OptionsOf<typeof EXPIRE>, id
     if (!validateOnly && options.yes !== true) {
       const { tokenId } = succeeded((await admin.execute({ ...command, validateOnly: true })).result);
       const change = periodMs === null ? 'be removed' : `expire within ${periodMs} ms`;
-      const what = `Token ${tokenId} will ${change}. Programs that use this token cannot log in any more`;
+      const what = `Token ${tokenId} will ${change}. Programs that use this token cannot authenticate any more`;
       await confirm(context.io, options, what, periodMs !== null);
     }
     return admin.execute({ ...command, validateOnly });

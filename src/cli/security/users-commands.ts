@@ -83,7 +83,7 @@ async function add({ io, print }: CliContext, options: OptionsOf<typeof ADD>, us
   await withAdmin(io, options, (admin) =>
     sendPassword(admin, wanted, async (change) => throwFailure((await admin.execute(change)).results[0]?.failure)),
   );
-  print({ user, mechanism, iterations }, () => [`User ${user} can log in with ${mechanism}.`]);
+  print({ user, mechanism, iterations }, () => [`User ${user} can authenticate with ${mechanism}.`]);
 }
 
 async function remove({ io, print }: CliContext, options: OptionsOf<typeof REMOVE>, user: string): Promise<void> {

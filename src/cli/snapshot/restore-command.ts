@@ -20,7 +20,11 @@ export const RESTORE = [
     "instead of a file, restore the newest copy of the metadata that is found in these brokers' directories",
   ),
   option('--without-brokers <id,…>', 'with --from-brokers: continue without the copies of these brokers', brokerIds),
-  option('--history-of <id>', "with --from-brokers: if the copies have two histories, keep this broker's", idNumber),
+  option(
+    '--history-of <id>',
+    "with --from-brokers: if the brokers' copies have diverged, keep the history of this broker",
+    idNumber,
+  ),
   NODE,
   option(
     '-t, --cluster-id <id>',

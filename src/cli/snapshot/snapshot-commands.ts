@@ -11,7 +11,7 @@ import { RESTORE, restore } from './restore-command.ts';
 import { SAVE, save, status } from './save-command.ts';
 
 export const SNAPSHOT_COMMANDS = group(
-  command('save', 'save all metadata of the running cluster to a file', SAVE, save),
+  command('save', 'back up all metadata of the running cluster to a file', SAVE, save),
   command('status', 'check a saved file, and show what it holds', [argument('<file>')], status),
   command('import', "save the metadata of Kafka's own controllers to a file; stop them first", IMPORT, importKafka),
   command('export', 'write the metadata into the directory of a Kafka controller', EXPORT, exportToKafka),

@@ -46,10 +46,10 @@ type EntityOptions = OptionsOf<typeof ENTITY>;
 
 const ALTER = [
   ...ENTITY,
-  option('--add-config <k=v,k=[v,v],…>', 'settings to change; put lists in brackets', gather),
-  option('--add-config-file <file>', 'a .properties file with settings to change'),
-  option('--delete-config <k,k,…>', 'settings to reset to their defaults', gather),
-  option('--skip-broker-check', "store a broker's settings without letting Kafka's brokers try them first"),
+  option('--add-config <k=v,k=[v,v],…>', 'configs to change; put lists in brackets', gather),
+  option('--add-config-file <file>', 'a .properties file with configs to change'),
+  option('--delete-config <k,k,…>', 'configs to reset to their defaults', gather),
+  option('--skip-broker-check', "store a broker's configs without asking Kafka's brokers to validate them first"),
   YES,
   DRY_RUN,
 ] as const;
@@ -57,14 +57,14 @@ const ALTER = [
 const DESCRIBE = [
   ...ENTITY,
   CONSISTENCY,
-  option('--all', 'show all settings, not only those that were changed'),
-  option('--documentation', 'explain each setting and its allowed values'),
+  option('--all', 'show all configs, not only those that were changed'),
+  option('--documentation', 'explain each config and its allowed values'),
   BROKER_COMMAND_CONFIG,
 ] as const;
 
 export const CONFIGS_COMMANDS = group(
-  command('alter', 'change settings', ALTER, alter),
-  command('describe', 'show settings and where they come from', DESCRIBE, describe),
+  command('alter', 'change configs', ALTER, alter),
+  command('describe', 'show configs and where they come from', DESCRIBE, describe),
 );
 
 /** The selected entity. `name` null: all entities of the type. */

@@ -27,7 +27,7 @@ type GiveUpOptions = OptionsOf<typeof GIVE_UP>;
 
 export const GIVE_UP_COMMAND = command(
   'give-up',
-  'start partitions whose replicas are all gone again on other brokers; their messages are lost',
+  'recreate partitions that have lost all their replicas as empty partitions on other brokers; their messages are lost',
   GIVE_UP,
   run,
 );

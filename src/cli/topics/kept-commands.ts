@@ -49,8 +49,13 @@ const WHO_KEEPS = 'Only a running `quorate server` with a Kafka broker keeps del
 
 export const KEPT_COMMANDS = [
   command('kept', 'list the deleted topics that can be restored', [] as const, kept),
-  command('restore', "bring back a deleted topic with its messages, configs and groups' offsets", RESTORE, restore),
-  command('purge', 'remove the kept files of a deleted topic now', PURGE, purge),
+  command(
+    'restore',
+    'restore a deleted topic with its messages, its configs and the offsets of its consumer groups',
+    RESTORE,
+    restore,
+  ),
+  command('purge', 'remove the files of a deleted topic now, so that it can no longer be restored', PURGE, purge),
 ] as const;
 
 /** For the output of a deletion. The commands have the id, because an earlier topic of that name may be kept too. */
@@ -145,7 +150,7 @@ async function acceptLacks(io: CliIo, options: OptionsOf<typeof RESTORE>, lacks:
   if (options.yes === true) {
     if (outputFormat(options) === 'text') io.err(`${text}\n`);
   } else if (io.ask === null)
-    throw stateError(`nothing was restored.\n${text}\nTo restore the topic all the same, add --yes`);
+    throw stateError(`nothing was restored.\n${text}\nTo restore the topic anyway, add --yes`);
   else await confirm(io, options, text.replace(/\.$/, ''));
 }
 

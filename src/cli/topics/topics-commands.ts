@@ -39,7 +39,7 @@ const TOPIC_CONFIG = storedAs(
   'configs',
   option(
     '-c, --config <file|name=value>',
-    'a setting of the topic, as name=value (repeatable); a value without = names the configuration file',
+    'a config of the topic, as name=value (repeatable); a value without = names the configuration file',
     gather,
   ),
 );
@@ -71,7 +71,7 @@ const DESCRIBE = [
   option('--unavailable-partitions', 'only partitions without a leader, or with a fenced one'),
   option('--under-min-isr-partitions', 'only partitions with fewer in-sync replicas than the minimum'),
   option('--at-min-isr-partitions', 'only partitions with exactly the minimum of in-sync replicas'),
-  option('--topics-with-overrides', 'only topics with settings of their own'),
+  option('--topics-with-overrides', 'only topics that override a config'),
   EXCLUDE_INTERNAL,
   BROKER_COMMAND_CONFIG,
 ] as const;

@@ -10,7 +10,8 @@ import { hasPassedDeadline } from './response-deadline.ts';
 import type { SurveyedController } from './survey.ts';
 
 const EMPTIED = 'docs/disaster.md, "A majority was emptied"';
-export const PEER_ADVICE = "check the addresses, and that its certificate or login is valid and has a node's rights";
+export const PEER_ADVICE =
+  "check the addresses, and that its certificate or credentials are valid and have a node's permissions";
 
 interface ReachableController {
   readonly address: string;
@@ -42,7 +43,7 @@ export function adviceWithoutLeader(controllers: readonly SurveyedController[]):
   const isNew = full.length === 0 ? `; those that answer are empty, as in a new cluster: ${first}` : '';
   const names = silent.map(({ id, address }) => (id === null ? address : `${id} (${address})`)).join(' and ');
   const mayRun = silent.some(({ status }) => typeof status === 'string' && hasPassedDeadline(status));
-  return mayRun ? `check ${names}, which may be paused, cut off or down${isNew}` : `start ${names}${isNew}`;
+  return mayRun ? `check ${names}, which may be paused, unreachable or down${isNew}` : `start ${names}${isNew}`;
 }
 
 /** Why a voter does not fetch although its process answers, if its directory shows that; null: it does not. */

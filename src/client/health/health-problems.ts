@@ -16,18 +16,24 @@ export const HEALTH_PROBLEMS = {
     see: 'controllers.md#different-cluster-ids',
   },
   'records-lost': {
-    what: 'A leader was elected without committed records, so a controller is held back.',
+    what: 'A leader was elected that lacks committed records. The controller that still has them does not vote.',
     see: 'lost-records.md#a-controller-is-held-back',
   },
   'broker-history-differs': {
-    what: 'A broker has metadata that the controllers lack, so it gets no records.',
+    what: 'A broker has metadata that the controllers lack, so they send it no metadata.',
     see: 'lost-records.md#a-broker-has-another-history',
   },
   'no-leader': { what: 'No controller leads.', see: 'runbooks.md#quoratenoleader' },
   'several-leaders': { what: 'More than one controller leads.', see: 'runbooks.md#quorateactivecontrollers' },
   'plugin-failing': { what: "A controller's Java plug-in fails.", see: 'runbooks.md#quoratepluginfailing' },
-  'proposal-failed': { what: 'The commit timed out.', see: 'runbooks.md#quoratecommitslow' },
-  'states-differ': { what: 'Controllers disagree at the same offset.', see: 'runbooks.md#quoratestatesdiffer' },
+  'proposal-failed': {
+    what: 'The test record of the health check was not committed in time.',
+    see: 'runbooks.md#quoratecommitslow',
+  },
+  'states-differ': {
+    what: 'Controllers have different metadata at the same offset.',
+    see: 'runbooks.md#quoratestatesdiffer',
+  },
   // Clients cannot read or write.
   'broker-sick': {
     what: 'A broker runs but does not work. The problems that it causes are listed only in JSON, with `causedBy`.',
@@ -51,7 +57,7 @@ export const HEALTH_PROBLEMS = {
   },
   // The next failure does harm.
   'files-missing': {
-    what: 'Files of a running controller were removed, or its volume is away.',
+    what: 'Files of a running controller were removed, or its volume is not mounted.',
     see: 'lost-records.md#files-were-removed',
   },
   'configs-differ': {
@@ -69,7 +75,7 @@ export const HEALTH_PROBLEMS = {
     see: 'change-the-quorum.md#add-a-node',
   },
   'voter-unreachable': {
-    what: 'A voter runs, but some nodes cannot open a new connection to it, or cannot log in there.',
+    what: 'A voter runs, but some nodes cannot open a new connection to it, or cannot authenticate there.',
     see: 'health.md#a-node-cannot-connect-to-a-voter',
   },
   'log-directory-failed': {
@@ -84,9 +90,15 @@ export const HEALTH_PROBLEMS = {
     what: 'A node runs, but its broker fails to start, or keeps crashing.',
     see: 'kafka.md#a-broker-that-cannot-start',
   },
-  'broker-fenced': { what: 'A broker is not in use.', see: 'runbooks.md#quoratebrokersfenced' },
+  'broker-fenced': {
+    what: 'A broker is fenced, so clients are not sent to it.',
+    see: 'runbooks.md#quoratebrokersfenced',
+  },
   // Others.
-  'proposal-slow': { what: 'The commit took over 1 s.', see: 'runbooks.md#quoratecommitslow' },
+  'proposal-slow': {
+    what: 'The test record of the health check took over 1 s to commit.',
+    see: 'runbooks.md#quoratecommitslow',
+  },
   'voters-share-address': {
     what: 'Two voters have the same address. Correct their `advertised.listeners`.',
     see: null,

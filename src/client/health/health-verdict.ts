@@ -116,7 +116,10 @@ function noLeader(controllers: readonly SurveyedController[], why: string): Heal
   if (differingClusterIds(controllers) !== null)
     return { code: 'no-leader', message: 'no leader: only controllers with the same cluster id vote for each other' };
   if (controllers.some(({ status }) => typeof status !== 'string' && status.lostRecords !== undefined))
-    return { code: 'no-leader', message: 'no leader: a controller that is held back neither votes nor leads' };
+    return {
+      code: 'no-leader',
+      message: 'no leader: committed records were lost, and a controller that has noticed this neither votes nor leads',
+    };
   const reachable = controllers.filter(({ status }) => typeof status !== 'string').length;
   const all = controllers.length;
   const sum = `${reachable} of the ${all} controllers known here ${reachable === 1 ? 'answers' : 'answer'}`;
@@ -205,13 +208,16 @@ function silentMessage(
   if (turn?.nodeIds.includes(voter.id) && typeof queried?.status !== 'object') return `${what}: it is restarting`;
   if (queried === undefined) return `${what}, and its address is not known`;
   if (typeof queried.status === 'string') {
-    const advice = hasPassedDeadline(queried.status) ? 'it may be paused, cut off or down' : 'start it, or see its log';
+    const advice = hasPassedDeadline(queried.status)
+      ? 'it may be paused, unreachable or down'
+      : 'start it, or see its log';
     return `${what} and does not answer (${queried.status}): ${advice}; if it is gone for good, run: quorate cluster remove-node ${voter.id}`;
   }
   const where = `although its process answers at ${queried.address}`;
   if (queried.status.followsKafka) return `${what} ${where}: it is still a stand-in; see its log`;
   if (queried.status.clusterId !== quorum.clusterId) return `${what} ${where}: it has another cluster id`;
-  if (queried.status.lostRecords !== undefined) return `${what}: it is held back`;
+  if (queried.status.lostRecords !== undefined)
+    return `${what}: it does not vote, because a leader lacks committed records`;
   const problem = directoryProblem(voter, queried.status);
   if (problem !== null) return `${what} ${where}: ${problem}`;
   if (queried.status.diskIsFull === true)

@@ -47,7 +47,7 @@ export function certificateRemarks(listeners: readonly ListenerVerdict[], wallMs
     ...remarksBy(listeners, ({ certificate }) => {
       const authority = certificate?.authority ?? null;
       if (authority === null || !isNear(authority)) return null;
-      return `serves a certificate whose authority ${authority.subject} ${ends(authority)}; ${AUTHORITY_ADVICE}`;
+      return `serves a certificate whose CA ${authority.subject} ${ends(authority)}; ${AUTHORITY_ADVICE}`;
     }),
     ...remarksBy(listeners, ({ state, certificate }) => {
       if (state === 'FAILING' || certificate === null || !isNear(certificate)) return null;

@@ -21,7 +21,7 @@ export function outdatedRemarks(
   return [...byChanges].map(([text, ids]) => {
     const what = `${nodesText(ids)} ${ids.length === 1 ? 'is' : 'are'} outdated: ${text}${isEveryNode ? '' : ` (${MAY_FOLLOW})`}`;
     if (majorityOf(voterIds.length) === voterIds.length && ids.some((id) => voterIds.includes(id)))
-      return `${what}; no voter is to spare, so apply that with a restart by hand (systemctl restart quorate)`;
+      return `${what}; the quorum cannot spare a voter, so apply that with a restart by hand (systemctl restart quorate)`;
     return `${what}; to apply that, run: quorate cluster restart --id ${ids.join()}`;
   });
 }

@@ -17,7 +17,7 @@ const EXPLANATIONS: Readonly<Record<ConnectFailureCause, { readonly what: string
   TIMEOUT: { what: 'the attempt times out', check: "the firewalls and routes, and the voter's max.connections" },
   REFUSED: { what: 'the connection is refused', check: "the firewalls, and the voter's advertised.listeners" },
   TLS: { what: 'the TLS handshake fails', check: 'the certificates and trust stores on both sides' },
-  LOGIN: { what: 'the login is rejected', check: "the node's password, and the voter's users and mechanisms" },
+  LOGIN: { what: 'the credentials are rejected', check: "the node's password, and the voter's users and mechanisms" },
   CLOSED: {
     what: 'the voter closes the connection',
     check: "that the voter accepts the node's certificate, principal and address; its log may say why it does not",

@@ -159,9 +159,9 @@ function textOf(obstacle: GroupObstacle | undefined, topic: string): string | nu
     case 'running':
       return 'consumers are running, and Kafka lets only those commit. Stop them, and wait until their sessions have ended';
     case 'no-group-right':
-      return 'your login for the brokers lacks the right Read on the group';
+      return 'your principal at the brokers lacks the permission Read on the group';
     case 'no-topic-right':
-      return `your login for the brokers lacks the right Read on the topic ${topic}`;
+      return `your principal at the brokers lacks the permission Read on the topic ${topic}`;
     default:
       return obstacle.error;
   }

@@ -21,7 +21,7 @@ export async function findMinIsr(
   const plain = topics.find((topic) => ownValue(topic) === null);
   const { defaults, warnings } = plain === undefined ? NOT_NEEDED : await findDefaults(plain.name);
   const hidden = topics.filter(({ areConfigsHidden }) => areConfigsHidden).map(({ name }) => name);
-  const assumed = `you lack the right DescribeConfigs on ${firstNames(hidden, MAX_NAMED)}, so the default ${MIN_INSYNC_REPLICAS} is assumed`;
+  const assumed = `you lack the permission DescribeConfigs on ${firstNames(hidden, MAX_NAMED)}, so the default ${MIN_INSYNC_REPLICAS} is assumed`;
   return {
     minIsr: (topic, leader) => minIsrOf(ownValue(topic), defaults, leader),
     warnings: hidden.length === 0 ? warnings : [...warnings, assumed],

@@ -25,7 +25,7 @@ const EFFECTS = {
   },
   promote: {
     sidelined: 'It leads again once no node sees the symptom.',
-    reported: 'Its partitions return to it all the same.',
+    reported: 'Its partitions return to it anyway.',
   },
 } as const;
 

@@ -76,7 +76,7 @@ function login(file: KafkaFile): ClientLogin | null {
     if (name !== null && password !== null) return { mechanism, name, password };
     file.refuse(
       name === null ? 'sasl.username' : 'sasl.password',
-      'is missing; a login needs both a user and a password',
+      'is missing; authentication needs both a user and a password',
     );
     return null;
   }

@@ -48,7 +48,7 @@ function readDefaultTrustStore(file: KafkaFile, key: string): string | null {
   const store = javaTrustStore(file.environment);
   if (store !== NO_FILE) return store;
   const why = `-D${TRUST_STORE_PROPERTY}=${NO_FILE} means a store that only Java reads`;
-  file.refuse(key, `is not given, and ${why}; allowed: a file with the trusted authorities`);
+  file.refuse(key, `is not given, and ${why}; allowed: a file with the trusted CA certificates`);
   return null;
 }
 

@@ -29,7 +29,7 @@ export interface Rights {
 /** A client can make up names of any length, and refusals are logged. No topic has a name as long as this. */
 const MAX_NAME_LETTERS = 300;
 
-export const LOGIN_ENDED = 'the user of this connection was removed, or its password has changed; log in again';
+export const LOGIN_ENDED = 'the user of this connection was removed, or its password has changed; authenticate again';
 
 /** Reports a refusal to the node's log, and returns it. */
 export function refuse(client: Client, request: string, message: string, denials: readonly Denial[] = []): Failure {

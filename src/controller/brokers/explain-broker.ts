@@ -47,12 +47,12 @@ export function fencingOf(context: QueryContext, broker: BrokerRegistration): Fe
   if (fencing === null || !context.isActive || fencing.why === WAS_SHUT_DOWN) return fencing;
   const old = context.brokerClients.oldPasswordOf(broker.brokerId);
   if (old !== null) {
-    const why = `${fencing.why}; it had logged in as ${old.user}, whose password has been changed or removed since`;
+    const why = `${fencing.why}; it had authenticated as ${old.user}, whose password has been changed or removed since`;
     return { why, remedy: REMEDIES.login };
   }
   const hosts = context.sessions.failedLogins.hosts(context.now.monotonicMs);
   if (hosts.length === 0 || isRunningWhileFenced(context, broker) !== false) return fencing;
-  const why = `${fencing.why}; ${LOGIN_MAY_FAIL}, because logins from ${firstNames(hosts, MAX_NAMED_HOSTS)} keep failing`;
+  const why = `${fencing.why}; ${LOGIN_MAY_FAIL}, because attempts to authenticate from ${firstNames(hosts, MAX_NAMED_HOSTS)} keep failing`;
   return { why, remedy: REMEDIES.failedLogins };
 }
 

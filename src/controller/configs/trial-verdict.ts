@@ -73,7 +73,7 @@ export function trialVerdict(state: State, change: ResourceChange, results: read
   const what = `${who} could not be asked to try the change (${why})`;
   const lacksLogin = untried.some(({ isPermanent }) => isPermanent);
   const advice = lacksLogin
-    ? 'give the controllers a login (docs/security.md, "How the brokers are asked"), or use kafka-configs'
+    ? 'give the controllers credentials for the brokers (docs/security.md, "How the brokers are asked"), or use kafka-configs'
     : 'quorate cluster health reports a broker that does not apply it';
   return { ...resource, failure: null, warning: `${what}; ${advice}` };
 }

@@ -84,7 +84,7 @@ function tooManyProblem({ state, sickness }: Decision, brokerIds: readonly numbe
   if (others.length === 0)
     return refuse('all brokers that serve would be demoted, so none could take over their partitions');
   if (others.every((brokerId) => hasSymptom(sickness.of(brokerId)))) {
-    const wayOut = `first cure one (quorate brokers explain ${others[0]}), or force the demotion (--force)`;
+    const wayOut = `first fix one (quorate brokers explain ${others[0]}), or force the demotion (--force)`;
     return failure('INVALID_REQUEST', `all other brokers that serve are sick (${others.join(', ')}); ${wayOut}`);
   }
   if (2 * demoted.size <= state.brokers.size) return null;

@@ -90,7 +90,7 @@ export function accessLossByPassword(
     if (!isAmong(removed) && (!isAmong(replaced) || password.isOld())) continue;
     const when = isAmong(removed) ? 'without that password' : 'at the next fail-over if that password changes';
     const cure = 'First add another user, and restart each broker with it';
-    return refusal('lock-out', `broker ${brokerId} logs in as ${user}, and would be fenced ${when}. ${cure}`);
+    return refusal('lock-out', `broker ${brokerId} authenticates as ${user}, and would be fenced ${when}. ${cure}`);
   }
   const remains = (mechanism: ScramMechanism): boolean =>
     added.some((each) => each.mechanism === mechanism) ||
@@ -103,7 +103,7 @@ export function accessLossByPassword(
     return null;
   return refusal(
     'lock-out',
-    `you are logged in as ${user}, and would lose your last password. Let another admin remove it`,
+    `you are authenticated as ${user}, and would lose your last password. Let another admin remove it`,
   );
 }
 

@@ -155,7 +155,7 @@ function shorter(requestedMs: number | null, maxMs: number): number {
 
 function ownerProblem(owner: string): Failure | null {
   if (owner !== ANONYMOUS) return principalProblem(owner, /^[^:]+:./s, 'is not a principal with a type and a name');
-  const why = 'you have not logged in, so the token would have no owner: name one';
+  const why = 'you are not authenticated, so the token would have no owner: name one';
   return failure('DELEGATION_TOKEN_REQUEST_NOT_ALLOWED', why);
 }
 

@@ -98,7 +98,7 @@ export class TopicProtection {
     const ownOf = (topic: string): string | null => state.configs.valueOf('TOPIC', topic, name);
     const inFile = String(options.uncleanLeaderElection);
     const ofAll = state.configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, name) ?? inFile;
-    const harm = `${name}=true lets a leader cut off its messages`;
+    const harm = `${name}=true lets a leader truncate its messages`;
     if (resourceType === 'TOPIC') {
       const turnsOn = isTrue(value ?? ofAll) && !isTrue(ownOf(resourceName) ?? ofAll);
       return turnsOn ? violation(`topic '${resourceName}' is protected, and ${harm}`, resourceName) : null;

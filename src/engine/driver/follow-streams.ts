@@ -309,7 +309,7 @@ export class FollowStreams {
 /** After POSITION_OUT_OF_RANGE, a broker would load this history, and delete the partitions that it lacks. */
 function otherHistory({ offset: endOffset, epoch }: OffsetAndEpoch): Failure {
   const what = `this broker has metadata that the controllers lack (up to offset ${endOffset}, epoch ${epoch})`;
-  return failure('STORAGE_STATE', `${what}, so it gets no records: run quorate cluster health`);
+  return failure('STORAGE_STATE', `${what}, so they send it no metadata: run quorate cluster health`);
 }
 
 function notInLog(position: OffsetAndEpoch): Failure {

@@ -48,13 +48,13 @@ export class QuorumWarnings {
   }
 
   #logShrank({ id, acknowledgedOffset, logEndOffset }: Extract<RaftEffect, { kind: 'logShrank' }>): void {
-    const message = `controller ${id} has restarted without records that it had flushed, and copies them again. Its machine may have been set back to a snapshot`;
+    const message = `controller ${id} has restarted without records that it had flushed, and copies them again. Its machine may have been rolled back to a snapshot`;
     this.#report('warn', 'controller-log-shrank', { controllerId: id, acknowledgedOffset, logEndOffset, message });
   }
 
   #otherHistory({ history }: Extract<RaftEffect, { kind: 'otherHistory' }>, nowMs: number): void {
     if (this.#brokerLines.admit(nowMs) === null) return;
-    const message = `broker ${history.brokerId} has metadata that this controller lacks, so it gets no records: run quorate cluster health`;
+    const message = `broker ${history.brokerId} has metadata that this controller lacks, so the controller sends it no metadata: run quorate cluster health`;
     this.#report('warn', 'broker-history-differs', { ...history, message });
   }
 

@@ -34,7 +34,7 @@ export function raiseMarkOps(mark: number): DiskOp[] {
 /** What a log that ends here has lost; null: nothing. */
 export function shortLogProblem(mark: number, logEndOffset: number): string | null {
   if (logEndOffset >= mark) return null;
-  return `the log ends at offset ${logEndOffset}, but had committed records up to offset ${mark}: its files were removed or cut`;
+  return `the log ends at offset ${logEndOffset}, but had committed records up to offset ${mark}: its files were removed or truncated`;
 }
 
 function lineOf(mark: number): string {

@@ -29,7 +29,7 @@ export function readLostRecords(disk: DiskReader): LostRecords | null {
     // The codec checks every field.
     return lostRecords.decode(lostRecords.encode(JSON.parse(text) as LostRecords));
   } catch (cause) {
-    const what = `this controller was held back, because committed records were lost. See ${LOST_RECORDS_PAGE}`;
+    const what = `this controller had stopped voting, because committed records were lost. See ${LOST_RECORDS_PAGE}`;
     throw new QuorateError('CORRUPT', `${LOST_RECORDS} cannot be read: ${what}`, { cause });
   }
 }

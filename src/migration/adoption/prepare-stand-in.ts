@@ -84,7 +84,8 @@ function checkResponses(io: AdoptionHost, { node }: Target, responses: readonly 
   const isUnsure = (each: VoterResponse): boolean =>
     each.kind === 'accepted' && each.isStandIn === true && each.leaderId === null;
   if (node.security.authorizer === 'acls' && responses.some(isUnsure)) {
-    const what = "a stand-in knows no leader, so it cannot say whether the ACLs give this node's login ClusterAction";
+    const what =
+      "a stand-in knows no leader, so it cannot say whether the ACLs give this node's principal ClusterAction";
     io.err(`warning: ${what}. A super user needs no ACL. Otherwise, repeat the dry run when there is a leader\n`);
   }
 }

@@ -9,7 +9,7 @@ import { DESCRIBE_QUORUM } from './kafka-leader.ts';
 
 /** Only brokers serve Produce. */
 const PRODUCE = 0;
-const CHECK_SECURITY = 'check the address, and security.protocol and the login in --command-config';
+const CHECK_SECURITY = 'check the address, and security.protocol and the credentials in --command-config';
 
 /**
  * Returns why addresses cannot be used. Throws if none can, or if TLS fails at any: UNREACHABLE,
@@ -67,7 +67,7 @@ async function loginProblem(
     return null;
   } catch (thrown) {
     if (timedOut.aborted || connection.isUsable) throw thrown;
-    const what = `${address} closes the connection, probably because it needs a login (SASL)`;
+    const what = `${address} closes the connection, probably because it requires authentication (SASL)`;
     return new QuorateError('CLUSTER_AUTHORIZATION_FAILED', `${what}: give one with --command-config`);
   }
 }

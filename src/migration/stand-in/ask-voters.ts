@@ -81,7 +81,7 @@ function ask(
 function ofFailure({ failure: kind, message }: LinkFailure): VoterResponse {
   if (kind === 'quorate') return { kind };
   if (kind !== 'rejected') return { kind: 'unreachable', message };
-  const todo = "Check the certificates and the login of the controller listener in this node's configuration";
+  const todo = "Check the certificates and the credentials of the controller listener in this node's configuration";
   return { kind, ...failure('CLUSTER_AUTHORIZATION_FAILED', `${message}. ${todo}`) };
 }
 
@@ -95,7 +95,7 @@ function ofResponse({ errorCode, responses }: ResponseBody<'Fetch'>, at: string,
   // Kafka denies the whole request, and a stand-in the partition.
   const isDenied = partition?.errorCode === ERROR_NUMBERS.TOPIC_AUTHORIZATION_FAILED;
   if (isDenied || errorCode === ERROR_NUMBERS.CLUSTER_AUTHORIZATION_FAILED) {
-    const what = `the controller at ${at} does not give this node's login the right CLUSTER_ACTION on the cluster`;
+    const what = `the controller at ${at} does not give this node's principal the permission CLUSTER_ACTION on the cluster`;
     const todo = 'Run the command with the configuration and the variables with which Kafka runs on this node';
     return { kind: 'rejected', ...failure('CLUSTER_AUTHORIZATION_FAILED', `${what}. ${todo}`) };
   }

@@ -13,7 +13,7 @@ const BACK = '`quorate adopt --back`';
 export function adviceFor(facts: Facts): readonly string[] {
   if (facts.phase === 'done') return afterTakeOver(facts);
   if (facts.phase === 'unknown')
-    return ['No controller responds. Check that they run, and the addresses and the login.'];
+    return ['No controller responds. Check that they run, and check the addresses and the credentials.'];
   // The leader may be well, but cannot be read. The obstacle has the cure.
   const isUnread = facts.verdict?.obstacles.some(({ code }) => UNREAD.includes(code)) === true;
   if (facts.leaderId !== null) return whileKafkaLeads(facts);

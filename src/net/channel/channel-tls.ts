@@ -104,7 +104,7 @@ export function hostOf(address: string): string {
 }
 
 /** Prefix of the error details, after those of grpc-js, if the controller refused the login. */
-export const LOGIN_REFUSED = 'login refused: ';
+export const LOGIN_REFUSED = 'authentication refused: ';
 
 /** Why a connection could not be opened: the controller has refused the login, or it is unreachable. */
 export function connectFailureOf(thrown: unknown): Failure {

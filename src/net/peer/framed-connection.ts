@@ -21,7 +21,7 @@ const MAX_USE_MS = 2 ** 31 - 1;
 
 /** The reasons with which an attempt times out. */
 export const NO_RESPONSE = 'no response in time';
-export const LOGIN_TOO_SLOW = 'the login takes too long';
+export const LOGIN_TOO_SLOW = 'the authentication takes too long';
 
 /** What a connection reports to its owner. */
 export interface FramedConnectionEvents {

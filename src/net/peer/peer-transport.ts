@@ -71,7 +71,7 @@ export class PeerTransport implements Transport {
     if (this.#closed) return;
     const { listenerName } = this.#options;
     const endpoint = endpoints.find(({ name }) => name === listenerName);
-    if (this.#isCutOff) this.#refuse(to, correlationId, 'this controller is cut off from the others');
+    if (this.#isCutOff) this.#refuse(to, correlationId, 'this controller is isolated from the others');
     else if (endpoint === undefined)
       this.#refuse(to, correlationId, `no endpoint of listener ${listenerName} is known`);
     else {

@@ -94,7 +94,7 @@ interface Waiting {
 /** Number of rejections that are remembered as logged. */
 const MAX_LOGGED = 1000;
 
-const CUT_OFF = failure('UNREACHABLE', 'this controller is cut off from the others');
+const CUT_OFF = failure('UNREACHABLE', 'this controller is isolated from the others');
 
 /** All streams on which other controllers send requests to this one. */
 export class RaftStreams {

@@ -46,7 +46,7 @@ export async function authenticateOn(
   };
   if (isJavaLogin(user)) await (await import('./java-client.ts')).authenticateInJava(user, host, ask);
   else await authenticate(user, ask);
-  if (socket.destroyed) throw new QuorateError('UNREACHABLE', 'the connection ended during the login');
+  if (socket.destroyed) throw new QuorateError('UNREACHABLE', 'the connection ended during authentication');
   return lifetimeMs > 0 ? lifetimeMs : null;
 }
 

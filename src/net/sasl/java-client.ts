@@ -42,7 +42,7 @@ export async function authenticateInJava(login: JavaLogin, host: string, ask: As
     const step = (await service.call('next', { id, host, challenge }).catch(throwWithDetail)) as ClientStep;
     if ('why' in step) {
       const code = step.kind === 'refused' ? 'CLUSTER_AUTHORIZATION_FAILED' : 'UNKNOWN_SERVER_ERROR';
-      const what = `cannot log in at ${host} by ${login.mechanism}`;
+      const what = `cannot authenticate at ${host} by ${login.mechanism}`;
       throw new QuorateError(code, sharedJvm().errorText(what, `${what}: ${step.why}`));
     }
     if (step.bytes === null) return;
@@ -53,5 +53,5 @@ export async function authenticateInJava(login: JavaLogin, host: string, ask: As
 
 function throwWithDetail(thrown: unknown): never {
   if (!(thrown instanceof PluginError)) throw thrown;
-  throw new QuorateError(thrown.code, sharedJvm().errorText('the login has failed in Java', thrown.detail));
+  throw new QuorateError(thrown.code, sharedJvm().errorText('the authentication has failed in Java', thrown.detail));
 }

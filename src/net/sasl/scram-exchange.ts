@@ -94,7 +94,7 @@ export class ScramExchange implements SaslExchange {
     const found = this.#find(name, this.#mechanism, isToken);
     if (found === null) return refused(`there is no such user for ${this.#mechanism}`);
     if (!isRight) return refused('the password is wrong');
-    if (found.secretVersion !== secretVersion) return refused('the password was changed during the login');
+    if (found.secretVersion !== secretVersion) return refused('the password was changed during authentication');
     const serverFinal = `v=${createHmac(hash, secret.serverKey).update(authMessage).digest('base64')}`;
     const { secret: _, ...identity } = found;
     return accepted(Buffer.from(serverFinal), identity);

@@ -97,7 +97,7 @@ export class Authority {
     if (nowMs < from.getTime())
       throw refused(`${names.certificate} is not valid before ${from.toISOString()}: is the clock right?`);
     if (nowMs > to.getTime()) {
-      const todo = 'create a new authority (certs init --dir) and copy it to every machine';
+      const todo = 'create a new certificate authority (certs init --dir) and copy it to every machine';
       throw refused(`${names.certificate} expired at ${to.toISOString()}: ${todo}`);
     }
     const plain = key.export({ type: 'pkcs8', format: 'pem' }).toString();

@@ -27,7 +27,7 @@ export function checkIdentity({ files, old, next }: Renewal, nowMs: number, todo
   if (before === undefined || after === undefined) return;
   if (before.subject !== after.subject) {
     const names = `${nameLine(after.subject)} in place of ${nameLine(before.subject)}`;
-    const what = `the certificate in ${own} has another name, and so other rights: ${names}`;
+    const what = `the certificate in ${own} has another name, and so other permissions: ${names}`;
     throw usageError(`${what}. \`quorate certs renew\` keeps the name. ${todo}`);
   }
   const lost = hostsIn(before).filter((host) => !hostsIn(after).includes(host));
@@ -48,13 +48,13 @@ export async function checkRenewal(renewal: Renewal, nowMs: number): Promise<voi
   const failed = await handshake(next, next, files.purposes?.includes('client') ?? false);
   if (failed !== null) {
     const what = `${trust} does not accept the new certificate in ${own}, because ${failed.problem}`;
-    throw usageError(`${what}. If it has a new authority, first add that on all nodes`);
+    throw usageError(`${what}. If it has a new CA, first add that to the trust stores of all nodes`);
   }
   // The old files stand for the nodes that have not loaded their new ones.
   const failedWithOld = await handshake(next, old, false);
   if (failedWithOld !== null) {
     const what = `${trust} does not accept the old certificate, which other nodes may still use, because ${failedWithOld.problem}`;
-    throw usageError(`${what}. Keep the old authority until all nodes have loaded their new certificates`);
+    throw usageError(`${what}. Keep the old CA until all nodes have loaded their new certificates`);
   }
 }
 

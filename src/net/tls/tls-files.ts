@@ -69,7 +69,7 @@ export function readTlsFiles(files: TlsFiles, nowMs: number): TlsMaterial {
     ...(java && { ...cipherOptions(java), sigalgs: HANDSHAKE_SIGNATURES }),
   };
   if (certificateFile === null || keyFile === null) {
-    about(java?.keys.caFile, () => checkUsable(trust, `the authorities in ${nameOf(files.caFile)}`));
+    about(java?.keys.caFile, () => checkUsable(trust, `the CA certificates in ${nameOf(files.caFile)}`));
     return { context: trust, certificate: null };
   }
   const javaTrust = java === undefined ? null : javaTrustIn(trust.javaTrust ?? '');
@@ -204,7 +204,7 @@ function checkPurpose(certificate: X509Certificate, file: string, purpose: 'serv
   const why =
     purpose === 'server'
       ? 'is not valid for servers, so clients would not trust it'
-      : 'is for servers only, as is usual for public authorities, but controllers with mtls also use it as a client certificate';
+      : 'is for servers only, as is usual for public CAs, but controllers with mtls also use it as a client certificate';
   const todo =
     'use one that is valid for both servers and clients (extended key usage), such as those from `quorate certs init`';
   throw refused(`the certificate in ${nameOf(file)} ${why}: ${todo}`);

@@ -15,10 +15,10 @@ export function verificationText(
   peer: 'client' | 'server',
 ): string {
   const chain = [own, ...authoritiesAbove(own, trusted)];
-  const presented = `its authority (${shownName(own.issuer)}), or one above it,`;
+  const presented = `its CA (${shownName(own.issuer)}), or one above it,`;
   const named = (one: X509Certificate): string =>
-    `its ${one === own ? 'certificate' : 'authority'} (${shownName(one.subject)})`;
-  const untrusted = `${named(own)} is not from a trusted authority: its issuer is ${shownName(own.issuer)}`;
+    `its ${one === own ? 'certificate' : 'CA'} (${shownName(one.subject)})`;
+  const untrusted = `${named(own)} is not from a trusted certificate authority: its issuer is ${shownName(own.issuer)}`;
   switch (code) {
     case 'CERT_HAS_EXPIRED': {
       const expired = chain.find((one) => endOf(one) < Date.now());
@@ -31,12 +31,12 @@ export function verificationText(
     case 'INVALID_PURPOSE': {
       const restricted = chain.find(({ raw }) => !allowsPurpose(fieldsOf(raw), peer));
       if (restricted !== undefined) return `${named(restricted)} lacks the extended key usage ${peer}Auth`;
-      return `${named(own)}, or an authority above it, is not meant for this: check the key usages and basic constraints`;
+      return `${named(own)}, or a CA above it, is not meant for this: check the key usages and basic constraints`;
     }
     case 'CERT_SIGNATURE_FAILURE':
-      return `${untrusted}, but the first authority with that name has another key (${code})`;
+      return `${untrusted}, but the first CA with that name has another key (${code})`;
     case 'DEPTH_ZERO_SELF_SIGNED_CERT':
-      return `${named(own)} is not from a trusted authority: it is self-signed, or has the same name as its issuer`;
+      return `${named(own)} is not from a trusted certificate authority: it is self-signed, or has the same name as its issuer`;
     default:
       return `${untrusted} (${code})`;
   }

@@ -84,7 +84,7 @@ export function checkBrokerStores({ stores }: NodeBroker, wallMs: number): reado
 function checkDates({ subject, validTo, authority }: CertificateSummary, wallMs: number): readonly Finding[] {
   const own = checkDate(`the certificate of ${subject}`, validTo, 'renew it', wallMs);
   if (authority === undefined) return [own];
-  const whose = `the authority ${authority.subject} of the certificate of ${subject}`;
+  const whose = `the CA ${authority.subject} of the certificate of ${subject}`;
   const first = checkDate(whose, authority.validTo, AUTHORITY_ADVICE, wallMs);
   return own.status === 'ok' ? [first] : [first, own];
 }

@@ -66,7 +66,7 @@ async function tryPort(
     return { port: next.port, findings: [finding] };
   } catch (thrown) {
     if (!(thrown instanceof QuorateError)) throw thrown;
-    const effect = `So the controller trusts and presents what ${config.file} names, also an authority that was removed`;
+    const effect = `So the controller trusts and presents what ${config.file} names, including a CA that was removed`;
     const message = `Quorate cannot use ${what}: ${thrown.message}. ${effect}. Correct or delete that with kafka-configs. ${SEE}`;
     // A node that runs on Quorate already must be able to start.
     return { port: written, findings: [(rules.runBy === 'kafka' ? problem : warning)('tls', message)] };

@@ -72,7 +72,7 @@ export class DevProcess {
 
   /** Disconnects the controller from all others, or reconnects it. */
   cutOff(isCutOff: boolean): void {
-    if (this.#options.kind !== 'controller') throw usageError('only controllers can be cut off');
+    if (this.#options.kind !== 'controller') throw usageError('only controllers can be isolated');
     this.#running().send(isCutOff ? CUT_OFF : RECONNECT);
     this.#isCutOff = isCutOff;
   }

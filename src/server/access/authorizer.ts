@@ -52,7 +52,7 @@ export interface AuthorizerOptions {
 }
 
 const CERTIFICATE =
-  'Use a certificate from an authority that the controllers trust: ssl.truststore.location in their server.properties, or caFile in a cluster.yaml';
+  'Use a certificate from a CA that the controllers trust: ssl.truststore.location in their server.properties, or caFile in a cluster.yaml';
 
 export class Authorizer {
   readonly #principals: Principals;

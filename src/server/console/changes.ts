@@ -206,7 +206,7 @@ function whereElse(client: ConsoleClient): string {
     leader === null
       ? 'the active controller'
       : `the active controller, which is controller ${leader.id}${address === undefined ? '' : ` (${address})`}`;
-  return `the other controllers reject changes from this one, because it lacks the right to forward them (up to release 0.5.0, the role admin): use the console of ${where}`;
+  return `the other controllers reject changes from this one, because it lacks the permission to forward them (up to release 0.5.0, the role admin): use the console of ${where}`;
 }
 
 /** Replacements for the fields that must not be logged. */
@@ -320,7 +320,7 @@ async function removeUser(
     return { command, message: `The password can be removed.${losses}` };
   }
   await alterUsers(execute, removal);
-  return { command, message: `User ${user} cannot log in with ${MECHANISM} any more.` };
+  return { command, message: `User ${user} cannot authenticate with ${MECHANISM} any more.` };
 }
 
 async function hasPassword(client: ConsoleClient, user: string): Promise<boolean> {

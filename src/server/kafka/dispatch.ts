@@ -206,7 +206,7 @@ function consultAndServe(request: Request, frame: Uint8Array, context: Context, 
 function serve<A extends ApiName>(request: RequestOf<A>, frame: Uint8Array, context: Context, done: Done): void {
   if (context.sasl?.hasEndedFor(request.api) === true) {
     context.refused(
-      'a client must log in again: its session has expired, its user was removed, or its password has changed',
+      'a client must authenticate again: its session has expired, its user was removed, or its password has changed',
     );
     done(null);
     return;

@@ -94,7 +94,7 @@ export class FrameHandler {
   switchToGrpc(isPeer: boolean, handOver: (user: VerifiedLogin) => void): boolean {
     const user = this.#context.sasl?.switchToGrpc(isPeer) ?? null;
     if (user !== null) handOver(user);
-    else this.#log.refused('a gRPC client must log in with a password; delegation tokens are not accepted');
+    else this.#log.refused('a gRPC client must authenticate with a password; delegation tokens are not accepted');
     return user !== null;
   }
 }

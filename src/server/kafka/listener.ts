@@ -137,7 +137,7 @@ export class KafkaListener {
     const timeoutMs = this.#options.timeoutMs ?? TIMEOUT_MS;
     const cancelLoginTimeout = turns.after(timeoutMs, () => {
       if (session === null || session.caller.isKnown) return;
-      log.loginFailed('a client took too long to log in');
+      log.loginFailed('a client took too long to authenticate');
       connection.close();
     });
     const connection = new KafkaConnection(socket, {

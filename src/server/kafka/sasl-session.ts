@@ -64,7 +64,7 @@ interface LoginError {
 /** Invariant 5. */
 const NOT_CHECKED: LoginError = {
   errorCode: ERROR_NUMBERS.UNKNOWN_SERVER_ERROR,
-  errorMessage: 'the controller cannot check this login now; try again, or see its log',
+  errorMessage: 'the controller cannot check these credentials now; try again, or see its log',
 };
 
 /** The result of a login. */
@@ -180,7 +180,7 @@ export class SaslSession {
     } else if (before !== null && before.login.mechanism !== mechanism) {
       fail(
         UNSUPPORTED_SASL_MECHANISM,
-        `logged in with ${before.login.mechanism}, and cannot re-authenticate with ${mechanism}`,
+        `authenticated with ${before.login.mechanism}, and cannot re-authenticate with ${mechanism}`,
       );
     } else {
       this.#exchange = { mechanism, of: this.#login.exchange(mechanism), isBare: version === 0 };
@@ -227,7 +227,7 @@ export class SaslSession {
     this.#exchange = null;
     const before = this.#session?.identity;
     const refuse = (who: string, why: string, error = refusalOf(mechanism, this.#login.obstacle)): void =>
-      this.#refuse(`${who} failed to log in with ${mechanism}: ${why}`, () =>
+      this.#refuse(`${who} failed to authenticate with ${mechanism}: ${why}`, () =>
         respond({ ...error, authBytes: new Uint8Array() }),
       );
     if (step.kind === 'failed') refuse('a client', step.why, NOT_CHECKED);

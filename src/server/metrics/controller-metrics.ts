@@ -165,7 +165,7 @@ export const CONTROLLER_METRICS = {
     ({ measures }) => measures.heldBack.series(),
   ),
   quorate_metadata_errors_total: counter(
-    'Records that this controller, as the active one, could not apply or encode: bugs.',
+    'Records that this controller, as the active one, could not apply or encode. Each one is a bug.',
     ({ measures }) => measures.metadataErrors,
   ),
   quorate_unclean_elections_total: counter(
@@ -200,13 +200,13 @@ export const CONTROLLER_METRICS = {
     'How much of a limit is in use; label bound, as listed in docs/settings.md.',
     ofLimits('inUse'),
   ),
-  quorate_bound_limit: gauge<CommonScrape>('The limit; label bound.', ofLimits('limit')),
+  quorate_bound_limit: gauge<CommonScrape>('The maximum of a limit; label bound.', ofLimits('limit')),
   quorate_bound_refused_total: counter<CommonScrape>(
-    'Requests rejected because of the limit; label bound.',
+    'Requests rejected because a limit was reached; label bound.',
     ofLimits('refused'),
   ),
   quorate_certificate_expiry_timestamp_seconds: gauge<CommonScrape>(
-    'The earliest date in the chain of a listener; labels listener, and subject for whose date it is. Absent without a certificate.',
+    'When the first certificate in the chain of a listener expires; labels listener, and the subject of that certificate. Absent without a certificate.',
     ({ certificates }) => certificates.map(({ validTo, ...labels }) => [labels, Date.parse(validTo) / 1000]),
   ),
   // --- other controllers

@@ -12,7 +12,7 @@ export const LISTENER_METRICS = {
       ),
   ),
   quorate_listener_certificate_expiry_timestamp_seconds: gauge(
-    'The earliest date in the chain that new connections get there; labels node_id, role, listener, and subject for whose date it is.',
+    'When the first certificate expires in the chain that an advertised listener presents to new connections; labels node_id, role, listener, and the subject of that certificate.',
     ({ listeners }) =>
       listeners.flatMap((listener): Series => {
         const first = listener.certificate?.authority ?? listener.certificate;

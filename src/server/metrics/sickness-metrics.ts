@@ -19,7 +19,7 @@ export const SICKNESS_METRICS = {
       ),
   ),
   quorate_broker_sidelinings_total: counter(
-    'How often this controller, as the active one, has sidelined a sick broker.',
+    'How often this controller, as the active one, has sidelined a sick broker, which means moving its leaderships away.',
     ({ measures }) => measures.sidelinings,
   ),
 } satisfies MetricTable<Scrape>;

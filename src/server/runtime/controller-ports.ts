@@ -75,7 +75,7 @@ export interface Servers {
 export type TakeBoundPort = (address: string) => Server | null;
 
 const EITHER_WANTED =
-  'Use a certificate from an authority of this listener, or a user and a password (security.listeners of the controllers)';
+  'Use a certificate from a CA that this listener trusts, or a user and a password (security.listeners of the controllers)';
 const PASSWORD_WANTED =
   'Use a user and a password. The controllers accept the mechanisms of sasl.enabled.mechanisms in their ' +
   'server.properties, or of sasl under security.listeners in a cluster.yaml';
@@ -297,7 +297,7 @@ function accessState({ state, lag }: NodeMetadata): AuthorizedState {
 
 function loginWanted({ security: { sasl } }: PortConfig): string {
   if (sasl?.java === undefined) return PASSWORD_WANTED;
-  return `Log in by ${[...sasl.mechanisms, ...sasl.java.mechanisms].join(' or ')}, as with --command-config`;
+  return `Authenticate with ${[...sasl.mechanisms, ...sasl.java.mechanisms].join(' or ')}, as with --command-config`;
 }
 
 function createListener(port: PortConfig, config: NodeConfig, stored: StoredConfigs, log: Log): Listener {

@@ -71,7 +71,7 @@ function specsOf({ names, security }: PortConfig, config: NodeConfig): readonly 
     const options = { mechanism, listener, protocol, host, isOwn: isOwn && logsIn };
     return {
       className: 'quorate.ServerLogin',
-      title: `the check of logins by ${mechanism} at ${listener}`,
+      title: `the check of credentials for ${mechanism} at ${listener}`,
       options: () => ({ ...options, properties: config.kafkaOriginals?.() }),
       isOpenToAnyone: true,
       mechanism,

@@ -23,7 +23,7 @@ export const LIMIT_DESCRIPTIONS = {
   http_connections:
     'Connections of browsers, Prometheus and probes. At the limit, the user or address that has the most loses idle ones.',
   event_streams: 'Open pages of the console. At the limit, the user or address that has the most loses one.',
-  http_logins: 'Logins over HTTP whose passwords are being checked, at most four for each address. Further ones wait.',
+  http_logins: 'HTTP requests whose passwords are being checked, at most four for each address. Further ones wait.',
   raft_streams: 'Streams from other controllers. At the limit, the address that has the most loses one.',
   raft_requests_per_stream:
     'Requests on one such stream whose response is not delivered yet. At the limit, the stream is closed.',

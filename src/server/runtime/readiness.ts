@@ -52,7 +52,7 @@ export class Readiness {
   ): { readonly check: Check; readonly why: string } | null {
     const [knows, hears, applied] = CHECKS;
     if (lostRecords !== undefined)
-      return { check: knows, why: `it is held back, because ${lostRecordsText(lostRecords)}` };
+      return { check: knows, why: `it does not vote, because ${lostRecordsText(lostRecords)}` };
     if (leader === null) {
       this.#hasCaughtUp = false;
       return { check: knows, why: this.#whyNoLeader() ?? 'no leader is known' };

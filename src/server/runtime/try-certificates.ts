@@ -51,7 +51,8 @@ export async function voterFindings(
 /** Rejects if a voter works with the old files, but not with the new. */
 export async function tryRenewal(config: NodeConfig, port: PortConfig, { old, next }: Renewal): Promise<void> {
   const [first] = (await lostVoters(config, port, { old, next })).values();
-  if (first !== undefined) throw usageError(`with the new files, ${first}. All nodes must trust an authority first`);
+  if (first !== undefined)
+    throw usageError(`with the new files, ${first}. All nodes must trust a CA before it is used`);
 }
 
 /** Why each voter fails, by its address. */

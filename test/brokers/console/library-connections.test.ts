@@ -48,7 +48,7 @@ test.each<[string, Chain, Chain]>([
 });
 
 test.each<[string, Chain, Chain]>([
-  ['is not from a trusted authority', [issue({ ...NODE, ...HERE })], rootWith({})],
+  ['is not from a trusted certificate authority', [issue({ ...NODE, ...HERE })], rootWith({})],
   ['does not name 127.0.0.1', nodeWith({}), rootWith({})],
   ['such as MD5', nodeWith({ ...HERE, hash: 'md5' }), rootWith({})],
 ])('sends nothing to a broker, and says: %s', async (problem, chain, trusted) => {

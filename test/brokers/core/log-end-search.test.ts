@@ -117,7 +117,7 @@ test('reports no log end after one invalid response about a partition, and still
 });
 
 test.each([
-  [{ errorCode: ERROR_NUMBERS.TOPIC_AUTHORIZATION_FAILED }, 'the login is not allowed to read this topic', true],
+  [{ errorCode: ERROR_NUMBERS.TOPIC_AUTHORIZATION_FAILED }, 'the principal is not allowed to read this topic', true],
   [{ errorCode: ERROR_NUMBERS.UNKNOWN_LEADER_EPOCH }, 'the broker has not loaded this metadata yet', false],
   [{ errorCode: ERROR_NUMBERS.KAFKA_STORAGE_ERROR }, 'the broker responds KAFKA_STORAGE_ERROR', false],
   [{ errorCode: 78 }, "the broker responds error 78 of Kafka's protocol", false],

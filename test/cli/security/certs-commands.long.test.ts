@@ -53,7 +53,10 @@ test('writes key pairs for the CA, controllers, brokers and an admin, with keys 
 test('a dry run lists the files and writes none', async () => {
   const other = join(dir, 'other');
   const { exitCode, out } = await run(['certs', 'init', '-c', config, '--dir', other, '--dry-run']);
-  expect([exitCode, out.split('\n')[0]]).toEqual([0, `An authority and 7 certificates can be created in ${other}:`]);
+  expect([exitCode, out.split('\n')[0]]).toEqual([
+    0,
+    `A certificate authority and 7 certificates can be created in ${other}:`,
+  ]);
   expect(out).toContain('  controller-2, for two.example, 10.0.0.2\n');
   expect(existsSync(other)).toBe(false);
   expect((await run(['certs', 'init', '-c', config, '--dry-run'])).exitCode).toBe(5);

@@ -45,7 +45,7 @@ test('renews all but the authority by default, also one whose key has moved away
 test.each([
   [['--dry-run'], 0, 'This would renew 3 certificates'],
   [['admin', 'controller-1'], 2, 'allowed: admin, broker, controller-3'],
-  [['ca'], 2, 'an authority is not renewed'],
+  [['ca'], 2, 'a certificate authority is not renewed'],
 ])('changes nothing for %j', async (args, code, message) => {
   const before = snapshot();
   const { exitCode, out, err } = await renew(...args);

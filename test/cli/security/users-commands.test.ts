@@ -27,7 +27,7 @@ test('add sends only keys derived from the password, and prints neither', async 
   writeFileSync(file, 'alice-secret\n');
   const admin = cluster();
   const { out, err } = await runOn(admin, 'users add alice --password-file', file);
-  expect([out, err]).toEqual(['User alice can log in with SCRAM-SHA-512.\n', '']);
+  expect([out, err]).toEqual(['User alice can authenticate with SCRAM-SHA-512.\n', '']);
   const [command] = admin.asked;
   if (command?.kind !== 'AlterUserScramCredentials') throw new Error('nothing was asked');
   expect(command.upsertions).toMatchObject([{ name: 'alice', mechanism: 'SCRAM-SHA-512', iterations: 4096 }]);
@@ -86,10 +86,10 @@ test('a dry run checks whether the user has a password, and changes nothing', as
 test("the dry run of a new password shows the controller's refusal", async () => {
   const file = join(dir, 'password');
   writeFileSync(file, 'secret\n');
-  const refusals = [failure('POLICY_VIOLATION', 'broker 1 logs in as node')];
+  const refusals = [failure('POLICY_VIOLATION', 'broker 1 authenticates as node')];
   const admin = new FakeAdmin({ PreviewChange: () => ({ kind: 'PreviewChange', losses: [], refusals }) });
   const { exitCode, err } = await runOn(admin, 'users add node --dry-run --password-file', file);
-  expect([exitCode > 0, err]).toEqual([true, expect.stringContaining('broker 1 logs in as node')]);
+  expect([exitCode > 0, err]).toEqual([true, expect.stringContaining('broker 1 authenticates as node')]);
 });
 
 test('a missing or empty password file is a usage error', async () => {

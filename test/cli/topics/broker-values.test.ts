@@ -95,7 +95,7 @@ describe('configs describe --all', () => {
     cluster = new KafkaWorld({}, [{ name: 'CLIENTS', host: 'broker', port: 9092, securityProtocol: 'SASL_PLAINTEXT' }]);
     const line = 'configs describe --broker 1 --all';
     expect((await cluster.run(line)).err).toContain(
-      'the brokers need a login: give a client file with --broker-command-config',
+      'the brokers require authentication: give a client file with --broker-command-config',
     );
     const file = join(dir, 'client.properties');
     const jaas = 'org.apache.kafka.common.security.plain.PlainLoginModule required username="alice" password="a";';

@@ -147,7 +147,7 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
       ...NO_LEADER,
       controllers: [responses(1), isSilent(2), { ...isSilent(3), status: 'no response within 3000 ms' }],
     },
-    'no-leader: check 2 (host2:9090) and 3 (host3:9090), which may be paused, cut off or down',
+    'no-leader: check 2 (host2:9090) and 3 (host3:9090), which may be paused, unreachable or down',
     'remark: controller 2 cannot be reached from here: connection refused',
     'remark: controller 3 cannot be reached from here: no response within 3000 ms',
     'can lose null',

@@ -44,7 +44,7 @@ test.each([
   const findings = { ...WELL, histories: [clockOf(1, 0)], listeners: [listener(1, { certificate })] };
   expect(evaluateHealth(findings)).toMatchObject({
     problems: [],
-    remarks: [expect.stringContaining(`whose authority CN=root ${text}`)],
+    remarks: [expect.stringContaining(`whose CA CN=root ${text}`)],
   });
 });
 

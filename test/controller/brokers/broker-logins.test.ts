@@ -50,7 +50,7 @@ test('the active controller blames a changed password for a fencing, but not for
   expect(fencingOf(term.view(), term.broker(1))).toBeNull();
   term.fence(1);
   expect(fencingOf(term.view(), term.broker(1))).toEqual({
-    why: expect.stringContaining('logged in as one'),
+    why: expect.stringContaining('authenticated as one'),
     remedy: REMEDIES.login,
   });
   expect(fencingOf({ ...term.view(), isActive: false }, term.broker(1))?.remedy).toBe(REMEDIES.ask);
@@ -62,7 +62,7 @@ test('names failing hosts only for a fenced broker that is silent', () => {
   const term = new BareTerm();
   failOften(term.context.sessions.failedLogins, 'a', term.nowMs);
   term.fence(1);
-  expect(fencingOf(term.view(), term.broker(1))?.why).toContain('logins from a keep failing');
+  expect(fencingOf(term.view(), term.broker(1))?.why).toContain('attempts to authenticate from a keep failing');
   term.beat(1, { wantFence: true });
-  expect(fencingOf(term.view(), term.broker(1))?.why).not.toContain('logins');
+  expect(fencingOf(term.view(), term.broker(1))?.why).not.toContain('attempts to authenticate');
 });

@@ -151,7 +151,9 @@ function removePasswords(world: World, author: Client, name: string, ...mechanis
 
 test('removes the password with which a broker logs in only if the risk is accepted', () => {
   const world = withUsers();
-  expect(removePasswords(world, ROOT, 'broker', SHA_512)).toMatch(/^broker 1 logs in as broker, .*risks=lock-out/);
+  expect(removePasswords(world, ROOT, 'broker', SHA_512)).toMatch(
+    /^broker 1 authenticates as broker, .*risks=lock-out/,
+  );
   expect(world.state.scramCredentials.of('broker', SHA_512)).not.toBeNull();
   expect(removePasswords(world, ROOT, 'broker', SHA_256)).toBe('done');
   acceptRisk(world);
@@ -174,7 +176,7 @@ test('names the login of a fenced broker whose password has changed', () => {
   world.nowMs += 60_000;
   while (world.tick() !== null);
   expect(world.controller.read({ kind: 'DescribeBrokers', brokerIds: [1] }, world.now)).toMatchObject({
-    brokers: [{ fencedReason: expect.stringContaining('logged in as broker, whose password has been changed') }],
+    brokers: [{ fencedReason: expect.stringContaining('authenticated as broker, whose password has been changed') }],
   });
 });
 
@@ -187,7 +189,9 @@ function setPassword(world: World, name: string, mechanism: ScramMechanism, byte
 
 test('changes the password with which a broker logs in only if the risk is accepted', () => {
   const world = withUsers();
-  expect(setPassword(world, 'broker', SHA_512)).toMatch(/^broker 1 logs in as broker, .*fail-over.*risks=lock-out/);
+  expect(setPassword(world, 'broker', SHA_512)).toMatch(
+    /^broker 1 authenticates as broker, .*fail-over.*risks=lock-out/,
+  );
   expect(world.state.scramCredentials.of('broker', SHA_512)?.storedKey[0]).toBe(0);
   expect(setPassword(world, 'broker', SHA_512, 0)).toBe('done');
   expect([setPassword(world, 'broker', SHA_256), setPassword(world, 'alice', SHA_512)]).toEqual(['done', 'done']);
@@ -211,7 +215,9 @@ test('names logins that keep failing as a possible cause of a fencing, for as lo
   fail('10.0.0.9');
   expect(described()).not.toContain('login');
   for (let attempt = 0; attempt < 5; attempt++) fail('10.0.0.1');
-  expect(described()).toContain('its login may be the cause, because logins from 10.0.0.1 keep failing');
+  expect(described()).toContain(
+    'its login may be the cause, because attempts to authenticate from 10.0.0.1 keep failing',
+  );
   world.nowMs += 60_000;
   expect(described()).not.toContain('login');
 });

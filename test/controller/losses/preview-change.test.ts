@@ -171,7 +171,7 @@ test('only a password that exists is lost', () => {
   world.run({ kind, deletions: [], upsertions: [{ name: 'bob', mechanism, iterations: 4096, ...keys }] });
   const deletions = ['bob', 'eve'].map((name) => ({ name, mechanism }));
   expect(preview(world, { kind, deletions, upsertions: [] })).toMatchObject({
-    losses: [{ text: 'User bob will not be able to log in with SCRAM-SHA-256 any more' }],
+    losses: [{ text: 'User bob will not be able to authenticate with SCRAM-SHA-256 any more' }],
     refusals: [{ code: 'RESOURCE_NOT_FOUND' }],
   });
 });

@@ -32,7 +32,7 @@ const ORDERS = BROKERS.flatMap((first) => {
 });
 const FEATURES = [...kafkaFeatures(), { name: ELR_FEATURE, minVersion: 0, maxVersion: 1 }];
 const REFUSED = { reason: 'connection refused', isPermanent: false };
-const DENIED = { reason: 'the login is not allowed to read this topic', isPermanent: true };
+const DENIED = { reason: 'the principal is not allowed to read this topic', isPermanent: true };
 const TOPIC = { resourceType: 'TOPIC', resourceName: 't' } as const;
 
 /** Broker 3 is the last leader, and has the shortest log. */

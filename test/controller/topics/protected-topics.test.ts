@@ -165,9 +165,9 @@ test.each(['min.compaction.lag.ms', 'delete.retention.ms'])('keeps the history o
 
 test('turns on no unclean elections for a protected topic, by its own config or by the default', () => {
   const [world, name] = [cluster(), 'unclean.leader.election.enable'];
-  expect(alter(world, [PAY, { [name]: 'true' }])).toEqual([expect.stringContaining('cut off its messages')]);
+  expect(alter(world, [PAY, { [name]: 'true' }])).toEqual([expect.stringContaining('truncate its messages')]);
   expect(alter(world, [ALL_BROKERS, { [name]: 'true' }])).toEqual([expect.stringContaining('give each its own')]);
   expect(alter(world, [PAY, { [name]: 'false' }])).toEqual(['done']);
   expect(alter(world, [ALL_BROKERS, { [name]: 'true' }])).toEqual(['done']);
-  expect(alter(world, [PAY, { [name]: null }])).toEqual([expect.stringContaining('cut off its messages')]);
+  expect(alter(world, [PAY, { [name]: null }])).toEqual([expect.stringContaining('truncate its messages')]);
 });

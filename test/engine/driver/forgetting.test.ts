@@ -151,5 +151,5 @@ test('a damaged mark proves only that something was committed', () => {
 test.for(['', '{}', 'null'])('does not take the note "%s" of lost records for none', (text) => {
   const disk = new MemoryDisk();
   disk.put(LOST_RECORDS, new TextEncoder().encode(text));
-  expect(() => readLostRecords(disk)).toThrow('this controller was held back');
+  expect(() => readLostRecords(disk)).toThrow('this controller had stopped voting');
 });

@@ -48,7 +48,10 @@ describe.skipIf(kafkaProblem() !== null)('the status of a migration with real Ka
     const asReader = await status(cluster.file(1), ...cluster.atControllers('reader').slice(2), '--wait');
     expect([asReader.code, codes(asReader)]).toEqual([10, ['missing-right']]);
     const guessed = await status(changedFile((text) => text.replaceAll('node-secret', 'guess')));
-    expect([guessed.code, guessed.nodes[0]?.problem]).toEqual([3, expect.stringContaining('the login failed')]);
+    expect([guessed.code, guessed.nodes[0]?.problem]).toEqual([
+      3,
+      expect.stringContaining('the authentication failed'),
+    ]);
     expect(guessed.nodes.map(({ id }) => id)).toEqual(cluster.voterIds);
     const dir = join(cluster.dir, 'other');
     mkdirSync(dir);

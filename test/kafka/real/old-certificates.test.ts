@@ -77,12 +77,12 @@ describe.skipIf(kafkaProblem() !== null)('a cluster with old certificates', MIGR
     const { cluster, applications } = await startOnQuorate(undefined, await oldCertificates('expiring', { untilMs }));
     const health = async (): Promise<string> =>
       (await cluster.quorate('cluster', 'health', '--wait', '-c', cluster.file(1))).replace(/\s+/g, ' ');
-    expect(await health()).toMatch(/authority CN=ca .* expires/);
+    expect(await health()).toMatch(/CA CN=ca .* expires/);
 
     await until(() => Date.now() > untilMs + 1_000, 'the end of the authority', STEP_MS);
     await cluster.quorate('cluster', 'restart', '--yes', '-c', cluster.file(1));
     for (const id of cluster.ids) expect(cluster.log(id).match(/"kafka-broker-started"/g)).toHaveLength(2);
-    expect(await health()).toMatch(/authority CN=ca .* has expired/);
+    expect(await health()).toMatch(/CA CN=ca .* has expired/);
     await expectUnharmed(applications);
   });
 });

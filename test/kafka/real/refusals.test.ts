@@ -54,7 +54,9 @@ describe.skipIf(kafkaProblem() !== null).each([KAFKA_VERSION, '3.9.2'])('refusal
 
   test("a new password for the broker's user is refused, and leaves it unfenced if the risk is accepted", async () => {
     const ofBroker = '--alter --entity-type users --entity-name broker';
-    expect(await tool('Config', `${ofBroker} --delete-config SCRAM-SHA-512`)).toContain('broker 101 logs in as broker');
+    expect(await tool('Config', `${ofBroker} --delete-config SCRAM-SHA-512`)).toContain(
+      'broker 101 authenticates as broker',
+    );
     const change = `${ofBroker} --add-config SCRAM-SHA-512=[password=second]`;
     expect(await tool('Config', change)).toContain('would be fenced at the next fail-over');
     await own('configs alter --broker-defaults --add-config quorate.accepted.risks=lock-out');
@@ -85,6 +87,8 @@ describe.skipIf(kafkaProblem() !== null).each([KAFKA_VERSION, '3.9.2'])('refusal
     const health = (): Promise<string> => own('cluster health').catch((thrown: { stdout: string }) => thrown.stdout);
     await expect
       .poll(health, { timeout: 90_000, interval: 2_000 })
-      .toMatch(/broker 101 is fenced: .*logins from 127.0.0.1 keep failing.*broker 101 may run with a wrong password/s);
+      .toMatch(
+        /broker 101 is fenced: .*attempts to authenticate from 127.0.0.1 keep failing.*broker 101 may run with a wrong password/s,
+      );
   }, 240_000);
 });

@@ -63,7 +63,7 @@ describe.skipIf(kafkaProblem() !== null)('SASL_PLAINTEXT with PLAIN', () => {
     await expect(quorum(client('alice', 'of-alice'))).rejects.toThrow(/ClusterAuthorizationException/);
     await expect(quorum(client('admin', 'guessed'))).rejects.toThrow(/SaslAuthenticationException/);
     const [line] = cluster.events('authentication-failed');
-    expect(line).toContain('User:admin failed to log in with PLAIN: the password is wrong');
+    expect(line).toContain('User:admin failed to authenticate with PLAIN: the password is wrong');
     expect(cluster.logTail('controller-1', 1000)).not.toMatch(/guessed|of-admin|of-alice/);
   }, 120_000);
 

@@ -112,7 +112,10 @@ describe.skipIf(kafkaProblem() !== null)('a shadow', MIGRATION_TIMEOUT, () => {
       runTool(cluster, `${tools}.AclCommand`, `--force --cluster --allow-principal User:reader ${line}`);
     const check = (): Promise<Outcome> => run(['shadow', '--check', ...cluster.atControllers('reader')]);
     await right('--add --operation Describe');
-    expect(await check()).toMatchObject({ code: 10, stdout: expect.stringMatching(/needs the right CLUSTER_ACTION/) });
+    expect(await check()).toMatchObject({
+      code: 10,
+      stdout: expect.stringMatching(/needs the permission CLUSTER_ACTION/),
+    });
     await Promise.all([right('--remove --operation Describe'), right('--add --operation ClusterAction')]);
     expect(await check()).toMatchObject({ code: 10, stdout: expect.stringMatching(/the operation Describe/) });
     const create = runTool(cluster, 'org.apache.kafka.tools.TopicCommand', '--create --topic orders --partitions 3');
@@ -195,8 +198,12 @@ describe.skipIf(kafkaProblem() !== null)('a shadow', MIGRATION_TIMEOUT, () => {
     const failing = (code: number, text: string) => ({ code, stderr: expect.stringContaining(text) });
     expect(await shadowWith(() => '')).toMatchObject(failing(3, 'expects TLS'));
     expect(await shadowWith((text) => text.replace(/ssl.trust.*/g, ''))).toMatchObject(failing(3, 'TLS failed'));
-    expect(await shadowWith((text) => text.replace('node-secret', 'wrong'))).toMatchObject(failing(5, 'login failed'));
-    expect(await shadowWith((text) => text.replace('SASL_SSL', 'SSL'))).toMatchObject(failing(5, 'needs a login'));
+    expect(await shadowWith((text) => text.replace('node-secret', 'wrong'))).toMatchObject(
+      failing(5, 'authentication failed'),
+    );
+    expect(await shadowWith((text) => text.replace('SASL_SSL', 'SSL'))).toMatchObject(
+      failing(5, 'requires authentication'),
+    );
     expect(await run(['shadow', '--bootstrap-controller', cluster.brokers])).toMatchObject(failing(2, 'of a broker'));
     const other = await run(['shadow', ...cluster.atControllers(), '--cluster-id', 'A'.repeat(22), '--json']);
     expect(other.code).toBe(10);

@@ -348,13 +348,13 @@ describe('the relay', () => {
     { program: 'quorate', apiKeys: KAFKA_APIS },
     { program: 'standIn', apiKeys: KAFKA_APIS },
     { failure: 'closed', message: 'closed' },
-    { failure: 'rejected', message: 'the login failed' },
+    { failure: 'rejected', message: 'the authentication failed' },
   ])('sends nothing if Kafka cannot be reached at the address of the leader (%#)', (found) => {
     peer = found;
     const client = new Client();
     expectNothingNew(client.ask('Fetch', 17, fetchOf({ id: NODE, epoch: 3 })), 3);
     expect([arrived, openLines, clock.nowMs < 1_000]).toEqual([[], 0, true]);
-    expect(client.refusals.some((why) => why.includes('the login failed'))).toBe(
+    expect(client.refusals.some((why) => why.includes('the authentication failed'))).toBe(
       'failure' in found && found.failure === 'rejected',
     );
   });

@@ -101,7 +101,7 @@ test('knows the users after its snapshot before it has heard a leader', { timeou
   expect(await responseTo('two', 'b')).toEqual({ kind: 'accepted', leaderId: null, isStandIn: true });
   expect(await responseTo('two', 'wrong')).toMatchObject({
     kind: 'rejected',
-    message: expect.stringContaining('the login failed'),
+    message: expect.stringContaining('the authentication failed'),
   });
   // The ACLs on its disk may be old, so it sends every user that has logged in to look for the leader.
   expect(await responseTo('guest', 'c')).toEqual(await responseTo('two', 'b'));

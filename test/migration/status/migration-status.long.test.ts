@@ -90,7 +90,7 @@ describe('whether a node may be stopped', () => {
     expect(status.pending).toEqual(['replicas of 1 partition are not in sync']);
     migration.minimum = 1;
     expect(stops(await migration.inspect())).toEqual(['ok', 'ok', 'ok']);
-    migration.minimum = 'the brokers need a login';
+    migration.minimum = 'the brokers require authentication';
     expect(stops(await migration.inspect())).toEqual(Array(3).fill('min-isr-unknown'));
   });
 

@@ -63,7 +63,7 @@ describe.each([
 
   test('still rejects a certificate of another authority', async () => {
     expect(await connect({ caFile: store('truststore-rsa.p12'), checkHostName: false })).toContain(
-      'is not from a trusted authority',
+      'is not from a trusted certificate authority',
     );
   });
 });

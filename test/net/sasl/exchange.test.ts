@@ -197,9 +197,9 @@ describe('a password in the metadata', () => {
     return must(identities[0], 'the login succeeded');
   }
 
-  test('is rejected if it is changed during the login', async () => {
+  test('is rejected if it is changed during authentication', async () => {
     const login = logIn(await credentialOf('old'), await credentialOf('new'));
-    await expect(login).rejects.toThrow('the password was changed during the login');
+    await expect(login).rejects.toThrow('the password was changed during authentication');
   });
 
   test('is rejected if it is removed during the login', async () => {

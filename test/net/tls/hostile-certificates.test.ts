@@ -25,7 +25,7 @@ test('refuses a client that adds an authority whose key cannot be read', async (
 
 test('does not even read the key of an authority that the client has made up', async () => {
   const chain = [...nodeWith({}), issue({ ...ROOT, keyBytes: UNREADABLE_KEY }, { ...ROOT, key: NODE.key })];
-  expect(await verdictOn(chain, rootWith({}))).toContain('no valid authority');
+  expect(await verdictOn(chain, rootWith({}))).toContain('not a valid CA');
 });
 
 test.each([{}, null])(
@@ -62,7 +62,7 @@ test('refuses a common name that is no text', async () => {
 test('gives up the search among authorities that all sign each other', async () => {
   const copies = Array.from({ length: 8 }, () => issue(ISSUER));
   const chain = [issue(NODE, ISSUER), issue(ISSUER, ROOT), ...copies];
-  expect(await verdictOn(chain, rootWith({}))).toContain('too many authorities');
+  expect(await verdictOn(chain, rootWith({}))).toContain('too many CAs');
 });
 
 test.each([{}, null])('accepts a client whatever else it adds after its chain (Java: %j)', async (java) => {

@@ -32,16 +32,20 @@ test.each<[string, Chain, Chain]>([
 test.each<[string, Chain, Chain]>([
   ['its certificate (CN=node) has expired on', nodeWith({ period: 'past' }), rootWith({})],
   ['its certificate (CN=node) has expired on', EXPIRED_ITSELF, nodeWith({ period: 'past' }, NODE)],
-  ['its authority (CN=issuer), or one above it, has expired', below({ period: 'past' }), rootWith({})],
-  ['its certificate (CN=node) is not from a trusted authority: its issuer is CN=root', USUAL, [issue(NAMESAKE)]],
+  ['its CA (CN=issuer), or one above it, has expired', below({ period: 'past' }), rootWith({})],
+  [
+    'its certificate (CN=node) is not from a trusted certificate authority: its issuer is CN=root',
+    USUAL,
+    [issue(NAMESAKE)],
+  ],
   ['check the key usages and basic constraints', USUAL, rootWith({ isAuthority: undefined, usages: ['keyCertSign'] })],
-  ['its authority (CN=issuer) is signed with an algorithm that Java refuses', below({ hash: 'md5' }), rootWith({})],
+  ['its CA (CN=issuer) is signed with an algorithm that Java refuses', below({ hash: 'md5' }), rootWith({})],
   ['lacks the key usage digitalSignature', nodeWith({ usages: ['keyAgreement'] }), rootWith({})],
   ['lacks the extended key usage clientAuth', nodeWith({ purposes: ['server'] }), rootWith({})],
   ["has its issuer's name, but has not signed it", [...nodeWith({}), issue(NAMESAKE)], rootWith({})],
   ['its chain is out of order', [issue(NODE, ISSUER), issue(ROOT), issue(ISSUER, ROOT)], rootWith({ period: 'past' })],
   [
-    'its authority (CN=issuer) may not issue a certificate for node',
+    'its CA (CN=issuer) may not issue a certificate for node',
     [...nodeWith({ hosts: [] }, ISSUER), issue({ ...ISSUER, permittedDomain: 'example.com' }, ROOT)],
     rootWith({}),
   ],
@@ -54,15 +58,13 @@ test.each(RESTRICTED_CHAINS)("a Kafka file gives Java's verdict on a chain with 
 });
 
 test('a cluster.yaml keeps its rules, and names the authority that has expired', async () => {
-  expect(await verdictOn(USUAL, rootWith({ period: 'past' }), null)).toContain(
-    'its authority (CN=root) has expired on',
-  );
+  expect(await verdictOn(USUAL, rootWith({ period: 'past' }), null)).toContain('its CA (CN=root) has expired on');
 });
 
 test.each([{}, null])('a chain with a key on a rare curve does not end the process (Java: %j)', async (java) => {
   const rare = { ...ISSUER, key: keyFor('secp256k1', 'issuer') };
   expect(await verdictOn([issue(NODE, rare), issue(rare)], rootWith({}), java)).toContain(
-    'not from a trusted authority',
+    'not from a trusted certificate authority',
   );
 });
 

@@ -98,7 +98,7 @@ export const RESTRICTED_CHAINS: readonly (readonly [string, Chain, string])[] = 
       ...rootWith({}),
       issue({ ...ISSUER, hash: 'md5' }, ROOT),
     ],
-    'no valid authority',
+    'not a valid CA',
   ],
   [
     'an expired copy of its authority at the end',

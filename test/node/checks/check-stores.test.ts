@@ -37,7 +37,7 @@ function finding(status: string, text: string): object {
 }
 
 /** The authority of these tests is valid for ten more days. */
-const AUTHORITY = 'the authority CN=Test authority of the certificate of CN=controller-1';
+const AUTHORITY = 'the CA CN=Test authority of the certificate of CN=controller-1';
 
 test.each([
   [0, [finding('warning', `${AUTHORITY} is valid until`)]],

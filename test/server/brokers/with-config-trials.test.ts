@@ -85,7 +85,7 @@ test('stores a valid change with a warning while all brokers are down', async ()
 
 test('stores a change with a warning if the controller has no login for the brokers', async () => {
   const { send, stored } = triedBy(() => Promise.reject(new QuorateError('INVALID_ARGUMENT', 'no login')));
-  expect((await send(change('', THREADS, '16')))?.warning).toContain('give the controllers a login');
+  expect((await send(change('', THREADS, '16')))?.warning).toContain('give the controllers credentials');
   expect(stored()).toBe('16');
 });
 

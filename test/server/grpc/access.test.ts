@@ -180,7 +180,7 @@ describe('a listener with mTLS', () => {
 
   test.each([
     ['none', 'it presented no certificate'],
-    ['foreign', 'its certificate (CN=admin) is not from a trusted authority'],
+    ['foreign', 'its certificate (CN=admin) is not from a trusted certificate authority'],
     ['expired', 'its certificate (CN=admin) has expired'],
   ])('rejects calls and streams without a valid certificate (%s) and logs the reason once', async (name, why) => {
     const from = client(name);

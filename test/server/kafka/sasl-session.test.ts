@@ -182,8 +182,8 @@ test('a wrong password and an unknown user get the same error and a closed conne
   expect(heard[0]).toMatchObject({ errorCode: 58, errorMessage: expect.stringContaining('wrong') });
   expect(heard.every((response) => JSON.stringify(response) === JSON.stringify(heard[0]))).toBe(true);
   expect(lines).toEqual([
-    'authentication-failed: User:alice failed to log in with PLAIN: the password is wrong',
-    'authentication-failed: User:nobody failed to log in with PLAIN: there is no such user for PLAIN',
+    'authentication-failed: User:alice failed to authenticate with PLAIN: the password is wrong',
+    'authentication-failed: User:nobody failed to authenticate with PLAIN: there is no such user for PLAIN',
   ]);
 });
 
@@ -238,7 +238,7 @@ test('closes the connection on any other request after the session has expired',
   await report(socket, ALICE);
   let response = await quorum(socket);
   while (response !== null) response = await quorum(socket);
-  expect(lines).toEqual([expect.stringContaining('must log in again: its session has expired')]);
+  expect(lines).toEqual([expect.stringContaining('must authenticate again: its session has expired')]);
 });
 
 test("Quorate's client can switch to gRPC only after logging in, and keeps its identity", async () => {
@@ -280,7 +280,7 @@ test('after a version 0 handshake, SASL messages have no headers and later reque
   const refused = await client();
   await choose(refused, 'PLAIN', 0);
   expect(await sent(refused, plainMessage(WRONG.name, WRONG.password))).toBeNull();
-  expect(lines).toEqual(['authentication-failed: User:alice failed to log in with PLAIN: the password is wrong']);
+  expect(lines).toEqual(['authentication-failed: User:alice failed to authenticate with PLAIN: the password is wrong']);
 });
 
 test('closes both active and idle connections when their password is revoked', async () => {
@@ -362,7 +362,9 @@ describe('a login that Java checks', () => {
 
   test('that fails while the JVM is alive is no outage, and only the log gets the reason', async () => {
     checkInJava = () => Promise.reject(new PluginError('it has failed', 'ldap://admin:secret@directory', 'thrown'));
-    await expect(authenticateOn(await client(), ALICE)).rejects.toThrow(/^the controller cannot check this login now/);
+    await expect(authenticateOn(await client(), ALICE)).rejects.toThrow(
+      /^the controller cannot check these credentials now/,
+    );
     expect([outages, ...lines]).toEqual([0, expect.stringContaining('admin:secret')]);
   });
 

@@ -72,7 +72,7 @@ test('a plaintext port admits clients only with a password, by each mechanism', 
   expect(await comesIn(port, {})).toContain('it is not authenticated');
   // The rejection comes at once, before any other error.
   expect(await comesIn(port, { sasl: { ...ALICE, password: 'guessed' } })).toMatch(
-    /^CLUSTER_AUTHORIZATION_FAILED 127\.0\.0\.1:\d+: login refused: the user or the password is wrong/,
+    /^CLUSTER_AUTHORIZATION_FAILED 127\.0\.0\.1:\d+: authentication refused: the user or the password is wrong/,
   );
   expect(events).toContain('authentication-failed');
   expect(events).not.toContain('listener-open');
@@ -94,7 +94,9 @@ test('a broker with a wrong password reports a failed login, not an outage', asy
     });
     broker.start().catch(() => {});
   });
-  expect(problem).toMatch(/^CLUSTER_AUTHORIZATION_FAILED controller at 127\.0\.0\.1:\d+: login refused: the user or/);
+  expect(problem).toMatch(
+    /^CLUSTER_AUTHORIZATION_FAILED controller at 127\.0\.0\.1:\d+: authentication refused: the user or/,
+  );
 });
 
 test('accepts the password that a broker already logs in with, and still refuses another', async () => {
@@ -127,7 +129,7 @@ test("keeps the connections of a broker's user after a new password, until the b
   await before.ready();
   await sameUser.listTopics();
 
-  await expect(admin.setPassword('broker', null)).rejects.toThrow('broker 1 logs in as broker');
+  await expect(admin.setPassword('broker', null)).rejects.toThrow('broker 1 authenticates as broker');
   await expect(admin.setPassword('broker', 'second')).rejects.toThrow('would be fenced at the next fail-over');
   const configs = [{ name: 'quorate.accepted.risks', operation: 'SET', value: 'lock-out' }] as const;
   const resources = [{ resourceType: 'BROKER', resourceName: '', configs }] as const;
@@ -139,7 +141,7 @@ test("keeps the connections of a broker's user after a new password, until the b
   expect(await before.shutdown()).toEqual({ clean: true });
 
   await after.start();
-  await expect(sameUser.listTopics()).rejects.toThrow(/log in again|the user or the password is wrong/);
+  await expect(sameUser.listTopics()).rejects.toThrow(/authenticate again|the user or the password is wrong/);
 });
 
 test('a TLS port does not accept a certificate in place of a password', async () => {
@@ -176,10 +178,10 @@ test.each(['given another password', 'removed'])('closes the open connections of
     };
     // The stream may end before the response to the change arrives.
     await Promise.all([
-      expect(readToEnd()).rejects.toThrow(/log in again|the user or the password is wrong/),
+      expect(readToEnd()).rejects.toThrow(/authenticate again|the user or the password is wrong/),
       admin.setPassword('bob', change === 'removed' ? null : 'new'),
     ]);
-    await expect(client.listTopics()).rejects.toThrow(/log in again|the user or the password is wrong/);
+    await expect(client.listTopics()).rejects.toThrow(/authenticate again|the user or the password is wrong/);
     await admin.listTopics();
   } finally {
     await Promise.all([admin, client, follower].map((each) => each.close()));

@@ -134,7 +134,7 @@ export const OBEYED: readonly ObeyedRow[] = [
     keys: words('inter.broker.listener.name sasl.mechanism.inter.broker.protocol security.inter.broker.protocol'),
   },
   {
-    why: "They define the logins of a listener. Kafka's own classes get all that Quorate does not read itself.",
+    why: "They define how a listener authenticates clients. Kafka's own classes get all that Quorate does not read itself.",
     read: 'onDemand',
     access: 'file',
     keys: words(`

@@ -63,7 +63,7 @@ const BLOCKED = { kind: 'blocked' } as const;
 const ACTIVE = { kind: 'active' } as const;
 const SEE_LOG = "see the broker's log";
 const REJECTION_ADVICE: Readonly<Partial<Record<string, string>>> = {
-  CLUSTER_AUTHORIZATION_FAILED: 'allow Alter on the cluster to the login that the controllers use at the brokers',
+  CLUSTER_AUTHORIZATION_FAILED: 'allow Alter on the cluster to the principal that the controllers use at the brokers',
   INVALID_TOPIC_EXCEPTION: 'the name of the topic is too long for that, so move the replica to another broker',
 };
 

@@ -20,7 +20,7 @@ export function withConfigCheck(decision: Decision, node: PlannedNode, acceptedK
   if (check === null || node.problem !== null) return node;
   if (check.state === 'PENDING') return { ...node, isAwaited: true };
   if (check.names.every((name) => acceptedKeys.includes(name))) return node;
-  const wayOut = `The broker may not start again with it. If the restart is the cure, add --accept-change ${check.names.join()}`;
+  const wayOut = `The broker may not start again with it. If the restart is meant to fix that, add --accept-change ${check.names.join()}`;
   return { ...node, problem: `${differingConfigsText(node.nodeId, check.names)}. ${wayOut}` };
 }
 

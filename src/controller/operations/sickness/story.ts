@@ -29,9 +29,10 @@ const REMEDIES: Readonly<Record<Finding['symptom'], (finding: Finding) => string
 const RESTRAINTS: Readonly<Record<Restraint, string>> = {
   REPORT_ONLY: 'The controller does not act, because quorate.sickBrokers.reportOnly is true.',
   NO_FAST_FENCING: 'The controller does not act, because quorate.timers.fastFencing is false.',
-  CUT_OFF: 'The broker cannot reach the controller, and would not learn of new leaders. So its session decides.',
+  CUT_OFF:
+    'The broker cannot reach the controller, and would not learn of new leaders. So it is fenced only when its session expires.',
   NOT_ISOLATED:
-    'Half of the brokers or more are missing. They may only be cut off, and still serve clients. So their sessions decide.',
+    'Half of the brokers or more are missing. They may be behind a network partition, and still serve clients. So they are fenced only when their sessions expire.',
   TOO_MANY: 'The controller does not act, because too many brokers have problems at once. Look for a common cause.',
   SHOWS_LIFE:
     'The controller does not act, because the broker may only be busy. Other leaders could lose its last messages.',
@@ -62,7 +63,7 @@ export function storyOf(context: Context, sick: SickCase): Sickness {
   const { symptom, seen } = finding;
   const common = { symptom, stage: treatment.stage, sinceTimestampMs, seen };
   const repair = repairOf(context, finding);
-  const demotion = `To move its leaderships all the same, run: quorate brokers demote ${brokerId}`;
+  const demotion = `To move its leaderships anyway, run: quorate brokers demote ${brokerId}`;
   if (treatment.stage === 'REPORTED') {
     const { restraint } = treatment;
     const mayBeLoad = restraint === 'SHOWS_LIFE' || restraint === 'ONLY_SLOW';
@@ -137,12 +138,12 @@ function riskOf({ risk, sinceTimestampMs }: SickCase): readonly string[] {
 
 function ordersOf({ options }: Context, { finding, dependents, isEnded }: SickCase): readonly string[] {
   if (!isHang(finding)) return [];
-  if (isEnded) return ['Its node was told to end its process.'];
+  if (isEnded) return ['Its node was told to kill its process.'];
   if (dependents !== null && dependents.complete.count > 0)
     return [
-      `Its node does not end it, because it may have the only complete copy of ${partitionsText(dependents.complete)}.`,
+      `Its node does not kill it, because it may have the only complete copy of ${partitionsText(dependents.complete)}.`,
     ];
-  return [`Its node ends it when it is fenced, and has hung for at least ${durationText(endAfterMs(options))}.`];
+  return [`Its node kills it when it is fenced, and has hung for at least ${durationText(endAfterMs(options))}.`];
 }
 
 function partitionsText({ count, example }: Partitions): string {

@@ -57,7 +57,7 @@ export class LossGuard {
   }
 
   noteHeldBack(lost: LostRecords): void {
-    const message = `${lostRecordsText(lost)}. This controller is held back: run quorate cluster health, and see ${LOST_RECORDS_PAGE}`;
+    const message = `${lostRecordsText(lost)}. This controller neither votes nor leads until you act: run quorate cluster health, and see ${LOST_RECORDS_PAGE}`;
     this.#context.report('error', 'records-lost', { message });
     this.#small.writeSoon();
   }

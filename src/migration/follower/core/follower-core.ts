@@ -350,7 +350,7 @@ export class FollowerCore {
         throw new QuorateError(code, `${what}: check the addresses of the controllers`);
       this.#retry(sent, what, true);
     } else if (code === 'CLUSTER_AUTHORIZATION_FAILED') {
-      const what = `${who} denies the fetch: this principal needs the right CLUSTER_ACTION on the cluster`;
+      const what = `${who} denies the fetch: this principal needs the permission CLUSTER_ACTION on the cluster`;
       // A voter must stay to vote, and has nothing to lose by waiting for the right.
       if (this.#config.self === null && this.#leaderHeardAtMs === null) throw new QuorateError(code, what);
       this.#retry(sent, what, true);

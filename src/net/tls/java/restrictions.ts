@@ -54,7 +54,7 @@ export function chainProblem(presented: readonly X509Certificate[], trust: JavaT
   if (presented.length > MAX_CERTIFICATES || presented.reduce((sum, { raw }) => sum + raw.length, 0) > MAX_CHAIN_BYTES)
     return `its chain has more than ${MAX_CERTIFICATES} certificates or ${MAX_CHAIN_BYTES} bytes, which Java refuses`;
   const paths = genuinePaths(own, others, trust);
-  if (paths === null) return 'its chain has too many authorities with the same name';
+  if (paths === null) return 'its chain has too many CAs with the same name';
   let problem = orderProblem(orderedPath(presented, trust), paths);
   for (const { certificates } of paths) problem ??= pathProblem(certificates);
   return problem;
@@ -75,12 +75,12 @@ function orderProblem(ordered: readonly X509Certificate[] | null, paths: readonl
   if (ordered === null)
     return paths.some(({ certificates, signers }) => signers.some((one) => endsSearch(one, certificates.length - 1)))
       ? null
-      : 'its chain is out of order, which Java allows only below a current and unrestricted authority';
+      : 'its chain is out of order, which Java allows only below a current and unrestricted CA';
   const isOrdered = ({ certificates }: Path): boolean =>
     certificates.length === ordered.length && ordered.every(({ raw }, index) => certificates[index]?.raw.equals(raw));
   return paths.some(isOrdered)
     ? null
-    : "its chain has a certificate that is no valid authority, or that has its issuer's name, but has not signed it";
+    : "its chain has a certificate that is not a valid CA, or that has its issuer's name, but has not signed it";
 }
 
 /** Only in its search for a path does Java look at a trusted authority. `depth`: the number of authorities below it. */
@@ -99,7 +99,7 @@ function pathProblem(path: readonly X509Certificate[]): string | null {
       extensionProblem(certificate) ??
       constraintProblem(certificate, path.slice(0, index));
     if (problem !== null)
-      return `its ${index === 0 ? 'certificate' : 'authority'} (${shownName(certificate.subject)}) ${problem}`;
+      return `its ${index === 0 ? 'certificate' : 'CA'} (${shownName(certificate.subject)}) ${problem}`;
   }
   return policyProblem(path);
 }

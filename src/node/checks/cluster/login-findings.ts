@@ -55,6 +55,6 @@ function noAuthorizer(words: Words): Finding {
 }
 
 function* portFindings({ listener, isEncrypted, needsLogin }: PortProtection, words: Words): Iterable<Finding> {
-  if (!needsLogin) yield problem('logins', `listener ${listener} needs no login; ${words.login}`);
+  if (!needsLogin) yield problem('logins', `listener ${listener} requires no authentication; ${words.login}`);
   else if (!isEncrypted) yield warning('logins', `listener ${listener} is not encrypted; ${words.encryption}`);
 }

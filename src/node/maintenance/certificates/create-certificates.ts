@@ -91,7 +91,7 @@ export function validityOf(
   const validTo = new Date(nowMs + days * DAY_MS);
   if (validTo <= authority.validTo) return { validFrom: new Date(nowMs - CLOCK_SLACK_MS), validTo };
   const left = Math.floor((authority.validTo.getTime() - nowMs) / DAY_MS);
-  const what = `the authority in ${dir} is valid until ${authority.validTo.toISOString()}, and a certificate cannot outlive it`;
+  const what = `the certificate authority in ${dir} is valid until ${authority.validTo.toISOString()}, and a certificate cannot outlive it`;
   throw usageError(`${what}: ${left < 1 ? 'replace it (docs/security.md)' : `give --days ${left} or less`}`);
 }
 

@@ -42,7 +42,8 @@ function chosenNames(dir: string, names: readonly string[]): readonly string[] {
   const all = files.map((file) => basename(file, '.crt')).sort();
   if (all.length === 0) throw usageError(`${dir} has no certificate to renew: create one with quorate certs issue`);
   const wanted = [...new Set(names.map((name) => name.replace(/\.crt$/, '')))];
-  if (wanted.includes('ca')) throw usageError('an authority is not renewed, but replaced: see docs/security.md');
+  if (wanted.includes('ca'))
+    throw usageError('a certificate authority is not renewed, but replaced: see docs/security.md');
   const unknown = wanted.find((name) => !all.includes(name));
   if (unknown !== undefined) throw usageError(`${dir} has no certificate '${unknown}'; allowed: ${all.join(', ')}`);
   return wanted.length === 0 ? all : wanted;
@@ -59,5 +60,5 @@ function readRenewable(dir: string, name: string, issuer: X509Certificate): Rene
   const commonName = /^CN=([\w.-]+)$/.exec(certificate.subject)?.[1];
   if (commonName !== undefined && !certificate.ca && isSignedBy(certificate, issuer))
     return { name, commonName, hosts: hostsIn(certificate) };
-  throw usageError(`quorate certs did not issue ${file} with this authority: name the others, or move it away`);
+  throw usageError(`quorate certs did not issue ${file} with this CA: name the others, or move it away`);
 }

@@ -207,7 +207,7 @@ class PluginCaller implements Caller {
     const authorizer = plugins.authorizer();
     if (principal === null) {
       const source = plugins.builder()?.title ?? 'ssl.principal.mapping.rules';
-      this.#refuseAll(refuse('principal', `this client gets no principal from ${source}; use another login`));
+      this.#refuseAll(refuse('principal', `this client gets no principal from ${source}; use other credentials`));
     } else if (connected.isCurrent?.() === false) this.#refuseAll(refuse(request.api, LOGIN_ENDED));
     else if (authorizer === null) {
       const rights = builtIn(principal.name, host);

@@ -45,7 +45,7 @@ export function brokerLogin(
   if (chosen === undefined) {
     const why =
       login === null
-        ? 'the brokers require a login, but the console has none to pass on: protect the console with passwords'
+        ? 'the brokers require authentication, but the console has no credentials to pass on: protect the console with passwords'
         : 'the brokers have no listener that accepts passwords (SASL_SSL or SASL_PLAINTEXT)';
     throw new QuorateError('CLUSTER_AUTHORIZATION_FAILED', why);
   }

@@ -35,7 +35,7 @@ test.each<[string, Finding, Partial<Dependents> | null, Change, RegExp]>([
     finding('FROZEN'),
     null,
     unchanged,
-    /^The controller is moving .* Its node ends it when .* 30 s/,
+    /^The controller is moving .* Its node kills it when .* 30 s/,
   ],
   ['the broker is out', finding('LOST'), {}, fenced, /out of leaderships and ISRs, and keeps it fenced\.$/],
   [
@@ -67,7 +67,7 @@ test.each<[string, Finding, Partial<Dependents> | null, Change, RegExp]>([
     /other brokers may still reach it/,
   ],
   ['a lock-out is missing', finding('FROZEN'), { needing: ONE_PARTITION }, unchanged, /cannot lock its clients out/],
-  ['it is not fenced during a lock-out', finding('FROZEN'), {}, comparing, /It is not fenced\. Its node ends it/],
+  ['it is not fenced during a lock-out', finding('FROZEN'), {}, comparing, /It is not fenced\. Its node kills it/],
   ['it is not fenced after a move', finding('FROZEN'), {}, moved, /It is not fenced\./],
   [
     'the last copy keeps it alive',
@@ -90,7 +90,7 @@ test('says that the symptom is gone, also after a step back', () => {
 test('mentions the order to end the broker', () => {
   const lasting: Change = (sick, { now }) => sick.update(finding('FROZEN', { hungMs: 30_000 }), 1, now);
   expect(storyWith(finding('FROZEN'), { wasFenced: true }, fenced, lasting).done).toContain(
-    'was told to end its process',
+    'was told to kill its process',
   );
 });
 

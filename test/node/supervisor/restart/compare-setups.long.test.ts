@@ -160,7 +160,7 @@ test.each<[string, string, readonly Edit[], (readonly Edit[])?]>([
   ['listener.security.protocol.map', 'second listener', [['REPLICAS:SSL', 'REPLICAS:PLAINTEXT']]],
   ['inter.broker.listener.name', 'do not advertise NEW', [...SECOND_LISTENER, ['name=REPLICAS', 'name=NEW']]],
   ['super.users', 'no longer be a super user', [['controller-1', 'controller-7']]],
-  ['sasl.jaas.config', 'could not log in', [[/first-secret/g, 'other']], PLAIN],
+  ['sasl.jaas.config', 'could not authenticate', [[/first-secret/g, 'other']], PLAIN],
   [
     'authorizer.class.name',
     'could do nothing',

@@ -12,8 +12,7 @@ import { keptListeners, type ListenerSetup, type NodeSetup, type Objection, risk
 
 const KEYSTORE = 'ssl.keystore.location';
 const TRUSTSTORE = 'ssl.truststore.location';
-const BOTH_AUTHORITIES =
-  'All must trust the old and the new authority first: see docs/security.md#replace-the-authority';
+const BOTH_AUTHORITIES = 'All must trust the old and the new CA first: see docs/security.md#replace-the-authority';
 
 export async function certificateObjections(old: NodeSetup, next: NodeSetup): Promise<readonly Objection[]> {
   const kept = keptListeners(old, next).filter(([before, after]) => before.protocol === after.protocol);

@@ -104,11 +104,11 @@ function* loginObjections(before: ListenerSetup, after: ListenerSetup): Iterable
   const lost = before.mechanisms.filter((mechanism) => !after.mechanisms.includes(mechanism));
   if (accepts(before, before) && !(accepts(before, after) && accepts(after, before) && accepts(after, after))) {
     const procedure = 'Add the new mechanism or user beside the old one, and restart, before you use it';
-    yield never('sasl.jaas.config', `old and new ${serves} could not log in to each other at ${name}`, procedure);
+    yield never('sasl.jaas.config', `old and new ${serves} could not authenticate to each other at ${name}`, procedure);
   } else if (lost.length > 0)
     yield risky(
       'sasl.enabled.mechanisms',
-      `${name} would reject logins by ${lost.join(', ')}`,
+      `${name} would reject authentication by ${lost.join(', ')}`,
       'Move its clients to another mechanism first',
     );
   else if (before.users.some((user) => !hasUser(after, user)))

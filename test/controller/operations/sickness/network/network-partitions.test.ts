@@ -98,7 +98,7 @@ describe('lost brokers', () => {
     nodes.pass(8_000, () => expect(nodes.fenced).toEqual([]));
     expect(nodes.sick).toEqual(['1 LOST REPORTED', '2 LOST REPORTED', '3 LOST REPORTED']);
     expect(nodes.layout).toEqual(['1: 1,4,5']);
-    expect(nodes.sicknessOf(1)?.done).toContain('So their sessions decide.');
+    expect(nodes.sicknessOf(1)?.done).toContain('So they are fenced only when their sessions expire.');
   });
 
   test('one of two brokers is left to its session', () => {
