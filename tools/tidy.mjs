@@ -18,6 +18,8 @@ import {
   bannedWordsInPage,
   decisionNumbers,
   fragmentedTestNames,
+  houseWordsInManual,
+  houseWordsInMessages,
 } from './tidy/wording.mjs';
 
 const SOURCE_RULES = [
@@ -34,6 +36,7 @@ const SOURCE_RULES = [
   longFile,
   wideComments,
   bannedWords,
+  houseWordsInMessages,
   decisionNumbers,
   fragmentedTestNames,
 ];
@@ -50,6 +53,7 @@ const findings = [
   ...sources.flatMap((source) => SOURCE_RULES.flatMap((rule) => rule(source))),
   ...[...sourceFiles, ...pages].flatMap(bannedWordsInFileName),
   ...pages.flatMap((page) => bannedWordsInPage(page, read(page))),
+  ...pages.flatMap((page) => houseWordsInManual(page, read(page))),
   ...importCircles(sources),
   ...crowdedFolders(sourceFiles.filter((file) => isInside(file, ['src']))),
   ...largeGoBroker(goFiles.map(read)),

@@ -1,6 +1,6 @@
 // Checks the words of file names, identifiers, messages, comments, test names and pages.
 import { finding, isInside } from './source.mjs';
-import { ALLOWED_NAMES, BANNED_EVERYWHERE, BANNED_IN_NAMES } from './words.mjs';
+import { ALLOWED_NAMES, BANNED_EVERYWHERE, BANNED_FOR_OPERATORS, BANNED_IN_NAMES } from './words.mjs';
 
 /** @typedef {import('./source.mjs').Source} Source */
 /** @typedef {import('./source.mjs').Span} Span */
@@ -10,6 +10,14 @@ import { ALLOWED_NAMES, BANNED_EVERYWHERE, BANNED_IN_NAMES } from './words.mjs';
 const EXEMPT = ['tools/tidy/words.mjs', 'test/tools/tidy/wording.test.ts'];
 const IN_PROSE = compile(BANNED_EVERYWHERE);
 const IN_NAMES = compile([...BANNED_EVERYWHERE, ...BANNED_IN_NAMES]);
+const FOR_OPERATORS = compile(BANNED_FOR_OPERATORS);
+
+const PRODUCT = ['src', 'console/src'];
+const MANUAL = ['docs', 'README.md'];
+/** Code blocks, headings, comments, inline code and the targets of links. Releases link to headings, so those stay. */
+const NOT_PROSE = /^ *```[\s\S]*?^ *```|^ {4}.*|^##+ .*|<!--.*?-->|`[^`\n]+`|\]\([^)\n]*\)/gm;
+/** A place in the manual, as a message names it. */
+const PLACE_IN_MANUAL = /\.md(?:#[\w-]+|, "[^"]+")/g;
 
 /**
  * A string without a space is a key or a path, which may be stored somewhere, so it is not checked. @param {Source}
@@ -37,6 +45,21 @@ export function bannedWordsInPage(file, text) {
 }
 
 /** @param {Source} source */
+export function houseWordsInMessages(source) {
+  if (!isInside(source.file, PRODUCT)) return [];
+  const messages = source.strings
+    .filter(({ text }) => text.includes(' '))
+    .map(({ text, start }) => ({ text: blankOut(text, PLACE_IN_MANUAL), start }));
+  return findWords(source, messages, FOR_OPERATORS);
+}
+
+/** @param {string} file @param {string} text Markdown. */
+export function houseWordsInManual(file, text) {
+  if (!isInside(file, MANUAL)) return [];
+  return findWords({ file, text }, [{ text: blankOut(text, NOT_PROSE), start: 0 }], FOR_OPERATORS);
+}
+
+/** @param {Source} source */
 export function decisionNumbers(source) {
   return source.comments.flatMap(({ text, start }) =>
     [...text.matchAll(/(?<![\w+-])D[1-9]\d?\b/g)].map((match) =>
@@ -50,6 +73,11 @@ export function fragmentedTestNames(source) {
   return source.testNames
     .filter(({ text }) => text.replace(/\$\{.*?\}/g, '').split(': ').length > 2)
     .map(({ text, start }) => finding(source, start, `write the test's name as one sentence: ${text}`));
+}
+
+/** Offsets and lines stay where they are. @param {string} text @param {RegExp} pattern */
+function blankOut(text, pattern) {
+  return text.replace(pattern, (match) => match.replace(/[^\n]/g, ' '));
 }
 
 /** @param {Pick<Source, 'file' | 'text'>} source @param {readonly Span[]} spans @param {Matcher} matcher */

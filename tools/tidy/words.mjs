@@ -41,6 +41,23 @@ export const BANNED_IN_NAMES = [
 ];
 
 /**
+ * Rejected in the manual and in the product's messages, which operators search in the words of the field. Words that
+ * also have an ordinary meaning, such as "right", "log in" and "cut off", cannot be listed.
+ *
+ * @type {WordList}
+ */
+export const BANNED_FOR_OPERATORS = [
+  ['(?<!certificate[\\s-]+)authorit(?:y|ies)', 'certificate authority, CA'],
+  ['cur(?:e|es|ed)', 'fix'],
+  ['disks? that forgets?', 'lost writes'],
+  ['held back', 'what happens, such as "does not vote" or "gets no metadata"'],
+  ['kafka files?', 'server.properties'],
+  ['remarks?', 'note'],
+  ['rights', 'permissions'],
+  ['set back', 'rolled back'],
+];
+
+/**
  * Names that must stay because they are released, or belong to a library. `paths` limits where they may occur.
  *
  * @type {readonly { name: string, paths?: readonly string[] }[]}
@@ -65,6 +82,9 @@ export const ALLOWED_NAMES = [
   { name: 'disk plots', paths: ['test/sim/generate/generate.ts'] },
   { name: 'op.stranger', paths: ['test/sim/coverage'] },
   { name: 'rot.ballot', paths: ['test/sim/coverage'] },
+  // The common name of the CA that `certs init` creates, and a value that is never shown.
+  { name: 'Quorate authority' },
+  { name: 'own rights', paths: ['src/server/access/console-user.ts'] },
   // Names in libraries.
   { name: 'uPlot' },
   { name: 'question', paths: ['src/cli/confirm.ts'] },

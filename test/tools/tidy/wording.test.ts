@@ -6,6 +6,8 @@ import {
   bannedWordsInPage,
   decisionNumbers,
   fragmentedTestNames,
+  houseWordsInManual,
+  houseWordsInMessages,
 } from '../../../tools/tidy/wording.mjs';
 
 const source = (text: string, file = 'src/a.tsx') => parseSource(file, text);
@@ -60,6 +62,39 @@ test('rejects a banned word in a Markdown page, except in backticks', () => {
   expect(bannedWordsInPage('a.md', 'The field `untold`.\nA law.')).toEqual([
     'a.md:2: instead of "law", write: invariant',
   ]);
+});
+
+test('rejects a house word in a message of the product', () => {
+  expect(houseWordsInMessages(source("\nfail('use another authority');"))).toEqual([
+    'src/a.tsx:2: instead of "authority", write: certificate authority, CA',
+  ]);
+});
+
+test.each([
+  ['the full term', "fail('use another certificate authority');", 'src/a.ts'],
+  ['a name and a comment', '// Lacks the rights.\nlet rights;', 'src/a.ts'],
+  ['a link to a heading', "fail('see docs/security.md#replace-the-authority');", 'src/a.ts'],
+  ['the title of a section', `fail('see docs/security.md, "Replace the authority"');`, 'src/a.ts'],
+  ['a test', "fail('lacks the rights');", 'test/a.ts'],
+])('finds no house word in %s', (_, text, file) => {
+  expect(houseWordsInMessages(source(text, file))).toEqual([]);
+});
+
+test('rejects a house word in the manual, and names its line', () => {
+  expect(houseWordsInManual('docs/security.md', '```\nset back\n```\nThe disk was set back.')).toEqual([
+    'docs/security.md:4: instead of "set back", write: rolled back',
+  ]);
+});
+
+test.each([
+  ['a heading', '## A controller is held back', 'docs/security.md'],
+  ['the target of a link', '[Replace the CA](security.md#replace-the-authority)', 'docs/security.md'],
+  ['the output of a command', '    Remark:     broker 1 is shutting down', 'docs/security.md'],
+  ['inline code', 'Lines that begin with `Remark:` are notes.', 'README.md'],
+  ['a term that a line break divides', 'Create a certificate\nauthority.', 'docs/security.md'],
+  ['a page beside the code', 'The node is held back.', 'src/raft/README.md'],
+])('accepts a house word in %s', (_, text, file) => {
+  expect(houseWordsInManual(file, text)).toEqual([]);
 });
 
 test('rejects a comment that cites a decision by its number', () => {
