@@ -33,9 +33,11 @@ export function nodeOrders(decision: Decision, { nodeId, lockOutId }: WatchRepor
   const own = sickness.caseOf(nodeId);
   const cases = sickness.sidelinedIds.flatMap((brokerId) => sickness.caseOf(brokerId) ?? []);
   const mayAct = settingRestraintOf(options) === null;
-  const disconnectFrom = (mayAct ? stuckPeersOf(decision, nodeId) : []).map(
-    ({ brokerId, brokerEpoch, listeners }) => ({ brokerId, brokerEpoch, listeners }),
-  );
+  const disconnectFrom = (mayAct ? stuckPeersOf(decision, nodeId) : []).map(({ brokerId, brokerEpoch, listeners }) => ({
+    brokerId,
+    brokerEpoch,
+    listeners,
+  }));
   const locksOut = own !== null && mustLockOut(decision, own);
   const comparisons = cases.map(({ removal }) => removal.comparison?.ordersFor(nodeId));
   const isUnfenced = state.brokers.get(nodeId)?.fenced === false;
