@@ -12,7 +12,7 @@ const CURRENT = ['Current partition replica assignment', planOf([4, 5]), ''];
 function read(...lines: readonly string[]): unknown {
   const file = join(dir, 'plan.json');
   writeFileSync(file, lines.join('\r\n'));
-  return readReassignment(file, {});
+  return readReassignment(file, {}).partitions;
 }
 
 test('takes the proposal from the saved output of generate', () => {
