@@ -3,6 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { readdirSync, readFileSync, rmSync, statfsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import type { JobPlan } from '../../../src/client/moves/plan-job.ts';
 import { KAFKA_VERSION, kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import { hasEnded } from '../../../src/metadata/moves/move-tables.ts';
 import type { MoveJobDescription } from '../../../src/schema/commands/commands.ts';
@@ -149,8 +150,9 @@ test.skipIf(kafkaProblem() !== null).for(['3.9.2', KAFKA_VERSION])(
     await operator.run('jobs throttle 2 20MiB');
     expect(await operator.endOfJob()).toMatchObject({ type: 'REBALANCE', state: 'COMPLETED' });
     await until(() => freeMib(full) > 25, 'the deletion of the old logs', WAIT_MS);
-    const second = await runJson<{ plan: object }>(operator.args('partitions rebalance --dry-run --measure 0'));
-    expect(second.plan).not.toHaveProperty('disks');
+    // The applications go on writing, so one of their small replicas may have become worth a move.
+    const second = await runJson<{ plan: JobPlan }>(operator.args('partitions rebalance --dry-run --measure 0'));
+    expect(second.plan.moves.map(({ topic }) => topic)).not.toContain('bulk');
 
     // Kafka refuses to stop a copy out of a cordoned directory, so the job must lift the cordon for that.
     const expectNoCopyAndTheCordon = async (): Promise<void> => {

@@ -16,7 +16,7 @@ test('finds a comment that names a missing page of the docs, or a missing headin
   const source = join(dir, 'a.ts');
   // Put together here, so that tidy does not find dead links in this file.
   const [missing, present] = ['missing', 'simulator'].map((name) => `docs/${name}.md`);
-  writeFileSync(source, `// ${missing}\n// ${present}, "The simulator"\n// ${present}, "Missing"\n`);
+  writeFileSync(source, `// ${missing}\n// ${present}, "The deterministic"\n// ${present}, "Missing"\n`);
   expect(deadLinks([], [source])).toEqual([
     `${source}:1: there is no ${missing}`,
     `${source}:1: ${present} has no heading "Missing"`,
