@@ -38,6 +38,8 @@ const (
 	MoveJobType_MOVE_JOB_TYPE_REBALANCE          MoveJobType = 2
 	MoveJobType_MOVE_JOB_TYPE_REPLICATION_FACTOR MoveJobType = 3
 	MoveJobType_MOVE_JOB_TYPE_HEALING            MoveJobType = 4
+	// From quorate.version 4 on.
+	MoveJobType_MOVE_JOB_TYPE_LOG_DIRS MoveJobType = 5
 )
 
 // Enum value maps for MoveJobType.
@@ -48,6 +50,7 @@ var (
 		2: "MOVE_JOB_TYPE_REBALANCE",
 		3: "MOVE_JOB_TYPE_REPLICATION_FACTOR",
 		4: "MOVE_JOB_TYPE_HEALING",
+		5: "MOVE_JOB_TYPE_LOG_DIRS",
 	}
 	MoveJobType_value = map[string]int32{
 		"MOVE_JOB_TYPE_UNSPECIFIED":        0,
@@ -55,6 +58,7 @@ var (
 		"MOVE_JOB_TYPE_REBALANCE":          2,
 		"MOVE_JOB_TYPE_REPLICATION_FACTOR": 3,
 		"MOVE_JOB_TYPE_HEALING":            4,
+		"MOVE_JOB_TYPE_LOG_DIRS":           5,
 	}
 )
 
@@ -3108,6 +3112,60 @@ func (x *VotersRecord) GetRemoved() []*VoterKey {
 	return nil
 }
 
+// A log directory of a Kafka broker. Only from quorate.version 4 on.
+type BrokerDirectory struct {
+	state    protoimpl.MessageState `protogen:"open.v1"`
+	BrokerId int32                  `protobuf:"varint,1,opt,name=broker_id,json=brokerId,proto3" json:"broker_id,omitempty"`
+	// As the broker reports it.
+	Path          string `protobuf:"bytes,2,opt,name=path,proto3" json:"path,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *BrokerDirectory) Reset() {
+	*x = BrokerDirectory{}
+	mi := &file_quorate_v1_records_proto_msgTypes[33]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *BrokerDirectory) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*BrokerDirectory) ProtoMessage() {}
+
+func (x *BrokerDirectory) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_records_proto_msgTypes[33]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use BrokerDirectory.ProtoReflect.Descriptor instead.
+func (*BrokerDirectory) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{33}
+}
+
+func (x *BrokerDirectory) GetBrokerId() int32 {
+	if x != nil {
+		return x.BrokerId
+	}
+	return 0
+}
+
+func (x *BrokerDirectory) GetPath() string {
+	if x != nil {
+		return x.Path
+	}
+	return ""
+}
+
 // A partition that a job could not move.
 type MoveProblem struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -3120,7 +3178,7 @@ type MoveProblem struct {
 
 func (x *MoveProblem) Reset() {
 	*x = MoveProblem{}
-	mi := &file_quorate_v1_records_proto_msgTypes[33]
+	mi := &file_quorate_v1_records_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3132,7 +3190,7 @@ func (x *MoveProblem) String() string {
 func (*MoveProblem) ProtoMessage() {}
 
 func (x *MoveProblem) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[33]
+	mi := &file_quorate_v1_records_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3145,7 +3203,7 @@ func (x *MoveProblem) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveProblem.ProtoReflect.Descriptor instead.
 func (*MoveProblem) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{33}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *MoveProblem) GetTopic() string {
@@ -3199,14 +3257,16 @@ type MoveJobRecord struct {
 	Problems    []*MoveProblem              `protobuf:"bytes,16,rep,name=problems,proto3" json:"problems,omitempty"`
 	ActiveMoves []*MoveJobRecord_ActiveMove `protobuf:"bytes,17,rep,name=active_moves,json=activeMoves,proto3" json:"active_moves,omitempty"`
 	// The brokers' throttled rates to restore when the job ends.
-	EarlierRates  []*MoveJobRecord_EarlierRate `protobuf:"bytes,18,rep,name=earlier_rates,json=earlierRates,proto3" json:"earlier_rates,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	EarlierRates []*MoveJobRecord_EarlierRate `protobuf:"bytes,18,rep,name=earlier_rates,json=earlierRates,proto3" json:"earlier_rates,omitempty"`
+	// How many of the waiting moves are between directories. They come first. Left out: none.
+	WaitingDiskMoves *int32 `protobuf:"varint,19,opt,name=waiting_disk_moves,json=waitingDiskMoves,proto3,oneof" json:"waiting_disk_moves,omitempty"`
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
 }
 
 func (x *MoveJobRecord) Reset() {
 	*x = MoveJobRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[34]
+	mi := &file_quorate_v1_records_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3218,7 +3278,7 @@ func (x *MoveJobRecord) String() string {
 func (*MoveJobRecord) ProtoMessage() {}
 
 func (x *MoveJobRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[34]
+	mi := &file_quorate_v1_records_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3231,7 +3291,7 @@ func (x *MoveJobRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveJobRecord.ProtoReflect.Descriptor instead.
 func (*MoveJobRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{34}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *MoveJobRecord) GetJobId() uint32 {
@@ -3360,6 +3420,13 @@ func (x *MoveJobRecord) GetEarlierRates() []*MoveJobRecord_EarlierRate {
 	return nil
 }
 
+func (x *MoveJobRecord) GetWaitingDiskMoves() int32 {
+	if x != nil && x.WaitingDiskMoves != nil {
+		return *x.WaitingDiskMoves
+	}
+	return 0
+}
+
 // Adds a waiting move to the running job.
 type PlannedMoveRecord struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
@@ -3370,15 +3437,17 @@ type PlannedMoveRecord struct {
 	// The new replicas, with the preferred leader first.
 	To []int32 `protobuf:"varint,4,rep,packed,name=to,proto3" json:"to,omitempty"`
 	// An estimate of the bytes to copy; 0: not known.
-	Bytes         uint64 `protobuf:"varint,5,opt,name=bytes,proto3" json:"bytes,omitempty"`
-	TopicId       []byte `protobuf:"bytes,6,opt,name=topic_id,json=topicId,proto3" json:"topic_id,omitempty"`
+	Bytes   uint64 `protobuf:"varint,5,opt,name=bytes,proto3" json:"bytes,omitempty"`
+	TopicId []byte `protobuf:"bytes,6,opt,name=topic_id,json=topicId,proto3" json:"topic_id,omitempty"`
+	// If present, this broker's replica moves into this directory, and from and to are empty.
+	ToDirectory   *BrokerDirectory `protobuf:"bytes,10,opt,name=to_directory,json=toDirectory,proto3" json:"to_directory,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *PlannedMoveRecord) Reset() {
 	*x = PlannedMoveRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[35]
+	mi := &file_quorate_v1_records_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3390,7 +3459,7 @@ func (x *PlannedMoveRecord) String() string {
 func (*PlannedMoveRecord) ProtoMessage() {}
 
 func (x *PlannedMoveRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[35]
+	mi := &file_quorate_v1_records_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3403,7 +3472,7 @@ func (x *PlannedMoveRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PlannedMoveRecord.ProtoReflect.Descriptor instead.
 func (*PlannedMoveRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{35}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *PlannedMoveRecord) GetTopic() string {
@@ -3448,18 +3517,27 @@ func (x *PlannedMoveRecord) GetTopicId() []byte {
 	return nil
 }
 
+func (x *PlannedMoveRecord) GetToDirectory() *BrokerDirectory {
+	if x != nil {
+		return x.ToDirectory
+	}
+	return nil
+}
+
 // Removes a waiting move, because it has become active or will not be made.
 type RemovePlannedMoveRecord struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	TopicId       []byte                 `protobuf:"bytes,1,opt,name=topic_id,json=topicId,proto3" json:"topic_id,omitempty"`
-	Partition     int32                  `protobuf:"varint,2,opt,name=partition,proto3" json:"partition,omitempty"`
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	TopicId   []byte                 `protobuf:"bytes,1,opt,name=topic_id,json=topicId,proto3" json:"topic_id,omitempty"`
+	Partition int32                  `protobuf:"varint,2,opt,name=partition,proto3" json:"partition,omitempty"`
+	// That of the move.
+	ToDirectory   *BrokerDirectory `protobuf:"bytes,3,opt,name=to_directory,json=toDirectory,proto3" json:"to_directory,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *RemovePlannedMoveRecord) Reset() {
 	*x = RemovePlannedMoveRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[36]
+	mi := &file_quorate_v1_records_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3471,7 +3549,7 @@ func (x *RemovePlannedMoveRecord) String() string {
 func (*RemovePlannedMoveRecord) ProtoMessage() {}
 
 func (x *RemovePlannedMoveRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[36]
+	mi := &file_quorate_v1_records_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3484,7 +3562,7 @@ func (x *RemovePlannedMoveRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemovePlannedMoveRecord.ProtoReflect.Descriptor instead.
 func (*RemovePlannedMoveRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{36}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *RemovePlannedMoveRecord) GetTopicId() []byte {
@@ -3501,6 +3579,13 @@ func (x *RemovePlannedMoveRecord) GetPartition() int32 {
 	return 0
 }
 
+func (x *RemovePlannedMoveRecord) GetToDirectory() *BrokerDirectory {
+	if x != nil {
+		return x.ToDirectory
+	}
+	return nil
+}
+
 // Marks a broker as decommissioned, so that it gets no new replicas, or removes the mark.
 type BrokerDecommissionRecord struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
@@ -3512,7 +3597,7 @@ type BrokerDecommissionRecord struct {
 
 func (x *BrokerDecommissionRecord) Reset() {
 	*x = BrokerDecommissionRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[37]
+	mi := &file_quorate_v1_records_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3524,7 +3609,7 @@ func (x *BrokerDecommissionRecord) String() string {
 func (*BrokerDecommissionRecord) ProtoMessage() {}
 
 func (x *BrokerDecommissionRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[37]
+	mi := &file_quorate_v1_records_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3537,7 +3622,7 @@ func (x *BrokerDecommissionRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BrokerDecommissionRecord.ProtoReflect.Descriptor instead.
 func (*BrokerDecommissionRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{37}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *BrokerDecommissionRecord) GetBrokerId() int32 {
@@ -3567,7 +3652,7 @@ type Demotion struct {
 
 func (x *Demotion) Reset() {
 	*x = Demotion{}
-	mi := &file_quorate_v1_records_proto_msgTypes[38]
+	mi := &file_quorate_v1_records_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3579,7 +3664,7 @@ func (x *Demotion) String() string {
 func (*Demotion) ProtoMessage() {}
 
 func (x *Demotion) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[38]
+	mi := &file_quorate_v1_records_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3592,7 +3677,7 @@ func (x *Demotion) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Demotion.ProtoReflect.Descriptor instead.
 func (*Demotion) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{38}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Demotion) GetBy() DemotedBy {
@@ -3628,7 +3713,7 @@ type BrokerDemotionRecord struct {
 
 func (x *BrokerDemotionRecord) Reset() {
 	*x = BrokerDemotionRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[39]
+	mi := &file_quorate_v1_records_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3640,7 +3725,7 @@ func (x *BrokerDemotionRecord) String() string {
 func (*BrokerDemotionRecord) ProtoMessage() {}
 
 func (x *BrokerDemotionRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[39]
+	mi := &file_quorate_v1_records_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3653,7 +3738,7 @@ func (x *BrokerDemotionRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BrokerDemotionRecord.ProtoReflect.Descriptor instead.
 func (*BrokerDemotionRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{39}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *BrokerDemotionRecord) GetBrokerId() int32 {
@@ -3684,7 +3769,7 @@ type StopTerms struct {
 
 func (x *StopTerms) Reset() {
 	*x = StopTerms{}
-	mi := &file_quorate_v1_records_proto_msgTypes[40]
+	mi := &file_quorate_v1_records_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3696,7 +3781,7 @@ func (x *StopTerms) String() string {
 func (*StopTerms) ProtoMessage() {}
 
 func (x *StopTerms) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[40]
+	mi := &file_quorate_v1_records_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3709,7 +3794,7 @@ func (x *StopTerms) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StopTerms.ProtoReflect.Descriptor instead.
 func (*StopTerms) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{40}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *StopTerms) GetAcceptsAllTopics() bool {
@@ -3749,7 +3834,7 @@ type RestartJob struct {
 
 func (x *RestartJob) Reset() {
 	*x = RestartJob{}
-	mi := &file_quorate_v1_records_proto_msgTypes[41]
+	mi := &file_quorate_v1_records_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3761,7 +3846,7 @@ func (x *RestartJob) String() string {
 func (*RestartJob) ProtoMessage() {}
 
 func (x *RestartJob) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[41]
+	mi := &file_quorate_v1_records_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3774,7 +3859,7 @@ func (x *RestartJob) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RestartJob.ProtoReflect.Descriptor instead.
 func (*RestartJob) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{41}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *RestartJob) GetRestartId() uint32 {
@@ -3829,7 +3914,7 @@ type RestartJobRecord struct {
 
 func (x *RestartJobRecord) Reset() {
 	*x = RestartJobRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[42]
+	mi := &file_quorate_v1_records_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3841,7 +3926,7 @@ func (x *RestartJobRecord) String() string {
 func (*RestartJobRecord) ProtoMessage() {}
 
 func (x *RestartJobRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[42]
+	mi := &file_quorate_v1_records_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3854,7 +3939,7 @@ func (x *RestartJobRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RestartJobRecord.ProtoReflect.Descriptor instead.
 func (*RestartJobRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{42}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *RestartJobRecord) GetJob() *RestartJob {
@@ -3878,7 +3963,7 @@ type RegisterBrokerRecord_Listener struct {
 
 func (x *RegisterBrokerRecord_Listener) Reset() {
 	*x = RegisterBrokerRecord_Listener{}
-	mi := &file_quorate_v1_records_proto_msgTypes[43]
+	mi := &file_quorate_v1_records_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3890,7 +3975,7 @@ func (x *RegisterBrokerRecord_Listener) String() string {
 func (*RegisterBrokerRecord_Listener) ProtoMessage() {}
 
 func (x *RegisterBrokerRecord_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[43]
+	mi := &file_quorate_v1_records_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3946,7 +4031,7 @@ type RegisterBrokerRecord_Feature struct {
 
 func (x *RegisterBrokerRecord_Feature) Reset() {
 	*x = RegisterBrokerRecord_Feature{}
-	mi := &file_quorate_v1_records_proto_msgTypes[44]
+	mi := &file_quorate_v1_records_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3958,7 +4043,7 @@ func (x *RegisterBrokerRecord_Feature) String() string {
 func (*RegisterBrokerRecord_Feature) ProtoMessage() {}
 
 func (x *RegisterBrokerRecord_Feature) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[44]
+	mi := &file_quorate_v1_records_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4007,7 +4092,7 @@ type ClientQuotaRecord_EntityPart struct {
 
 func (x *ClientQuotaRecord_EntityPart) Reset() {
 	*x = ClientQuotaRecord_EntityPart{}
-	mi := &file_quorate_v1_records_proto_msgTypes[45]
+	mi := &file_quorate_v1_records_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4019,7 +4104,7 @@ func (x *ClientQuotaRecord_EntityPart) String() string {
 func (*ClientQuotaRecord_EntityPart) ProtoMessage() {}
 
 func (x *ClientQuotaRecord_EntityPart) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[45]
+	mi := &file_quorate_v1_records_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4064,7 +4149,7 @@ type VotersRecord_Voter struct {
 
 func (x *VotersRecord_Voter) Reset() {
 	*x = VotersRecord_Voter{}
-	mi := &file_quorate_v1_records_proto_msgTypes[46]
+	mi := &file_quorate_v1_records_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4076,7 +4161,7 @@ func (x *VotersRecord_Voter) String() string {
 func (*VotersRecord_Voter) ProtoMessage() {}
 
 func (x *VotersRecord_Voter) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[46]
+	mi := &file_quorate_v1_records_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4139,7 +4224,7 @@ type VotersRecord_Endpoint struct {
 
 func (x *VotersRecord_Endpoint) Reset() {
 	*x = VotersRecord_Endpoint{}
-	mi := &file_quorate_v1_records_proto_msgTypes[47]
+	mi := &file_quorate_v1_records_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4151,7 +4236,7 @@ func (x *VotersRecord_Endpoint) String() string {
 func (*VotersRecord_Endpoint) ProtoMessage() {}
 
 func (x *VotersRecord_Endpoint) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[47]
+	mi := &file_quorate_v1_records_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4200,15 +4285,18 @@ type MoveJobRecord_ActiveMove struct {
 	// Whether its reassignment has begun. Its throttle is set before that.
 	IsStarted bool `protobuf:"varint,7,opt,name=is_started,json=isStarted,proto3" json:"is_started,omitempty"`
 	// The brokers that the job has added for this partition to the topic's lists of throttled replicas.
-	ThrottledLeaders   []int32 `protobuf:"varint,8,rep,packed,name=throttled_leaders,json=throttledLeaders,proto3" json:"throttled_leaders,omitempty"`
-	ThrottledFollowers []int32 `protobuf:"varint,9,rep,packed,name=throttled_followers,json=throttledFollowers,proto3" json:"throttled_followers,omitempty"`
-	unknownFields      protoimpl.UnknownFields
-	sizeCache          protoimpl.SizeCache
+	ThrottledLeaders   []int32          `protobuf:"varint,8,rep,packed,name=throttled_leaders,json=throttledLeaders,proto3" json:"throttled_leaders,omitempty"`
+	ThrottledFollowers []int32          `protobuf:"varint,9,rep,packed,name=throttled_followers,json=throttledFollowers,proto3" json:"throttled_followers,omitempty"`
+	ToDirectory        *BrokerDirectory `protobuf:"bytes,10,opt,name=to_directory,json=toDirectory,proto3" json:"to_directory,omitempty"`
+	// Only for a move between directories: why the broker is being asked to stop the copy.
+	StopReason    *string `protobuf:"bytes,11,opt,name=stop_reason,json=stopReason,proto3,oneof" json:"stop_reason,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *MoveJobRecord_ActiveMove) Reset() {
 	*x = MoveJobRecord_ActiveMove{}
-	mi := &file_quorate_v1_records_proto_msgTypes[48]
+	mi := &file_quorate_v1_records_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4220,7 +4308,7 @@ func (x *MoveJobRecord_ActiveMove) String() string {
 func (*MoveJobRecord_ActiveMove) ProtoMessage() {}
 
 func (x *MoveJobRecord_ActiveMove) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[48]
+	mi := &file_quorate_v1_records_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4233,7 +4321,7 @@ func (x *MoveJobRecord_ActiveMove) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveJobRecord_ActiveMove.ProtoReflect.Descriptor instead.
 func (*MoveJobRecord_ActiveMove) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{34, 0}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{35, 0}
 }
 
 func (x *MoveJobRecord_ActiveMove) GetTopic() string {
@@ -4299,6 +4387,20 @@ func (x *MoveJobRecord_ActiveMove) GetThrottledFollowers() []int32 {
 	return nil
 }
 
+func (x *MoveJobRecord_ActiveMove) GetToDirectory() *BrokerDirectory {
+	if x != nil {
+		return x.ToDirectory
+	}
+	return nil
+}
+
+func (x *MoveJobRecord_ActiveMove) GetStopReason() string {
+	if x != nil && x.StopReason != nil {
+		return *x.StopReason
+	}
+	return ""
+}
+
 type MoveJobRecord_EarlierRate struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
 	BrokerId int32                  `protobuf:"varint,1,opt,name=broker_id,json=brokerId,proto3" json:"broker_id,omitempty"`
@@ -4312,7 +4414,7 @@ type MoveJobRecord_EarlierRate struct {
 
 func (x *MoveJobRecord_EarlierRate) Reset() {
 	*x = MoveJobRecord_EarlierRate{}
-	mi := &file_quorate_v1_records_proto_msgTypes[49]
+	mi := &file_quorate_v1_records_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4324,7 +4426,7 @@ func (x *MoveJobRecord_EarlierRate) String() string {
 func (*MoveJobRecord_EarlierRate) ProtoMessage() {}
 
 func (x *MoveJobRecord_EarlierRate) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[49]
+	mi := &file_quorate_v1_records_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4337,7 +4439,7 @@ func (x *MoveJobRecord_EarlierRate) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveJobRecord_EarlierRate.ProtoReflect.Descriptor instead.
 func (*MoveJobRecord_EarlierRate) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{34, 1}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{35, 1}
 }
 
 func (x *MoveJobRecord_EarlierRate) GetBrokerId() int32 {
@@ -4375,7 +4477,7 @@ type RestartJob_Node struct {
 
 func (x *RestartJob_Node) Reset() {
 	*x = RestartJob_Node{}
-	mi := &file_quorate_v1_records_proto_msgTypes[50]
+	mi := &file_quorate_v1_records_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4387,7 +4489,7 @@ func (x *RestartJob_Node) String() string {
 func (*RestartJob_Node) ProtoMessage() {}
 
 func (x *RestartJob_Node) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[50]
+	mi := &file_quorate_v1_records_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4400,7 +4502,7 @@ func (x *RestartJob_Node) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RestartJob_Node.ProtoReflect.Descriptor instead.
 func (*RestartJob_Node) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{41, 0}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{42, 0}
 }
 
 func (x *RestartJob_Node) GetNodeId() int32 {
@@ -4689,11 +4791,15 @@ const file_quorate_v1_records_proto_rawDesc = "" +
 	"\bEndpoint\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04host\x18\x02 \x01(\tR\x04host\x12\x12\n" +
-	"\x04port\x18\x03 \x01(\rR\x04port\"Y\n" +
+	"\x04port\x18\x03 \x01(\rR\x04port\"B\n" +
+	"\x0fBrokerDirectory\x12\x1b\n" +
+	"\tbroker_id\x18\x01 \x01(\x05R\bbrokerId\x12\x12\n" +
+	"\x04path\x18\x02 \x01(\tR\x04path\"Y\n" +
 	"\vMoveProblem\x12\x14\n" +
 	"\x05topic\x18\x01 \x01(\tR\x05topic\x12\x1c\n" +
 	"\tpartition\x18\x02 \x01(\x05R\tpartition\x12\x16\n" +
-	"\x06reason\x18\x03 \x01(\tR\x06reason\"\x9c\t\n" +
+	"\x06reason\x18\x03 \x01(\tR\x06reason\"\xdc\n" +
+	"\n" +
 	"\rMoveJobRecord\x12\x15\n" +
 	"\x06job_id\x18\x01 \x01(\rR\x05jobId\x12+\n" +
 	"\x04type\x18\x02 \x01(\x0e2\x17.quorate.v1.MoveJobTypeR\x04type\x12\x16\n" +
@@ -4714,7 +4820,8 @@ const file_quorate_v1_records_proto_rawDesc = "" +
 	"\rreplicas_left\x18\x0f \x01(\rR\freplicasLeft\x123\n" +
 	"\bproblems\x18\x10 \x03(\v2\x17.quorate.v1.MoveProblemR\bproblems\x12G\n" +
 	"\factive_moves\x18\x11 \x03(\v2$.quorate.v1.MoveJobRecord.ActiveMoveR\vactiveMoves\x12J\n" +
-	"\rearlier_rates\x18\x12 \x03(\v2%.quorate.v1.MoveJobRecord.EarlierRateR\fearlierRates\x1a\x92\x02\n" +
+	"\rearlier_rates\x18\x12 \x03(\v2%.quorate.v1.MoveJobRecord.EarlierRateR\fearlierRates\x121\n" +
+	"\x12waiting_disk_moves\x18\x13 \x01(\x05H\x00R\x10waitingDiskMoves\x88\x01\x01\x1a\x88\x03\n" +
 	"\n" +
 	"ActiveMove\x12\x14\n" +
 	"\x05topic\x18\x01 \x01(\tR\x05topic\x12\x1c\n" +
@@ -4726,22 +4833,31 @@ const file_quorate_v1_records_proto_rawDesc = "" +
 	"\n" +
 	"is_started\x18\a \x01(\bR\tisStarted\x12+\n" +
 	"\x11throttled_leaders\x18\b \x03(\x05R\x10throttledLeaders\x12/\n" +
-	"\x13throttled_followers\x18\t \x03(\x05R\x12throttledFollowers\x1ac\n" +
+	"\x13throttled_followers\x18\t \x03(\x05R\x12throttledFollowers\x12>\n" +
+	"\fto_directory\x18\n" +
+	" \x01(\v2\x1b.quorate.v1.BrokerDirectoryR\vtoDirectory\x12$\n" +
+	"\vstop_reason\x18\v \x01(\tH\x00R\n" +
+	"stopReason\x88\x01\x01B\x0e\n" +
+	"\f_stop_reason\x1ac\n" +
 	"\vEarlierRate\x12\x1b\n" +
 	"\tbroker_id\x18\x01 \x01(\x05R\bbrokerId\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x19\n" +
 	"\x05value\x18\x03 \x01(\tH\x00R\x05value\x88\x01\x01B\b\n" +
-	"\x06_value\"\x9c\x01\n" +
+	"\x06_valueB\x15\n" +
+	"\x13_waiting_disk_moves\"\xdc\x01\n" +
 	"\x11PlannedMoveRecord\x12\x14\n" +
 	"\x05topic\x18\x01 \x01(\tR\x05topic\x12\x1c\n" +
 	"\tpartition\x18\x02 \x01(\x05R\tpartition\x12\x12\n" +
 	"\x04from\x18\x03 \x03(\x05R\x04from\x12\x0e\n" +
 	"\x02to\x18\x04 \x03(\x05R\x02to\x12\x14\n" +
 	"\x05bytes\x18\x05 \x01(\x04R\x05bytes\x12\x19\n" +
-	"\btopic_id\x18\x06 \x01(\fR\atopicId\"R\n" +
+	"\btopic_id\x18\x06 \x01(\fR\atopicId\x12>\n" +
+	"\fto_directory\x18\n" +
+	" \x01(\v2\x1b.quorate.v1.BrokerDirectoryR\vtoDirectory\"\x92\x01\n" +
 	"\x17RemovePlannedMoveRecord\x12\x19\n" +
 	"\btopic_id\x18\x01 \x01(\fR\atopicId\x12\x1c\n" +
-	"\tpartition\x18\x02 \x01(\x05R\tpartition\"_\n" +
+	"\tpartition\x18\x02 \x01(\x05R\tpartition\x12>\n" +
+	"\fto_directory\x18\x03 \x01(\v2\x1b.quorate.v1.BrokerDirectoryR\vtoDirectory\"_\n" +
 	"\x18BrokerDecommissionRecord\x12\x1b\n" +
 	"\tbroker_id\x18\x01 \x01(\x05R\bbrokerId\x12&\n" +
 	"\x0edecommissioned\x18\x02 \x01(\bR\x0edecommissioned\"w\n" +
@@ -4771,13 +4887,14 @@ const file_quorate_v1_records_proto_rawDesc = "" +
 	"\x05group\x18\x03 \x01(\rR\x05group\x12.\n" +
 	"\x05stage\x18\x04 \x01(\x0e2\x18.quorate.v1.RestartStageR\x05stage\"<\n" +
 	"\x10RestartJobRecord\x12(\n" +
-	"\x03job\x18\x01 \x01(\v2\x16.quorate.v1.RestartJobR\x03job*\xaa\x01\n" +
+	"\x03job\x18\x01 \x01(\v2\x16.quorate.v1.RestartJobR\x03job*\xc6\x01\n" +
 	"\vMoveJobType\x12\x1d\n" +
 	"\x19MOVE_JOB_TYPE_UNSPECIFIED\x10\x00\x12\x1e\n" +
 	"\x1aMOVE_JOB_TYPE_DECOMMISSION\x10\x01\x12\x1b\n" +
 	"\x17MOVE_JOB_TYPE_REBALANCE\x10\x02\x12$\n" +
 	" MOVE_JOB_TYPE_REPLICATION_FACTOR\x10\x03\x12\x19\n" +
-	"\x15MOVE_JOB_TYPE_HEALING\x10\x04*\xc4\x01\n" +
+	"\x15MOVE_JOB_TYPE_HEALING\x10\x04\x12\x1a\n" +
+	"\x16MOVE_JOB_TYPE_LOG_DIRS\x10\x05*\xc4\x01\n" +
 	"\fMoveJobState\x12\x1e\n" +
 	"\x1aMOVE_JOB_STATE_UNSPECIFIED\x10\x00\x12\x1a\n" +
 	"\x16MOVE_JOB_STATE_RUNNING\x10\x01\x12\x1d\n" +
@@ -4817,7 +4934,7 @@ func file_quorate_v1_records_proto_rawDescGZIP() []byte {
 }
 
 var file_quorate_v1_records_proto_enumTypes = make([]protoimpl.EnumInfo, 5)
-var file_quorate_v1_records_proto_msgTypes = make([]protoimpl.MessageInfo, 51)
+var file_quorate_v1_records_proto_msgTypes = make([]protoimpl.MessageInfo, 52)
 var file_quorate_v1_records_proto_goTypes = []any{
 	(MoveJobType)(0),                        // 0: quorate.v1.MoveJobType
 	(MoveJobState)(0),                       // 1: quorate.v1.MoveJobState
@@ -4857,24 +4974,25 @@ var file_quorate_v1_records_proto_goTypes = []any{
 	(*SnapshotFooterRecord)(nil),            // 35: quorate.v1.SnapshotFooterRecord
 	(*KRaftVersionRecord)(nil),              // 36: quorate.v1.KRaftVersionRecord
 	(*VotersRecord)(nil),                    // 37: quorate.v1.VotersRecord
-	(*MoveProblem)(nil),                     // 38: quorate.v1.MoveProblem
-	(*MoveJobRecord)(nil),                   // 39: quorate.v1.MoveJobRecord
-	(*PlannedMoveRecord)(nil),               // 40: quorate.v1.PlannedMoveRecord
-	(*RemovePlannedMoveRecord)(nil),         // 41: quorate.v1.RemovePlannedMoveRecord
-	(*BrokerDecommissionRecord)(nil),        // 42: quorate.v1.BrokerDecommissionRecord
-	(*Demotion)(nil),                        // 43: quorate.v1.Demotion
-	(*BrokerDemotionRecord)(nil),            // 44: quorate.v1.BrokerDemotionRecord
-	(*StopTerms)(nil),                       // 45: quorate.v1.StopTerms
-	(*RestartJob)(nil),                      // 46: quorate.v1.RestartJob
-	(*RestartJobRecord)(nil),                // 47: quorate.v1.RestartJobRecord
-	(*RegisterBrokerRecord_Listener)(nil),   // 48: quorate.v1.RegisterBrokerRecord.Listener
-	(*RegisterBrokerRecord_Feature)(nil),    // 49: quorate.v1.RegisterBrokerRecord.Feature
-	(*ClientQuotaRecord_EntityPart)(nil),    // 50: quorate.v1.ClientQuotaRecord.EntityPart
-	(*VotersRecord_Voter)(nil),              // 51: quorate.v1.VotersRecord.Voter
-	(*VotersRecord_Endpoint)(nil),           // 52: quorate.v1.VotersRecord.Endpoint
-	(*MoveJobRecord_ActiveMove)(nil),        // 53: quorate.v1.MoveJobRecord.ActiveMove
-	(*MoveJobRecord_EarlierRate)(nil),       // 54: quorate.v1.MoveJobRecord.EarlierRate
-	(*RestartJob_Node)(nil),                 // 55: quorate.v1.RestartJob.Node
+	(*BrokerDirectory)(nil),                 // 38: quorate.v1.BrokerDirectory
+	(*MoveProblem)(nil),                     // 39: quorate.v1.MoveProblem
+	(*MoveJobRecord)(nil),                   // 40: quorate.v1.MoveJobRecord
+	(*PlannedMoveRecord)(nil),               // 41: quorate.v1.PlannedMoveRecord
+	(*RemovePlannedMoveRecord)(nil),         // 42: quorate.v1.RemovePlannedMoveRecord
+	(*BrokerDecommissionRecord)(nil),        // 43: quorate.v1.BrokerDecommissionRecord
+	(*Demotion)(nil),                        // 44: quorate.v1.Demotion
+	(*BrokerDemotionRecord)(nil),            // 45: quorate.v1.BrokerDemotionRecord
+	(*StopTerms)(nil),                       // 46: quorate.v1.StopTerms
+	(*RestartJob)(nil),                      // 47: quorate.v1.RestartJob
+	(*RestartJobRecord)(nil),                // 48: quorate.v1.RestartJobRecord
+	(*RegisterBrokerRecord_Listener)(nil),   // 49: quorate.v1.RegisterBrokerRecord.Listener
+	(*RegisterBrokerRecord_Feature)(nil),    // 50: quorate.v1.RegisterBrokerRecord.Feature
+	(*ClientQuotaRecord_EntityPart)(nil),    // 51: quorate.v1.ClientQuotaRecord.EntityPart
+	(*VotersRecord_Voter)(nil),              // 52: quorate.v1.VotersRecord.Voter
+	(*VotersRecord_Endpoint)(nil),           // 53: quorate.v1.VotersRecord.Endpoint
+	(*MoveJobRecord_ActiveMove)(nil),        // 54: quorate.v1.MoveJobRecord.ActiveMove
+	(*MoveJobRecord_EarlierRate)(nil),       // 55: quorate.v1.MoveJobRecord.EarlierRate
+	(*RestartJob_Node)(nil),                 // 56: quorate.v1.RestartJob.Node
 }
 var file_quorate_v1_records_proto_depIdxs = []int32{
 	6,  // 0: quorate.v1.Record.register_broker:type_name -> quorate.v1.RegisterBrokerRecord
@@ -4906,14 +5024,14 @@ var file_quorate_v1_records_proto_depIdxs = []int32{
 	35, // 26: quorate.v1.Record.snapshot_footer:type_name -> quorate.v1.SnapshotFooterRecord
 	36, // 27: quorate.v1.Record.kraft_version:type_name -> quorate.v1.KRaftVersionRecord
 	37, // 28: quorate.v1.Record.voters:type_name -> quorate.v1.VotersRecord
-	39, // 29: quorate.v1.Record.move_job:type_name -> quorate.v1.MoveJobRecord
-	40, // 30: quorate.v1.Record.planned_move:type_name -> quorate.v1.PlannedMoveRecord
-	41, // 31: quorate.v1.Record.remove_planned_move:type_name -> quorate.v1.RemovePlannedMoveRecord
-	42, // 32: quorate.v1.Record.broker_decommission:type_name -> quorate.v1.BrokerDecommissionRecord
-	44, // 33: quorate.v1.Record.broker_demotion:type_name -> quorate.v1.BrokerDemotionRecord
-	47, // 34: quorate.v1.Record.restart_job:type_name -> quorate.v1.RestartJobRecord
-	48, // 35: quorate.v1.RegisterBrokerRecord.listeners:type_name -> quorate.v1.RegisterBrokerRecord.Listener
-	49, // 36: quorate.v1.RegisterBrokerRecord.features:type_name -> quorate.v1.RegisterBrokerRecord.Feature
+	40, // 29: quorate.v1.Record.move_job:type_name -> quorate.v1.MoveJobRecord
+	41, // 30: quorate.v1.Record.planned_move:type_name -> quorate.v1.PlannedMoveRecord
+	42, // 31: quorate.v1.Record.remove_planned_move:type_name -> quorate.v1.RemovePlannedMoveRecord
+	43, // 32: quorate.v1.Record.broker_decommission:type_name -> quorate.v1.BrokerDecommissionRecord
+	45, // 33: quorate.v1.Record.broker_demotion:type_name -> quorate.v1.BrokerDemotionRecord
+	48, // 34: quorate.v1.Record.restart_job:type_name -> quorate.v1.RestartJobRecord
+	49, // 35: quorate.v1.RegisterBrokerRecord.listeners:type_name -> quorate.v1.RegisterBrokerRecord.Listener
+	50, // 36: quorate.v1.RegisterBrokerRecord.features:type_name -> quorate.v1.RegisterBrokerRecord.Feature
 	9,  // 37: quorate.v1.BrokerRegistrationChangeRecord.log_dirs:type_name -> quorate.v1.DirectoryIds
 	9,  // 38: quorate.v1.BrokerRegistrationChangeRecord.cordoned_log_dirs:type_name -> quorate.v1.DirectoryIds
 	15, // 39: quorate.v1.PartitionChangeRecord.isr:type_name -> quorate.v1.BrokerIds
@@ -4923,29 +5041,32 @@ var file_quorate_v1_records_proto_depIdxs = []int32{
 	9,  // 43: quorate.v1.PartitionChangeRecord.directories:type_name -> quorate.v1.DirectoryIds
 	15, // 44: quorate.v1.PartitionChangeRecord.elr:type_name -> quorate.v1.BrokerIds
 	15, // 45: quorate.v1.PartitionChangeRecord.last_known_elr:type_name -> quorate.v1.BrokerIds
-	50, // 46: quorate.v1.ClientQuotaRecord.entity:type_name -> quorate.v1.ClientQuotaRecord.EntityPart
+	51, // 46: quorate.v1.ClientQuotaRecord.entity:type_name -> quorate.v1.ClientQuotaRecord.EntityPart
 	32, // 47: quorate.v1.LeaderChangeRecord.voters:type_name -> quorate.v1.VoterKey
 	32, // 48: quorate.v1.LeaderChangeRecord.granting_voters:type_name -> quorate.v1.VoterKey
-	51, // 49: quorate.v1.VotersRecord.voters:type_name -> quorate.v1.VotersRecord.Voter
+	52, // 49: quorate.v1.VotersRecord.voters:type_name -> quorate.v1.VotersRecord.Voter
 	32, // 50: quorate.v1.VotersRecord.removed:type_name -> quorate.v1.VoterKey
 	0,  // 51: quorate.v1.MoveJobRecord.type:type_name -> quorate.v1.MoveJobType
 	1,  // 52: quorate.v1.MoveJobRecord.state:type_name -> quorate.v1.MoveJobState
-	38, // 53: quorate.v1.MoveJobRecord.problems:type_name -> quorate.v1.MoveProblem
-	53, // 54: quorate.v1.MoveJobRecord.active_moves:type_name -> quorate.v1.MoveJobRecord.ActiveMove
-	54, // 55: quorate.v1.MoveJobRecord.earlier_rates:type_name -> quorate.v1.MoveJobRecord.EarlierRate
-	2,  // 56: quorate.v1.Demotion.by:type_name -> quorate.v1.DemotedBy
-	43, // 57: quorate.v1.BrokerDemotionRecord.demotion:type_name -> quorate.v1.Demotion
-	3,  // 58: quorate.v1.RestartJob.state:type_name -> quorate.v1.RestartState
-	55, // 59: quorate.v1.RestartJob.nodes:type_name -> quorate.v1.RestartJob.Node
-	45, // 60: quorate.v1.RestartJob.terms:type_name -> quorate.v1.StopTerms
-	46, // 61: quorate.v1.RestartJobRecord.job:type_name -> quorate.v1.RestartJob
-	52, // 62: quorate.v1.VotersRecord.Voter.endpoints:type_name -> quorate.v1.VotersRecord.Endpoint
-	4,  // 63: quorate.v1.RestartJob.Node.stage:type_name -> quorate.v1.RestartStage
-	64, // [64:64] is the sub-list for method output_type
-	64, // [64:64] is the sub-list for method input_type
-	64, // [64:64] is the sub-list for extension type_name
-	64, // [64:64] is the sub-list for extension extendee
-	0,  // [0:64] is the sub-list for field type_name
+	39, // 53: quorate.v1.MoveJobRecord.problems:type_name -> quorate.v1.MoveProblem
+	54, // 54: quorate.v1.MoveJobRecord.active_moves:type_name -> quorate.v1.MoveJobRecord.ActiveMove
+	55, // 55: quorate.v1.MoveJobRecord.earlier_rates:type_name -> quorate.v1.MoveJobRecord.EarlierRate
+	38, // 56: quorate.v1.PlannedMoveRecord.to_directory:type_name -> quorate.v1.BrokerDirectory
+	38, // 57: quorate.v1.RemovePlannedMoveRecord.to_directory:type_name -> quorate.v1.BrokerDirectory
+	2,  // 58: quorate.v1.Demotion.by:type_name -> quorate.v1.DemotedBy
+	44, // 59: quorate.v1.BrokerDemotionRecord.demotion:type_name -> quorate.v1.Demotion
+	3,  // 60: quorate.v1.RestartJob.state:type_name -> quorate.v1.RestartState
+	56, // 61: quorate.v1.RestartJob.nodes:type_name -> quorate.v1.RestartJob.Node
+	46, // 62: quorate.v1.RestartJob.terms:type_name -> quorate.v1.StopTerms
+	47, // 63: quorate.v1.RestartJobRecord.job:type_name -> quorate.v1.RestartJob
+	53, // 64: quorate.v1.VotersRecord.Voter.endpoints:type_name -> quorate.v1.VotersRecord.Endpoint
+	38, // 65: quorate.v1.MoveJobRecord.ActiveMove.to_directory:type_name -> quorate.v1.BrokerDirectory
+	4,  // 66: quorate.v1.RestartJob.Node.stage:type_name -> quorate.v1.RestartStage
+	67, // [67:67] is the sub-list for method output_type
+	67, // [67:67] is the sub-list for method input_type
+	67, // [67:67] is the sub-list for extension type_name
+	67, // [67:67] is the sub-list for extension extendee
+	0,  // [0:67] is the sub-list for field type_name
 }
 
 func init() { file_quorate_v1_records_proto_init() }
@@ -5000,16 +5121,18 @@ func file_quorate_v1_records_proto_init() {
 	file_quorate_v1_records_proto_msgTypes[26].OneofWrappers = []any{}
 	file_quorate_v1_records_proto_msgTypes[27].OneofWrappers = []any{}
 	file_quorate_v1_records_proto_msgTypes[29].OneofWrappers = []any{}
-	file_quorate_v1_records_proto_msgTypes[45].OneofWrappers = []any{}
+	file_quorate_v1_records_proto_msgTypes[35].OneofWrappers = []any{}
 	file_quorate_v1_records_proto_msgTypes[46].OneofWrappers = []any{}
+	file_quorate_v1_records_proto_msgTypes[47].OneofWrappers = []any{}
 	file_quorate_v1_records_proto_msgTypes[49].OneofWrappers = []any{}
+	file_quorate_v1_records_proto_msgTypes[50].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_quorate_v1_records_proto_rawDesc), len(file_quorate_v1_records_proto_rawDesc)),
 			NumEnums:      5,
-			NumMessages:   51,
+			NumMessages:   52,
 			NumExtensions: 0,
 			NumServices:   0,
 		},
