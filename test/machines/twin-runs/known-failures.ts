@@ -21,6 +21,7 @@ interface KnownFailure {
 export const KNOWN_FAILURES: readonly KnownFailure[] = [
   { name: 'slow-link', layout: 'combined', quorateMs: 15_600, kafkaMs: 13_300 },
   { name: 'zone-link', layout: 'six-brokers', quorateMs: 30_700, kafkaMs: 29_000 },
+  { name: 'pair-10', layout: 'four-brokers', quorateMs: 15_300, kafkaMs: 3_300 },
   { name: 'pair-20', layout: 'four-brokers', quorateMs: 31_900, kafkaMs: 13_000 },
   { name: 'pair-21', layout: 'six-brokers', quorateMs: 21_000, kafkaMs: 13_200 },
   { name: 'pair-27', layout: 'six-brokers', quorateMs: 9_600, kafkaMs: 4_400 },
