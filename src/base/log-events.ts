@@ -108,7 +108,7 @@ export const LOG_EVENTS = {
   'kafka-broker-dumping':
     'The Kafka broker of this node does not respond, but writes much data, as it does for a heap dump. The node does not kill it while it writes.',
   'kafka-broker-ended':
-    'The Kafka broker of this node has exited: how, and the delay until its restart. If the line has no delay, the broker was told to stop, or cannot start.',
+    'The Kafka broker of this node has exited: how, and the delay until its restart. If the line has no delay, the broker was stopped on purpose, or cannot start.',
   'kafka-broker-hung': 'The node kills its Kafka broker, because the active controller found that it hangs.',
   'kafka-broker-orphaned':
     'The last run of this node died, and its Kafka broker is still stopping. The next broker starts when it has ended.',

@@ -75,7 +75,7 @@ export async function cordonDirectories(
 export async function readDisks({ admin, disksOf }: DiskSources, brokerId: number): Promise<DiskReport> {
   const [broker] = (await admin.execute({ kind: 'DescribeBrokers', brokerIds: [brokerId] })).brokers.map(succeeded);
   if (broker?.fenced === true)
-    throw new QuorateError('BROKER_NOT_AVAILABLE', `broker ${brokerId} is fenced, and cannot be asked; start it first`);
+    throw new QuorateError('BROKER_NOT_AVAILABLE', `broker ${brokerId} is fenced; see: quorate cluster health`);
   const reports = await disksOf(null, [brokerId]);
   if (reports === null) {
     const message = `broker ${brokerId} is a native broker, and does not report its disks; to empty it as a whole, run: quorate brokers decommission ${brokerId}`;

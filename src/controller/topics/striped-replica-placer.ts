@@ -86,7 +86,7 @@ export function layoutOf(brokers: readonly UsableBroker[]): BrokerLayout {
 /** Places the partitions of one topic, one after the other. Check {@link placementProblem} first. */
 export class StripedReplicaPlacer {
   readonly #random: Random;
-  /** Invariant 5; null: there is none. */
+  /** The rack that gets the leaders (invariant 5); null: no rack is preferred. */
   readonly #leading: Rack | null;
   /** All other racks. */
   readonly #racks: readonly Rack[];

@@ -49,7 +49,7 @@ export interface StartMoveJobCommand {
 export interface StartMoveJobReply {
   readonly kind: 'StartMoveJob';
   readonly jobId: number;
-  /** Whether the job raises quorate.version. Releases without move jobs cannot run the cluster after that. */
+  /** Whether the job raises quorate.version. Releases without that level cannot run the cluster after that. */
   readonly raisesQuorateVersion: boolean;
 }
 

@@ -126,6 +126,10 @@ function checkMoves(decision: Decision, { moves, brokerIds }: MoveJobPlan): read
   const leaving = new Set(brokerIds);
   const rules = new MoveRules(decision);
   const diskRules = new DiskMoveRules(decision);
+  const reassignmentProblem = (move: PartitionMove, row: number): Failure | null =>
+    isNamed[row] === 1
+      ? failure('INVALID_REQUEST', 'the plan names it twice')
+      : (leavingTargetProblem(move, leaving) ?? rules.problem(move));
   let topic: Topic | undefined;
   for (let at = 0; at < moves.length; at++) {
     const move = moves[at] as PartitionMove;
@@ -137,11 +141,7 @@ function checkMoves(decision: Decision, { moves, brokerIds }: MoveJobPlan): read
     const row = rowOf(topic, move.partition);
     if (row < 0)
       return failure('UNKNOWN_TOPIC_OR_PARTITION', `topic '${topic.name}' has no partition ${move.partition}`);
-    const problem = isDiskMove(move)
-      ? diskRules.problem(move, row)
-      : isNamed[row] === 1
-        ? failure('INVALID_REQUEST', 'the plan names it twice')
-        : (leavingTargetProblem(move, leaving) ?? rules.problem(move));
+    const problem = isDiskMove(move) ? diskRules.problem(move, row) : reassignmentProblem(move, row);
     if (problem !== null) return failure(problem.code, `partition ${topic.name}-${move.partition}: ${problem.message}`);
     if (!isDiskMove(move)) isNamed[row] = 1;
     topics[at] = topic;

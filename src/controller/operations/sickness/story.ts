@@ -138,7 +138,7 @@ function riskOf({ risk, sinceTimestampMs }: SickCase): readonly string[] {
 
 function ordersOf({ options }: Context, { finding, dependents, isEnded }: SickCase): readonly string[] {
   if (!isHang(finding)) return [];
-  if (isEnded) return ['Its node was told to kill its process.'];
+  if (isEnded) return ['The controller has ordered its node to kill its process.'];
   if (dependents !== null && dependents.complete.count > 0)
     return [
       `Its node does not kill it, because it may have the only complete copy of ${partitionsText(dependents.complete)}.`,

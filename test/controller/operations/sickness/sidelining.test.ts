@@ -148,7 +148,7 @@ test.each<Fault['kind']>(['hung-disk', 'frozen'])(
     nodes.inject({ kind, node: 1 } as Fault);
     nodes.pass(30_300);
     expect(nodes.endOrders[0]).toMatchObject({ node: 1, atMs: startMs + 30_000 });
-    expect(nodes.sicknessOf(1)?.done).toContain('Its node was told to kill its process');
+    expect(nodes.sicknessOf(1)?.done).toContain('has ordered its node to kill its process');
   },
 );
 

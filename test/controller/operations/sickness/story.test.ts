@@ -90,7 +90,7 @@ test('says that the symptom is gone, also after a step back', () => {
 test('mentions the order to end the broker', () => {
   const lasting: Change = (sick, { now }) => sick.update(finding('FROZEN', { hungMs: 30_000 }), 1, now);
   expect(storyWith(finding('FROZEN'), { wasFenced: true }, fenced, lasting).done).toContain(
-    'was told to kill its process',
+    'has ordered its node to kill its process',
   );
 });
 
