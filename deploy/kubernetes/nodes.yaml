@@ -114,7 +114,7 @@ spec:
       initContainers:
         # For a while, the cluster's DNS still gives this pod's name the address of the former pod.
         - name: hosts
-          image: quorate-server:0.8.0
+          image: quorate-server:0.9.0
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -132,7 +132,7 @@ spec:
             - { name: hosts, mountPath: /mnt/hosts }
       containers:
         - name: node
-          image: quorate-server:0.8.0
+          image: quorate-server:0.9.0
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

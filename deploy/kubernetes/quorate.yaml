@@ -112,7 +112,7 @@ spec:
             matchLabels: { app.kubernetes.io/name: quorate }
       containers:
         - name: controller
-          image: quorate:0.8.0
+          image: quorate:0.9.0
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
