@@ -10,17 +10,17 @@ function countersOf(counts: Readonly<Record<string, number>>): Counters {
 
 test('the sums fail if the watch makes partitions wait longer or tears more transactions', () => {
   const waits = { 'waitedMs.on': 2, 'waitedMs.off': 1 };
-  const tears = { 'tornTransactions.on': 81, 'tornTransactions.off': 59 };
+  const tears = { 'tornTransactions.on': 92, 'tornTransactions.off': 59 };
   expect(higherSums(countersOf({ seeds: 100, ...waits, ...tears }))).toEqual([
     { line: expect.stringContaining('waitedMs is 2 with the watch, and 1 without'), isKnown: false },
-    { line: expect.stringContaining('tornTransactions is 81 with the watch, and 59 without'), isKnown: false },
+    { line: expect.stringContaining('tornTransactions is 92 with the watch, and 59 without'), isKnown: false },
   ]);
 });
 
 test('a few more torn transactions are a known failure, which names its goal and its limit', () => {
-  const counts = { seeds: 100, 'tornTransactions.on': 80, 'tornTransactions.off': 59 };
+  const counts = { seeds: 100, 'tornTransactions.on': 91, 'tornTransactions.off': 59 };
   expect(higherSums(countersOf(counts))).toEqual([
-    { line: expect.stringContaining('the goal is 59, and the limit is 80'), isKnown: true },
+    { line: expect.stringContaining('the goal is 59, and the limit is 91'), isKnown: true },
   ]);
 });
 

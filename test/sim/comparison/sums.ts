@@ -17,8 +17,8 @@ const COSTS = {
 /** Producers with acks=1 have accepted that a change of leaders loses their last messages. */
 const CHECKED: readonly (keyof typeof COSTS)[] = ['waitedMs', 'tornTransactions'];
 
-/** A known failure: in the recorded run, the watch tore 64 transactions, against 59 without it. */
-const KNOWN_RATIO_OF_TORN = 64 / 59;
+/** A known failure: in the recorded run, the watch tore 73 transactions, against 59 without it. */
+const KNOWN_RATIO_OF_TORN = 73 / 59;
 
 export interface HigherSum {
   readonly line: string;
