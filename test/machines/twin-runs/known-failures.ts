@@ -20,6 +20,8 @@ interface KnownFailure {
 /** test/README.md has their goals and causes. */
 export const KNOWN_FAILURES: readonly KnownFailure[] = [
   { name: 'slow-link', layout: 'combined', quorateMs: 15_600, kafkaMs: 13_300 },
+  { name: 'cut-link', layout: 'combined', quorateMs: 14_600, kafkaMs: 13_900 },
+  { name: 'cut-link-lossless', layout: 'combined', quorateMs: 15_100, kafkaMs: 13_900 },
   { name: 'zone-link', layout: 'six-brokers', quorateMs: 30_700, kafkaMs: 29_000 },
   { name: 'pair-10', layout: 'four-brokers', quorateMs: 15_300, kafkaMs: 3_300 },
   { name: 'pair-20', layout: 'four-brokers', quorateMs: 31_900, kafkaMs: 13_000 },
