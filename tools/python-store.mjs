@@ -1,4 +1,4 @@
-// Installs what examples/python-store needs, then checks its format, its lint rules and its types. Needs Python 3.11.
+// Installs what examples/python-store needs, then checks its format, its lint rules and its types. Needs Python 3.15.
 import { execFileSync } from 'node:child_process';
 import { join, resolve } from 'node:path';
 

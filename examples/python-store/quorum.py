@@ -44,7 +44,7 @@ class Controllers:
                 hints = [f"{each.host}:{each.port}" for each in error.leader.endpoints if each.name == "QUORATE"]
                 await self._leave(address, *hints)
 
-    async def follow(self, metadata: "Metadata") -> AsyncIterator[None]:
+    async def follow(self, metadata: Metadata) -> AsyncIterator[None]:
         """Keeps the metadata current, and yields whenever it is up to date."""
         while True:
             address = self._address
@@ -53,7 +53,6 @@ class Controllers:
             stream = stub(request.SerializeToString())
             try:
                 while True:
-                    # In Python 3.11, `wait_for` loses a cancellation that comes together with a frame.
                     async with asyncio.timeout(SILENCE_TIMEOUT):
                         frame = await stream.read()
                     if not isinstance(frame, bytes):

@@ -39,7 +39,7 @@ async def listen(address: str, handle: Callable[[Json], Awaitable[Json]], second
             async for line in reader:
                 writer.write(json.dumps(await response_to(handle(json.loads(line)), seconds)).encode() + b"\n")
                 await writer.drain()
-        except (ConnectionError, asyncio.CancelledError):
+        except ConnectionError, asyncio.CancelledError:
             pass  # The other side has gone, or this process ends.
         finally:
             writer.close()
