@@ -10,7 +10,7 @@ import { parseArgs } from 'node:util';
 /** The code must load with the oldest supported release, which runs on Java 8. */
 const OLDEST_KAFKA = '3.9.2';
 /** Other JDKs write other bytes. */
-const JDK = '17';
+const JDK = '25';
 
 /**
  * @typedef {{ release?: number, agent?: string, uses?: readonly string[] }} Jar
