@@ -11,10 +11,8 @@ updates:
         dependency-type: development
         update-types: [minor, patch]
     ignore:
-      # Newer major versions describe or need a Node release later than the oldest one in package.json.
+      # Newer major versions describe a Node release later than the oldest one in package.json.
       - dependency-name: '@types/node'
-        update-types: ['version-update:semver-major']
-      - dependency-name: '@platformatic/kafka'
         update-types: ['version-update:semver-major']
 
   - package-ecosystem: github-actions

@@ -1,13 +1,9 @@
-/** Node 24 runs the TypeScript files without a build. On Node 20, `npm test -- releases` runs these tests. */
+/** Node runs the TypeScript files without a build. */
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
-import module from 'node:module';
+import { stripTypeScriptTypes } from 'node:module';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-
-/** The declarations of Node 20 do not have these yet. */
-const { stripTypeScriptTypes } = module as typeof module & { stripTypeScriptTypes(code: string): string };
-const runsTypeScript = Boolean((process.features as { readonly typescript?: string | false }).typescript);
 
 function sourcesIn(folder: string): string[] {
   const names = readdirSync(folder, { recursive: true, encoding: 'utf8' });
@@ -18,7 +14,7 @@ function node(...args: readonly string[]): string {
   return execFileSync(process.execPath, args, { encoding: 'utf8' });
 }
 
-describe.runIf(runsTypeScript)('running from source', () => {
+describe('running from source', () => {
   test('Node can strip the types of every file', () => {
     const files = ['src', 'test', 'bench', 'examples'].flatMap(sourcesIn);
     expect(files).toContain('src/cli/main.ts');

@@ -6,8 +6,8 @@ import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync,
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 
-/** The C and C++ libraries, which every Linux with glibc has. */
-const SYSTEM_LIBRARY = /^(ld-linux.*|lib(c|dl|gcc_s|m|pthread|rt|stdc\+\+))\.so/;
+/** The C and C++ libraries, which every Linux with glibc has, and libatomic, which docs/deploy.md asks for. */
+const SYSTEM_LIBRARY = /^(ld-linux.*|lib(atomic|c|dl|gcc_s|m|pthread|rt|stdc\+\+))\.so/;
 /** Where the archives of the Node project and the packages of NodeSource have it, seen from the program. */
 const NODE_LICENSES = ['../LICENSE', '../share/doc/nodejs/LICENSE'];
 const WAY_OUT = 'Run this with a build of the Node project for Linux, as nvm installs it';

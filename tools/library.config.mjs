@@ -12,7 +12,7 @@ export default defineConfig({
     // Must be as deep in the package as dist/base, because the code finds other files by relative paths.
     outDir: 'dist/library',
     emptyOutDir: true,
-    target: 'node20',
+    target: 'node26',
     minify: false,
     rolldownOptions: { output: { entryFileNames: '[name].js', chunkFileNames: '[name].js' } },
   },

@@ -5,11 +5,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 /** The oldest release that package.json allows. */
-export const OLDEST_RELEASE = '20.19';
-/** The one that the README names. */
-export const RECOMMENDED_RELEASE = '24';
-/** Between those two, the newest of each line with long-term support. */
-export const RELEASES = [OLDEST_RELEASE, '22', RECOMMENDED_RELEASE];
+export const OLDEST_RELEASE = '26.0';
+/** The newest release of the line that the README names. */
+export const RECOMMENDED_RELEASE = '26';
+export const RELEASES = [OLDEST_RELEASE, RECOMMENDED_RELEASE];
 
 /** The folder for releases, outside of the checkout, so that later runs on this machine can use them. */
 const CACHE = join(tmpdir(), 'quorate-node-releases');

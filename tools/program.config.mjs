@@ -24,7 +24,7 @@ export default defineConfig({
     // Must be as deep in the package as dist/cli, because the code finds other files by relative paths.
     outDir: 'dist/program',
     emptyOutDir: true,
-    target: 'node20',
+    target: 'node26',
     // Stack traces in the log of a controller must have the names of functions.
     minify: false,
     license: { fileName: 'LICENSES.md' },

@@ -7,7 +7,7 @@ export default defineConfig({
     ssr: 'test/sim/main.ts',
     // Must be two levels deep, as src/base is, because the code finds other files by relative paths.
     outDir: 'dist-test/sim',
-    target: 'node20',
+    target: 'node26',
     sourcemap: true,
     rolldownOptions: { output: { entryFileNames: 'main.js', codeSplitting: false } },
   },

@@ -1,11 +1,11 @@
 // Runs the tests that may depend on the release of Node, on every supported one: those of files, sockets, TLS, HTTP/2,
 // timers and processes, and an end-to-end test with a real cluster. `npm test` runs the others on one release.
-// Arguments: only these releases. `--short`: only the tests closest to Node, on the release farthest from this one.
+// Arguments: only these releases. `--short`: only the tests closest to Node, on the oldest release.
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { delimiter, dirname } from 'node:path';
 import { parseArgs } from 'node:util';
-import { programOf, RELEASES } from './node-releases.mjs';
+import { OLDEST_RELEASE, programOf, RELEASES } from './node-releases.mjs';
 import { runSteps } from './run-steps.mjs';
 
 const CLOSEST_TO_NODE = [
@@ -20,7 +20,7 @@ const CLOSEST_TO_NODE = [
 const TESTS = [...CLOSEST_TO_NODE, 'brokers', 'cli', 'directories', 'examples', 'migration', 'node', 'server'];
 
 const { values, positionals } = parseArgs({ allowPositionals: true, options: { short: { type: 'boolean' } } });
-const usual = values.short ? farthestRelease() : RELEASES;
+const usual = values.short ? [OLDEST_RELEASE] : RELEASES;
 const wanted = positionals.length > 0 ? positionals : usual;
 const paths = (values.short ? CLOSEST_TO_NODE : TESTS).map((name) => `test/${name}`);
 // vitest ignores names that match nothing.
@@ -35,9 +35,3 @@ await runSteps(
     return [`Node ${version}`, `${path} node node_modules/vitest/vitest.mjs run --project unit --project e2e ${tests}`];
   }),
 );
-
-/** The newest release, or the oldest if this process runs on the newest. */
-function farthestRelease() {
-  const isNewest = Number.parseInt(process.versions.node, 10) >= Number(RELEASES.at(-1));
-  return isNewest ? RELEASES.slice(0, 1) : RELEASES.slice(-1);
-}

@@ -3,7 +3,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stalePages } from './docs.mjs';
-import { missingReturnTypes, moduleMocks, strayGrpcClients, unfinishedWork } from './tidy/code-rules.mjs';
+import {
+  ignoredProperties,
+  missingReturnTypes,
+  moduleMocks,
+  strayGrpcClients,
+  unfinishedWork,
+} from './tidy/code-rules.mjs';
 import { commandLineInSimulator, workInCommandLine } from './tidy/command-line.mjs';
 import { deadLinks } from './tidy/dead-links.mjs';
 import { strayIdentities } from './tidy/identity-rules.mjs';
@@ -32,6 +38,7 @@ const SOURCE_RULES = [
   strayGrpcClients,
   strayIdentities,
   moduleMocks,
+  ignoredProperties,
   unfinishedWork,
   longFile,
   wideComments,

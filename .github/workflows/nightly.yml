@@ -61,6 +61,9 @@ jobs:
           # A long test builds the last release from its commit.
           fetch-depth: 0
       - uses: ./.github/actions/install
+      - uses: actions/setup-python@v6
+        with:
+          python-version: '3.15'
       - uses: actions/setup-go@v6
         with:
           go-version-file: examples/go-broker/go.mod
@@ -68,7 +71,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: '17'
+          java-version: '25'
       - if: matrix.name == 'Kafka brokers'
         run: sudo DEBIAN_FRONTEND=noninteractive apt-get install -yq --no-install-recommends krb5-kdc krb5-admin-server python3-venv
       - if: matrix.name == 'Kafka brokers'
@@ -119,7 +122,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: '17'
+          java-version: '25'
       - run: sudo apt-get install -yq --no-install-recommends nftables xfsprogs python3-venv
       - run: python3 -m venv "$RUNNER_TEMP/python" && "$RUNNER_TEMP/python/bin/pip" install confluent-kafka
       # The tests create network namespaces and mount disks.
@@ -152,7 +155,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: '17'
+          java-version: '25'
       - name: Install Helm and the servers of Kubernetes
         run: |
           conda create -yq -p "$RUNNER_TEMP/tools" --override-channels -c conda-forge kubernetes-helm kubernetes-server kubernetes-client etcd

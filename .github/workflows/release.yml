@@ -29,7 +29,7 @@ jobs:
       # The archive gets this Node, which is the build of the Node project.
       - uses: actions/setup-node@v5
         with:
-          node-version: '24'
+          node-version: '26'
           package-manager-cache: false
       - uses: azure/setup-helm@v4
       - name: Check that the tag is the version of the package

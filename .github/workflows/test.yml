@@ -14,23 +14,18 @@ concurrency:
 
 jobs:
   test:
-    name: Node ${{ matrix.node }} on ${{ matrix.os }}
+    name: ${{ matrix.os }}
     runs-on: ${{ matrix.os }}
     timeout-minutes: 20
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-24.04]
-        node: ['20', '22', '24']
-        include:
-          - { os: ubuntu-24.04-arm, node: '24' }
+        os: [ubuntu-24.04, ubuntu-24.04-arm]
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
       - uses: ./.github/actions/install
-        with:
-          node: ${{ matrix.node }}
       - run: npm run check
       - run: npm test
 
@@ -50,7 +45,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: '17'
+          java-version: '25'
       - run: npm test -- kafka test/kafka/real/smoke.test.ts
 
   laptops:
@@ -67,7 +62,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: '24'
+          node-version: '26'
           cache: npm
       - run: npm ci
       - run: node test/platforms/first-steps.mjs

@@ -7,7 +7,7 @@
 #
 # Only Node and one dependency are compiled for a processor, so the first stage runs on the platform that builds.
 # How it is used: docs/deploy.md.
-ARG NODE_IMAGE=node:24-bookworm-slim
+ARG NODE_IMAGE=node:26-trixie-slim
 ARG KAFKA_IMAGE=apache/kafka:4.4.0
 
 FROM --platform=$BUILDPLATFORM ${NODE_IMAGE} AS build
@@ -51,7 +51,7 @@ USER 0
 # Debian keeps only the newest build of a package, so a pinned version would break the build.
 # hadolint ignore=DL3008
 RUN apt-get update \
-  && apt-get install -y --no-install-recommends openjdk-17-jre-headless \
+  && apt-get install -y --no-install-recommends openjdk-25-jre-headless \
   && rm -rf /var/lib/apt/lists/*
 COPY --from=kafka /opt/kafka /opt/kafka
 # The node logs to standard output alone, and no garbage collections.

@@ -8,6 +8,8 @@ FROM ${STRIMZI_IMAGE}
 USER 0
 COPY --from=quorate /usr/local/bin/node /usr/local/bin/node
 COPY --from=quorate /app /opt/quorate
+# Node needs this library, and Strimzi's image may lack it.
+COPY --from=quorate /usr/lib/*-linux-gnu/libatomic.so.1 /opt/quorate/lib/
 COPY --from=quorate /app/bin/config-agent.jar /opt/quorate/strimzi/
 COPY exec-script.sh install.sh kafka_run.sh /opt/quorate/strimzi/
 RUN bash /opt/quorate/strimzi/install.sh

@@ -11,6 +11,8 @@ unknown() {
 mv kafka_run.sh strimzi_run.sh
 install -m 755 /opt/quorate/strimzi/kafka_run.sh kafka_run.sh
 ln -s /opt/quorate/bin/quorate /usr/local/bin/quorate
+echo /opt/quorate/lib >/etc/ld.so.conf.d/quorate.conf
+ldconfig
 
 bash /opt/quorate/strimzi/exec-script.sh <strimzi_run.sh >strimzi_exec.sh ||
   unknown "Strimzi's kafka_run.sh has other steps than expected"

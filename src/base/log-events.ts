@@ -159,8 +159,6 @@ export const LOG_EVENTS = {
   'leaders-moved': 'Partitions have new leaders, or none.',
   'leadership-transferred': 'Leadership was transferred on request.',
   'listener-memory-failed': 'This node cannot read or write the file that says which listeners have worked.',
-  'node-fault-reachable':
-    'This version of Node.js has a known vulnerability by which a client can crash the controller. Logged at each start.',
   'setting-not-obeyed':
     "This controller does not enforce a setting, so it accepts clients that Kafka's controller would reject. Logged at each start.",
   'listener-open': 'A listener has no access control: every client may do everything. Logged at each start.',

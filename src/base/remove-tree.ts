@@ -4,7 +4,7 @@ const ATTEMPTS = 5;
 
 /**
  * Removes a file, or a folder with its content. A missing path is no error. The result is checked, because `rmSync` of
- * Node 24 can leave the folder if another process deletes one of its files at the same time.
+ * Node can leave the folder if another process deletes one of its files at the same time.
  */
 export function removeTree(path: string): void {
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {

@@ -90,15 +90,6 @@ function checksumOf(data: Buffer): Buffer {
 }
 
 /**
- * Makes V8 optimise functions earlier. V8 of Node 20 has no fast compiler between its baseline and its optimising one.
- * A controller then runs slow code for its first thousands of commits. Later releases have such a compiler, and other
- * flags.
- */
-function compileEarly(): void {
-  if (process.versions.v8.startsWith('11.')) setFlagsFromString('--interrupt-budget=30000');
-}
-
-/**
  * Lets the heap double between two full garbage collections. After a quiet time V8 allows it to grow by only a fifth,
  * and a burst of commands then causes one collection after the other.
  */
@@ -115,7 +106,6 @@ function keepBytecode(): void {
 }
 
 // V8 accepts a cache only with the flags that it was written with.
-compileEarly();
 keepBytecode();
 reduceGarbageCollection();
 if (BUILD !== null && process.env.CACHE_CODE === 'true') process.once('exit', writeCache);

@@ -107,7 +107,7 @@ export function isContinued(part: Reply): boolean {
 
 function withWholeTopics(topics: DescribeTopicsReply['topics']): DescribeTopicsReply['topics'] {
   const whole: DescribeTopicsReply['topics'][number][] = [];
-  for (let at = 0; at < topics.length; ) {
+  for (let at = 0; at < topics.length;) {
     const topic = topics[at++] as DescribeTopicsReply['topics'][number];
     if (isFailure(topic)) {
       whole.push(topic);

@@ -52,7 +52,7 @@ export function newContext(lasting: LastingContext, nowMs: number): ControllerCo
 export class Term {
   readonly context: ControllerContext;
   readonly work: PeriodicWork;
-  /** Has every field of a decision already: in Node 20, a spread that adds a field creates a hidden class each time. */
+  /** Has every field of a decision already: a spread that adds a field can create a hidden class each time. */
   readonly #decisionTemplate: Decision;
   readonly #sicknessNotices = new SicknessNotices();
   #hasTicked = false;

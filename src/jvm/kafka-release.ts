@@ -86,7 +86,7 @@ export function javaProblem(oldest: number = OLDEST_JAVA): string | null {
   const program = javaProgram();
   const java = spawnSync(program, ['-version'], { encoding: 'utf8', env: withoutImplicitOptions(process.env) });
   const where = program === 'java' ? 'java on the PATH' : program;
-  const need = `Kafka's brokers need Java ${oldest} or newer: install it (Debian: openjdk-17-jre-headless)`;
+  const need = `Kafka's brokers need Java ${oldest} or newer: install it (Debian: default-jre-headless)`;
   if (systemCodeOf(java.error) === 'ENOENT') return `there is no ${where}. ${need}`;
   if (java.status !== 0) {
     const [error] = (java.error?.message ?? `${java.stdout}${java.stderr}`).trim().split('\n', 1);

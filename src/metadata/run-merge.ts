@@ -22,7 +22,7 @@ export class RunMerge<T> {
     const run = { items: [...items].sort(this.#compare), next: 0 };
     if (run.items.length === 0) return;
     this.#heap.push(run);
-    for (let child = this.#heap.length - 1; child > 0; ) {
+    for (let child = this.#heap.length - 1; child > 0;) {
       const parent = (child - 1) >> 1;
       if (this.#isBefore(parent, child)) break;
       this.#swap(parent, child);
@@ -44,7 +44,7 @@ export class RunMerge<T> {
   }
 
   #sink(): void {
-    for (let parent = 0; ; ) {
+    for (let parent = 0; ;) {
       let child = 2 * parent + 1;
       if (child >= this.#heap.length) return;
       if (child + 1 < this.#heap.length && this.#isBefore(child + 1, child)) child++;

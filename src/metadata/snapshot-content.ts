@@ -113,7 +113,7 @@ function* topicSteps(view: StateView, space: ColumnSpace): Steps {
   yield* addShards(order, view.topics, (shard) => shard.values());
   for (let topic = order.take(); topic !== undefined; topic = order.take()) {
     yield { kind: 'Topic', name: topic.name, topicId: topic.id };
-    for (let next = 0; next < topic.partitionCount; ) {
+    for (let next = 0; next < topic.partitionCount;) {
       const run = partitionRun(view.partitions, topic, next, SLICE_SPAN, space);
       yield run ?? singleRecord(view, topic, next);
       next += run?.count ?? 1;

@@ -114,7 +114,7 @@ export class Layout {
   }
 
   *topics(): Generator<IndexRange> {
-    for (let start = 0; start < this.#size; ) {
+    for (let start = 0; start < this.#size;) {
       const topic = this.topicOf(start);
       yield topic;
       start = topic.end;

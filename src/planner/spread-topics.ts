@@ -115,7 +115,7 @@ class Spreader {
     }
     const givers = [...this.#movable.brokers].filter((broker) => mayGive(topic.start, broker));
     const sources = new Map<number, Source>();
-    for (let moves = 0; ; ) {
+    for (let moves = 0; ;) {
       const from = fullestOf(givers, draft.topicReplicas, topic.start, loads);
       if (from === null) return moves;
       const receivers = this.#receiversOf(topic, from, goal);

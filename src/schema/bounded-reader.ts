@@ -52,7 +52,7 @@ export class BoundedReader extends protobuf.BufferReader {
     if (end - start > textBytes) throw OVER_LIMIT;
     const rewind = this.mark();
     this.limitFields(items + OTHER_FIELDS);
-    for (this.pos = start; this.pos < end; ) {
+    for (this.pos = start; this.pos < end;) {
       const tag = this.tag();
       this.skipType(tag & 7, 0, tag >>> 3);
     }

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { crc32c } from '../../src/base/crc32c.ts';
 
@@ -16,8 +16,8 @@ test('the checksum of "123456789" is the check value of RFC 3720', () => {
   expect(crc32c(new TextEncoder().encode('123456789'))).toBe(0xe3069283);
 });
 
-test('matches the bitwise definition for any bytes, whole or in two parts', () => {
-  fc.assert(
+test('matches the bitwise definition for any bytes, whole or in two parts', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 200 }), fc.nat(200), (bytes, cut) => {
       const expected = naive(bytes);
       const at = Math.min(cut, bytes.length);

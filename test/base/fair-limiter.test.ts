@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { FairLimiter } from '../../src/base/collections/fair-limiter.ts';
 
@@ -13,11 +13,11 @@ test('takes the oldest item from the owner that has the most, until the shares a
   expect(limiter.use()).toEqual({ name: 'streams', inUse: 4, limit: 4, refused: 4 });
 });
 
-test('keeps its limit, and refuses only an owner that has nearly the most', () => {
+test('keeps its limit, and refuses only an owner that has nearly the most', async () => {
   const steps = fc.array(fc.record({ owner: fc.constantFrom('a', 'b', 'c'), isAdded: fc.boolean() }), {
     size: 'medium',
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 6 }), steps, (limit, drawn) => {
       const open = new Set<{ readonly owner: string }>();
       const limiter = new FairLimiter<{ readonly owner: string }>('items', limit, (item) => open.delete(item));

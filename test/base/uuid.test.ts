@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../src/base/random.ts';
 import {
@@ -14,8 +14,8 @@ import {
 
 const sixteenBytes = fc.uint8Array({ minLength: 16, maxLength: 16 });
 
-test('any 16 bytes are encoded as base64url and decode to the same bytes', () => {
-  fc.assert(
+test('any 16 bytes are encoded as base64url and decode to the same bytes', async () => {
+  await fc.assert(
     fc.property(sixteenBytes, (bytes) => {
       const text = uuidFromBytes(bytes);
       expect(text).toBe(Buffer.from(bytes).toString('base64url'));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { checkKeys } from '../../src/checker/history/check-keys.ts';
 import type { KeyOperation } from '../../src/checker/history/history.ts';
@@ -43,9 +43,9 @@ function searched({ op, value, calledMs, endedMs, outcome }: KeyOperation): Oper
   return { input: { kind: 'write', value: number }, callMs: calledMs, ...end };
 }
 
-test('agrees with a search through all orders', () => {
+test('agrees with a search through all orders', async () => {
   const verdicts = new Set<boolean>();
-  fc.assert(
+  await fc.assert(
     fc.property(histories, (history) => {
       const possible = history.filter(({ outcome }) => outcome !== 'refused');
       const isValid = check(registerModel, possible.map(searched)).kind === 'linearizable';

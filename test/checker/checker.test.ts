@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { ProcessEnd } from '../../src/checker/cluster/checked-process.ts';
 import { check, type Enough } from '../../src/checker/history/checker.ts';
@@ -22,14 +22,14 @@ function brokenInvariants(history: History, enough = ENOUGH): ReadonlySet<Invari
   return new Set(check(history, enough).map(({ invariant }) => invariant));
 }
 
-function aGoodHistory(seed = 1): History {
-  const [history] = fc.sample(goodHistory, { numRuns: 1, seed });
+async function aGoodHistory(seed = 1): Promise<History> {
+  const [history] = await fc.sample(goodHistory, { numRuns: 1, seed });
   if (history === undefined) throw new Error('no history');
   return history;
 }
 
-test('finds no violation in valid histories', () => {
-  fc.assert(
+test('finds no violation in valid histories', async () => {
+  await fc.assert(
     fc.property(goodHistory, (history) => {
       expect(check(history, ENOUGH)).toEqual([]);
     }),
@@ -38,9 +38,9 @@ test('finds no violation in valid histories', () => {
 });
 
 for (const [invariant, name, apply] of BREAKAGES) {
-  test(`reports a violation of '${invariant}' for ${name}`, () => {
+  test(`reports a violation of '${invariant}' for ${name}`, async () => {
     let broken = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(goodHistory, fc.nat(), (history, at) => {
         const bad = apply(history, at);
         if (bad === undefined) return;
@@ -53,9 +53,9 @@ for (const [invariant, name, apply] of BREAKAGES) {
   });
 }
 
-test('every violation comes with evidence that names what is affected', () => {
+test('every violation comes with evidence that names what is affected', async () => {
   const lost = BREAKAGES.find(([invariant]) => invariant === 'acked message kept');
-  const bad = lost?.[2](aGoodHistory(), 0);
+  const bad = lost?.[2](await aGoodHistory(), 0);
   const [violation] =
     bad === undefined ? [] : check(bad, ENOUGH).filter(({ invariant }) => invariant === 'acked message kept');
   expect(violation?.evidence).toMatch(
@@ -63,8 +63,8 @@ test('every violation comes with evidence that names what is affected', () => {
   );
 });
 
-test('reports a few of a thousand equal violations, and counts the rest', () => {
-  const history = aGoodHistory();
+test('reports a few of a thousand equal violations, and counts the rest', async () => {
+  const history = await aGoodHistory();
   const creations = Array.from({ length: 1000 }, (_, i) => ({
     name: `gone-${i}`,
     partitions: 1,
@@ -79,8 +79,8 @@ test('reports a few of a thousand equal violations, and counts the rest', () => 
   expect(reported.at(-1)?.evidence).toBe('and 992 more of this kind');
 });
 
-test('allows the loss of a message that only the leader has acknowledged', () => {
-  fc.assert(
+test('allows the loss of a message that only the leader has acknowledged', async () => {
+  await fc.assert(
     fc.property(goodHistory, (history) => {
       const kept = new Set(history.readings.flatMap(({ ids }) => ids));
       const lost = history.attempts.filter(({ acks, firstId }) => acks === 'leader' && !kept.has(firstId));
@@ -93,7 +93,7 @@ test('allows the loss of a message that only the leader has acknowledged', () =>
   );
 });
 
-test('reports a process that exited by itself, unless its reason is allowed', () => {
+test('reports a process that exited by itself, unless its reason is allowed', async () => {
   const end: ProcessEnd = {
     process: 'controller-1',
     atMs: 5,
@@ -103,17 +103,17 @@ test('reports a process that exited by itself, unless its reason is allowed', ()
     excused: false,
     lastWords: 'invariant 3',
   };
-  expect(brokenInvariants({ ...aGoodHistory(), ends: [end] })).toEqual(new Set(['processes stay up']));
-  expect(brokenInvariants({ ...aGoodHistory(), ends: [{ ...end, excused: true }] })).toEqual(new Set());
+  expect(brokenInvariants({ ...(await aGoodHistory()), ends: [end] })).toEqual(new Set(['processes stay up']));
+  expect(brokenInvariants({ ...(await aGoodHistory()), ends: [{ ...end, excused: true }] })).toEqual(new Set());
 });
 
-test('reports anything that did not recover after the faults', () => {
+test('reports anything that did not recover after the faults', async () => {
   const stuck = [{ what: 'full ISRs', state: 't/0: leader -1' }];
-  expect(brokenInvariants({ ...aGoodHistory(), stuck })).toEqual(new Set(['progress after faults']));
+  expect(brokenInvariants({ ...(await aGoodHistory()), stuck })).toEqual(new Set(['progress after faults']));
 });
 
-test('gives no verdict if a message id was sent twice', () => {
-  const history = aGoodHistory();
+test('gives no verdict if a message id was sent twice', async () => {
+  const history = await aGoodHistory();
   const [first] = history.attempts;
   if (first === undefined) throw new Error('no attempt');
   expect(() => check({ ...history, attempts: [...history.attempts, first] }, ENOUGH)).toThrow('was sent twice');
@@ -136,8 +136,8 @@ describe('void runs', () => {
     expect(check(empty, enough).map(({ invariant }) => invariant)).toEqual(new Array(9).fill('run not void'));
   });
 
-  test('a run is void if it misses any one minimum', () => {
-    const history = aGoodHistory();
+  test('a run is void if it misses any one minimum', async () => {
+    const history = await aGoodHistory();
     const minima: readonly Partial<Enough>[] = [
       { faults: 2 },
       { faultsByKind: { pause: 1 } },
@@ -155,8 +155,8 @@ describe('void runs', () => {
     }
   });
 
-  test('a run is void if messages were acknowledged only before and after the faults', () => {
-    const history = aGoodHistory();
+  test('a run is void if messages were acknowledged only before and after the faults', async () => {
+    const history = await aGoodHistory();
     const faults = [{ kind: 'kill', detail: 'broker 1', startedMs: 0, endedMs: 1 }];
     expect(brokenInvariants({ ...history, faults })).toEqual(new Set(['run not void']));
   });

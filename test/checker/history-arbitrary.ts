@@ -1,5 +1,5 @@
 /** Generates histories that violate no invariant, with a small model of a correct cluster. For tests of the checker. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   type AppliedFault,
   type FinalTopic,

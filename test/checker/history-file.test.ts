@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { checkHistoryFile, writeHistory } from '../../src/checker/history/history-file.ts';
 import { scratchForEachTest } from '../fixtures/scratch.ts';
@@ -24,8 +24,8 @@ function invariantsIn(text: string): readonly string[] {
   return checkHistoryFile(file).map(({ invariant }) => invariant);
 }
 
-test('reads the history that a run writes', () => {
-  for (const history of fc.sample(goodHistory, { numRuns: 5, seed: 1 })) {
+test('reads the history that a run writes', async () => {
+  for (const history of await fc.sample(goodHistory, { numRuns: 5, seed: 1 })) {
     writeHistory(file, history);
     expect(checkHistoryFile(file)).toEqual([]);
   }

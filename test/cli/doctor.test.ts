@@ -11,7 +11,7 @@ import { QUORUM_STATE } from '../../src/engine/storage/layout.ts';
 import { checkSpace } from '../../src/node/checks/doctor-directory.ts';
 import { checkLatency } from '../../src/node/checks/doctor-disk.ts';
 import { checkClock } from '../../src/node/checks/doctor-network.ts';
-import { checkNodeVersion, checkOpenFiles } from '../../src/node/checks/doctor-process.ts';
+import { checkOpenFiles } from '../../src/node/checks/doctor-process.ts';
 import { freePorts } from '../e2e/cluster.ts';
 import { scratchForEachTest } from '../fixtures/scratch.ts';
 import { FakeAdmin, type FakeNode } from './fake-admin.ts';
@@ -69,18 +69,6 @@ describe('the thresholds of doctor', () => {
       status: 'warning',
       message: expect.stringContaining('takes at least this long'),
     });
-  });
-
-  test.each([
-    ['20.19.0', 'warning'],
-    ['22.1.0', 'ok'],
-    ['24.0.0', 'ok'],
-    ['25.9.0', 'warning'],
-    ['26.0.0', 'ok'],
-    ['20.18.9', 'problem'],
-    ['18.20.0', 'problem'],
-  ])('rates Node %s as %s', (version, status) => {
-    expect(checkNodeVersion(version).status).toBe(status);
   });
 
   test.each([

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { plainNumber } from '../../src/cli/suggestions.ts';
 import { FakeAdmin } from './fake-admin.ts';
@@ -19,9 +19,9 @@ test.each([
   expect(exitCode).toBe(2);
 });
 
-test('accepts a value without a unit unchanged for any setting', () => {
+test('accepts a value without a unit unchanged for any setting', async () => {
   const setting = fc.constantFrom('retention.ms', 'segment.bytes', 'cleanup.policy');
-  fc.assert(fc.property(setting, fc.integer(), (name, value) => plainNumber(name, `${value}`) === null));
+  await fc.assert(fc.property(setting, fc.integer(), (name, value) => plainNumber(name, `${value}`) === null));
   expect(plainNumber('cleanup.policy', '7d')).toBeNull();
 });
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { CliContext } from '../../src/cli/cli-context.ts';
 import type { CliIo } from '../../src/cli/cli-io.ts';
@@ -40,10 +40,10 @@ test.each([
   expect(wrapLine(line, 30)).toEqual([line]);
 });
 
-test('changes nothing but the spaces between words', () => {
+test('changes nothing but the spaces between words', async () => {
   const words = (text: string): readonly string[] => text.split(/\s+/).filter(Boolean);
   const parts = fc.constantFrom('Why:', 'Broker', 'quorate', 'brokers', 'a.', ' ', '(', 'b)', 'x'.repeat(30));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(parts, { maxLength: 40 }), fc.integer({ min: 0, max: 80 }), (drawn, columns) => {
       const line = drawn.join(' ');
       expect(words(wrapLine(line, columns).join('\n'))).toEqual(words(line));

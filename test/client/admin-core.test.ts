@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type ErrorCode, failure, isFailure } from '../../src/base/error.ts';
 import { epoch } from '../../src/base/ids.ts';
@@ -391,9 +391,9 @@ describe('AdminCore', () => {
     expect(h.sent).toEqual([1, 1]);
   });
 
-  test('a tick at a fractional deadline does what is due, and schedules a later tick', () => {
+  test('a tick at a fractional deadline does what is due, and schedules a later tick', async () => {
     const moment = fc.double({ min: 0, max: 1e9, noNaN: true });
-    fc.assert(
+    await fc.assert(
       fc.property(moment, fc.array(fc.boolean(), { maxLength: 12 }), (startMs, attempts) => {
         const h = new Harness({ timeoutMs: 1e6 });
         h.nowMs = startMs;
@@ -437,9 +437,9 @@ describe('AdminCore', () => {
     ]);
   });
 
-  test('in any order of events, settles each command once by its deadline and never repeats a deletion', () => {
+  test('in any order of events, settles each command once by its deadline and never repeats a deletion', async () => {
     const event = fc.constantFrom('list', 'delete', 'open', 'lost', 'ok', 'moved', 'unknown', 'tick');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(event, { maxLength: 60 }), (events) => {
         const h = new Harness({ timeoutMs: 2_000 });
         const kinds = new Map<number, AdminRequest>();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { SeededRandom } from '../../src/base/random.ts';
 import { BrokerLifecycle } from '../../src/client/core/broker-lifecycle.ts';
@@ -36,8 +36,8 @@ describe('the heartbeat interval', () => {
   });
 });
 
-test('a tick at a fractional deadline does what is due, and schedules a later tick', () => {
-  fc.assert(
+test('a tick at a fractional deadline does what is due, and schedules a later tick', async () => {
+  await fc.assert(
     fc.property(fc.double({ min: 0, max: 1e9, noNaN: true }), (startMs) => {
       const core = brokerCore();
       let nowMs = startMs;

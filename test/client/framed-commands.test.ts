@@ -69,7 +69,7 @@ test('the client gets the error code and message when the controller ends the st
 test('falls back to gRPC if the server sends nothing for a second', async () => {
   const greetings: string[] = [];
   const silent = createServer((socket) => {
-    socket.once('data', (bytes) => {
+    socket.once('data', (bytes: Buffer) => {
       greetings.push(bytes.subarray(0, 4).toString());
       if (greetings.length > 1) socket.destroy();
     });

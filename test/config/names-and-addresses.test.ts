@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { closestName } from '../../src/base/text/closest-name.ts';
 import { addressText, isWildcardHost, parseAddress, parseAddressList } from '../../src/config/address.ts';
@@ -8,8 +8,8 @@ import { readSize } from '../../src/config/settings.ts';
 describe('addresses', () => {
   const host = fc.oneof(fc.domain(), fc.ipV4(), fc.ipV6(), fc.constant(''));
 
-  test('any host and port can be formatted and parsed back', () => {
-    fc.assert(
+  test('any host and port can be formatted and parsed back', async () => {
+    await fc.assert(
       fc.property(host, fc.integer({ min: 1, max: 65_535 }), (name, port) => {
         expect(parseAddress(addressText({ host: name, port }))).toEqual({ host: name, port });
       }),
@@ -76,9 +76,9 @@ test('parses separators, comments, continued lines and escapes in properties as 
   ]);
 });
 
-test('records the position of any key and value in a properties file', () => {
+test('records the position of any key and value in a properties file', async () => {
   const word = fc.stringMatching(/^[a-z.]{1,8}$/);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(word, word)), (pairs) => {
       const lines = pairs.map(([key, value]) => `  ${key} = ${value}`);
       for (const property of readProperties(lines.join('\n'))) {

@@ -24,14 +24,14 @@ export async function makeBases(): Promise<Bases> {
 }
 
 function makeDebian(): void {
-  const root = part('debian', (dir) => show(['debootstrap', '--variant=minbase', 'bookworm', dir]));
+  const root = part('debian', (dir) => show(['debootstrap', '--variant=minbase', 'trixie', dir]));
   const script = 'tar -C "$0" --exclude="*.deb" -c . | podman import --change "ENV PATH=$2" - "$1"';
   const path = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
   show(['bash', '-o', 'pipefail', '-c', script, root, OWN.DEBIAN_IMAGE, path]);
 }
 
 function makeNode(): void {
-  part('node', (dir) => show(['micromamba', 'create', '-y', '-p', dir, '-c', 'conda-forge', 'nodejs=24']));
+  part('node', (dir) => show(['micromamba', 'create', '-y', '-p', dir, '-c', 'conda-forge', 'nodejs=26']));
   // npm in the image must trust the same proxy as npm on the host.
   const { NODE_EXTRA_CA_CERTS } = process.env;
   const certificates = join(PARTS, 'certificates.pem');

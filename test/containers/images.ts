@@ -20,7 +20,7 @@ export type Bases = Readonly<Record<string, string>>;
 
 export function publishedBases(): Bases {
   const defaults = readFileSync(DOCKERFILE, 'utf8').matchAll(/^ARG (\w+)=(.+)$/gm);
-  return { ...Object.fromEntries([...defaults].map(([, name, image]) => [name, image])), DEBIAN_IMAGE: 'debian:12' };
+  return { ...Object.fromEntries([...defaults].map(([, name, image]) => [name, image])), DEBIAN_IMAGE: 'debian:13' };
 }
 
 /** The bases must be in the store. */

@@ -1,6 +1,6 @@
 /** A long response that is built in steps from a frozen state equals the one built at once. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../src/base/random.ts';
 import { ControllerCore } from '../../src/controller/controller.ts';
@@ -82,8 +82,8 @@ function cluster(): World {
   return world;
 }
 
-test('a response built in steps shows the state at its start, even if the state changes meanwhile', () => {
-  fc.assert(
+test('a response built in steps shows the state at its start, even if the state changes meanwhile', async () => {
+  await fc.assert(
     fc.property(query, fc.integer({ min: 1, max: 5_000 }), (command, maxScanRowsPerStep) => {
       const world = cluster();
       const options = resolveControllerOptions({ ...world.options, maxScanRowsPerStep });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { timeText } from '../../src/base/text/time-text.ts';
 import { BatchBuilder } from '../../src/controller/batch-builder.ts';
@@ -61,7 +61,7 @@ test('the batch builder writes a single change as a plain record', () => {
   expect(builder.isEmpty).toBe(true);
 });
 
-test('the batch builder preserves mixed changes and lists each topic once per record', () => {
+test('the batch builder preserves mixed changes and lists each topic once per record', async () => {
   const one = fc.record({
     topicName: fc.constantFrom('a', 'b', 'c'),
     isr: fc.option(fc.subarray([1, 2, 3], { minLength: 1 })),
@@ -69,7 +69,7 @@ test('the batch builder preserves mixed changes and lists each topic once per re
     leaderRecoveryState: fc.option(fc.constantFrom('RECOVERED' as const, 'RECOVERING' as const)),
     replicas: fc.option(fc.constant([1, 2]), { freq: 8 }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(one, { maxLength: 150 }), fc.nat(), (given, shift) => {
       const builder = new BatchBuilder(limits);
       const changes = given
@@ -102,8 +102,8 @@ describe('validation', () => {
     expect(() => resolveControllerOptions({ clusterId: 'c', brokerSessionTimeoutMs: 0 })).toThrow();
   });
 
-  test('formats timestamps up to the year 2100 like Date.toISOString', () => {
-    fc.assert(
+  test('formats timestamps up to the year 2100 like Date.toISOString', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 4_102_444_800_000 }), (ms) => {
         expect(timeText(ms)).toBe(new Date(ms).toISOString());
       }),

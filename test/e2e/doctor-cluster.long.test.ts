@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { secretInKey } from '../fixtures/planted-secrets.ts';
 import { STEADY_LEADER } from './cluster.ts';
@@ -39,7 +39,7 @@ test('examines a cluster, and writes the archive even when the majority is down'
 
 test('no secret of a dynamic config reaches any file of the archive', async () => {
   const { running, admin } = await startCluster({ brokers: 1, yaml: STEADY_LEADER });
-  const planted = fc.sample(secretInKey, 50);
+  const planted = await fc.sample(secretInKey, { numRuns: 50 });
   for (const { name, value } of planted) {
     const resources = [{ resourceType: 'BROKER', resourceName: '', configs: [{ name, value }] }] as const;
     await admin.execute({ kind: 'AlterConfigs', resources, validateOnly: false });

@@ -114,7 +114,7 @@ function fetched(name: string): Promise<Buffer> {
   return new Promise<Buffer>((resolve, reject) => {
     socket.on('secureConnect', ask).on('error', reject);
     socket.on('close', () => reject(new Error('the controller has ended the connection')));
-    socket.on('data', (bytes) => {
+    socket.on('data', (bytes: Buffer) => {
       rest = Buffer.concat([rest, bytes]);
       while (rest.length >= 4 && rest.length >= 4 + rest.readInt32BE()) {
         const end = 4 + rest.readInt32BE();

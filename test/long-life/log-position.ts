@@ -53,7 +53,7 @@ export class LogPosition {
   }
 
   async #fetchSnapshot(connection: OutgoingConnection, snapshotId: LogEnd): Promise<boolean> {
-    for (let position = 0, size = 1; position < size; ) {
+    for (let position = 0, size = 1; position < size;) {
       const partitions = [{ partition: 0, currentLeaderEpoch: this.#leaderEpoch, snapshotId, position }];
       const { topics } = await connection.request('FetchSnapshot', {
         clusterId: CLUSTER_ID,

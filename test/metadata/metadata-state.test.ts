@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../src/base/random.ts';
 import { ONE_UUID, randomUuid, type Uuid, ZERO_UUID } from '../../src/base/uuid.ts';
@@ -75,8 +75,8 @@ function withLargeTopic(partitions: number): MetadataState {
   return state;
 }
 
-test('applying random records gives the same state as the naive model', () => {
-  fc.assert(
+test('applying random records gives the same state as the naive model', async () => {
+  await fc.assert(
     fc.property(seeds, lengths, (seed, length) => {
       const source = new RecordSource(seed, { transactions: true });
       const state = fresh();
@@ -94,8 +94,8 @@ test('applying random records gives the same state as the naive model', () => {
   );
 });
 
-test('bulk records give the same state and hash as their expanded records', () => {
-  fc.assert(
+test('bulk records give the same state and hash as their expanded records', async () => {
+  await fc.assert(
     fc.property(seeds, lengths, (seed, length) => {
       const entries = new RecordSource(seed).take(length);
       const singles = entries.flatMap(({ record, offset }) => {
@@ -108,8 +108,8 @@ test('bulk records give the same state and hash as their expanded records', () =
   );
 });
 
-test('rolling back to any record gives the same state as replaying up to it', () => {
-  fc.assert(
+test('rolling back to any record gives the same state as replaying up to it', async () => {
+  await fc.assert(
     fc.property(seeds, lengths, fc.nat(), fc.boolean(), (seed, length, cut, releases) => {
       const entries = new RecordSource(seed).take(length);
       const kept = cut % (length + 1);
@@ -131,8 +131,8 @@ test('rolling back to any record gives the same state as replaying up to it', ()
   );
 });
 
-test('records applied after a rollback see no trace of the undone ones', () => {
-  fc.assert(
+test('records applied after a rollback see no trace of the undone ones', async () => {
+  await fc.assert(
     fc.property(seeds, lengths, fc.nat(), (seed, length, cut) => {
       const entries = new RecordSource(seed).take(length);
       const kept = cut % length;
@@ -165,8 +165,8 @@ test('rolling back past an aborted transaction restores the state before it bega
   expect(describeState(state)).toEqual(dump);
 });
 
-test('a frozen view does not change while writes continue', () => {
-  fc.assert(
+test('a frozen view does not change while writes continue', async () => {
+  await fc.assert(
     fc.property(seeds, lengths, lengths, (seed, before, after) => {
       const source = new RecordSource(seed);
       const state = fresh(true);
@@ -187,8 +187,8 @@ test('a frozen view does not change while writes continue', () => {
   );
 });
 
-test('loading a snapshot of a random state gives the same state and the same snapshot again', () => {
-  fc.assert(
+test('loading a snapshot of a random state gives the same state and the same snapshot again', async () => {
+  await fc.assert(
     fc.property(seeds, lengths, (seed, length) => {
       const state = replay(new RecordSource(seed).take(length));
       const content = encoded(state.freeze());
@@ -264,8 +264,8 @@ test('the hash changes if one field of one partition changes', () => {
   expect(seen.size).toBe(11);
 });
 
-test('epochs change as the applied records specify', () => {
-  fc.assert(
+test('epochs change as the applied records specify', async () => {
+  await fc.assert(
     fc.property(seeds, lengths, (seed, length) => {
       const watch = new HistoryWatch();
       const state = fresh();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { SeededRandom } from '../../src/base/random.ts';
 import { randomUuid } from '../../src/base/uuid.ts';
@@ -128,11 +128,11 @@ describe('state readers', () => {
 });
 
 describe('copy-on-write map', () => {
-  test('behaves like an ordinary map under random writes, while a frozen view stays unchanged', () => {
+  test('behaves like an ordinary map under random writes, while a frozen view stays unchanged', async () => {
     const writes = fc.array(fc.tuple(fc.string({ maxLength: 2 }), fc.option(fc.nat()), fc.boolean()), {
       maxLength: 80,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(writes, (steps) => {
         const [map, plain] = [new CowMap<number>(), new Map<string, number>()];
         const frozen: [ReturnType<typeof map.freeze>, Map<string, number>][] = [];
@@ -153,8 +153,8 @@ describe('copy-on-write map', () => {
 });
 
 describe('merge of sorted runs', () => {
-  test('returns all items of random runs in order', () => {
-    fc.assert(
+  test('returns all items of random runs in order', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.array(fc.nat({ max: 50 }))), (runs) => {
         const merge = new RunMerge<number>((a, b) => a - b);
         for (const run of runs) merge.add(run);

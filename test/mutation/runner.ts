@@ -1,6 +1,6 @@
 /** A runner for vitest. It repeats each test by vitest's retries, with the mutants that `search.ts` asks for. */
 import { createContext, Script } from 'node:vm';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type RunnerTask, type RunnerTestCase, TestRunner } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { Journal } from './journal.ts';
@@ -75,7 +75,7 @@ export default class MutationRunner extends TestRunner {
   }
 
   /** vitest tries the test again as long as it has an error. */
-  onAfterRetryTask(test: RunnerTestCase): void {
+  override async onAfterRetryTask(test: RunnerTestCase): Promise<void> {
     const result = must(test.result, 'the test has run');
     const step = must(this.#trials, 'the test has begun').next({ hasFailed: result.state === 'fail', reached });
     this.#switchOn(step.value ?? []);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Outcome, Search } from './search.ts';
 
@@ -11,8 +11,8 @@ function killedBy(run: (on: readonly number[]) => Outcome): readonly number[] | 
   return step.value;
 }
 
-test('finds exactly the mutants that fail alone, though some hide others or fail only together', () => {
-  fc.assert(
+test('finds exactly the mutants that fail alone, though some hide others or fail only together', async () => {
+  await fc.assert(
     fc.property(fc.subarray(ALL), fc.subarray(ALL, { minLength: 2 }), fc.subarray(ALL), (fatal, together, hiding) => {
       const killed = killedBy((on) => {
         const reached = on.filter((number) => !(hiding.includes(number - 1) && on.includes(number - 1)));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { DirectoryMove } from '../../src/planner/disk-draft.ts';
 import type { Steps } from '../../src/planner/draft.ts';
@@ -62,8 +62,8 @@ const anyDisks = fc.array(anyDisk, { minLength: 1, maxLength: 5 }).map((disks) =
   }),
 );
 
-function forAnyBroker(check: (broker: BrokerDisks) => void): void {
-  fc.assert(
+async function forAnyBroker(check: (broker: BrokerDisks) => void): Promise<void> {
+  await fc.assert(
     fc.property(anyDisks, (disks) => check(new BrokerDisks(1, disks))),
     RUNS,
   );
@@ -95,8 +95,8 @@ describe('evening out', () => {
     expect(atOnce(planEvenDisks({ brokerId: 1, directories, replicas }, options)).moves).toEqual([]);
   });
 
-  test('overfills no disk, also before the old logs are deleted, and makes the fullest one no fuller', () => {
-    forAnyBroker((broker) => {
+  test('overfills no disk, also before the old logs are deleted, and makes the fullest one no fuller', async () => {
+    await forAnyBroker((broker) => {
       const fullest = (): number => Math.max(...broker.disks.map(({ path }) => percentOf(broker, path)));
       const before = fullest();
       const { moves } = even(broker);
@@ -107,9 +107,9 @@ describe('evening out', () => {
     });
   });
 
-  test('leaves nothing for a second plan, before and after the old logs are deleted', () => {
+  test('leaves nothing for a second plan, before and after the old logs are deleted', async () => {
     let checked = 0;
-    forAnyBroker((broker) => {
+    await forAnyBroker((broker) => {
       const { moves, lacksSpace } = even(broker);
       if (lacksSpace) return;
       checked += Number(moves.length > 0);
@@ -128,8 +128,8 @@ describe('a relief', () => {
     expect(atOnce(planDiskRelief(broker.report(), RESERVE))).toMatchObject([{ name: 't-2', toPath: '/b' }]);
   });
 
-  test('moves only from nearly full disks, and leaves its targets so empty that nothing moves back', () => {
-    forAnyBroker((broker) => {
+  test('moves only from nearly full disks, and leaves its targets so empty that nothing moves back', async () => {
+    await forAnyBroker((broker) => {
       const moves = atOnce(planDiskRelief(broker.report(), RESERVE));
       for (const { fromPath } of moves) expect(percentOf(broker, fromPath)).toBeGreaterThan(100 - RESERVE);
       carryOut(broker, moves);
@@ -142,8 +142,8 @@ describe('a relief', () => {
 });
 
 describe('emptying', () => {
-  test('moves every replica without overfilling a disk, or says what is missing', () => {
-    forAnyBroker((broker) => {
+  test('moves every replica without overfilling a disk, or says what is missing', async () => {
+    await forAnyBroker((broker) => {
       const plan = atOnce(planEmptying(broker.report(), ['/d0'], RESERVE));
       expect(plan === null).toBe(broker.disks.slice(1).every(({ isCordoned }) => isCordoned));
       if (plan === null || plan.shortages.length > 0) return;

@@ -1,5 +1,5 @@
 /** Checks that the plans of move jobs are valid, respect racks, are even, and copy little. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { BrokerSpace } from '../../src/planner/broker-space.ts';
 import { Layout, type LayoutPartition } from '../../src/planner/layout.ts';
@@ -87,8 +87,8 @@ const anyPartitions = inTopics(
 const plainPartitions = inTopics(fc.record({ replicas: anyReplicas, bytes: anyBytes }));
 
 describe('the plan of a move job', () => {
-  test('gives each partition its factor on allowed brokers, or leaves it unchanged if there are too few', () => {
-    fc.assert(
+  test('gives each partition its factor on allowed brokers, or leaves it unchanged if there are too few', async () => {
+    await fc.assert(
       fc.property(anyPartitions, anyBrokers, fc.boolean(), (partitions, brokers, balance) => {
         const { after, changed, unplaced } = planned(partitions, brokers, balance);
         for (const [index, { replicas, factor = replicas.length, fixed, lost }] of partitions.entries()) {
@@ -106,8 +106,8 @@ describe('the plan of a move job', () => {
     );
   });
 
-  test('without balancing, copies only the replicas that are missing', () => {
-    fc.assert(
+  test('without balancing, copies only the replicas that are missing', async () => {
+    await fc.assert(
       fc.property(anyPartitions, anyBrokers, (partitions, withRacks) => {
         const brokers = withRacks.map((broker) => ({ ...broker, rack: null }));
         const drained = brokers.filter(({ role }) => role === 'drain').map(({ brokerId }) => brokerId);
@@ -122,8 +122,8 @@ describe('the plan of a move job', () => {
     );
   });
 
-  test('keeps each partition in as many racks as before, or reports it if no other rack has a broker', () => {
-    fc.assert(
+  test('keeps each partition in as many racks as before, or reports it if no other rack has a broker', async () => {
+    await fc.assert(
       fc.property(plainPartitions, anyBrokers, fc.boolean(), (partitions, brokers, balance) => {
         const racksOf = (ids: readonly number[]): ReadonlySet<unknown> =>
           new Set(ids.map((id) => brokers[IDS.indexOf(id)]?.rack));
@@ -140,8 +140,8 @@ describe('the plan of a move job', () => {
     );
   });
 
-  test('with balancing, spreads each partition over as many racks as possible, and a second plan copies nothing', () => {
-    fc.assert(
+  test('with balancing, spreads each partition over as many racks as possible, and a second plan copies nothing', async () => {
+    await fc.assert(
       fc.property(plainPartitions, anyBrokers, (partitions, some) => {
         const brokers = some.map((broker): PlanBroker => ({ ...broker, role: 'target' }));
         const racks = new Set(brokers.map(({ rack }) => rack)).size;
@@ -154,8 +154,8 @@ describe('the plan of a move job', () => {
     );
   });
 
-  test('with balancing and without racks or sizes, brokers differ by at most one replica', () => {
-    fc.assert(
+  test('with balancing and without racks or sizes, brokers differ by at most one replica', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.record({ replicas: anyReplicas }), { maxLength: 80, size: 'max' }), (partitions) => {
         const brokers = [...IDS, 18].map((brokerId): PlanBroker => ({ brokerId, rack: null, role: 'target' }));
         const { after } = planned(partitions, brokers, true);
@@ -227,8 +227,8 @@ describe('a plan for brokers with limited space', () => {
   const copiedTo = (partitions: readonly LayoutPartition[], copies: Lists, id: number): number =>
     partitions.reduce((sum, { bytes = 0 }, index) => sum + (copies[index]?.includes(id) ? bytes : 0), 0);
 
-  test('copies to each broker at most what it has above the reserve, and names what is missing', () => {
-    fc.assert(
+  test('copies to each broker at most what it has above the reserve, and names what is missing', async () => {
+    await fc.assert(
       fc.property(anyPartitions, anyBrokers, anyFree, fc.boolean(), (partitions, brokers, free, balance) => {
         const plan = planned(partitions, withSpace(brokers, free), balance);
         for (const [at, id] of IDS.entries()) {
@@ -242,8 +242,8 @@ describe('a plan for brokers with limited space', () => {
     );
   });
 
-  test('leaves out a lost replica only if no broker has space left for it', () => {
-    fc.assert(
+  test('leaves out a lost replica only if no broker has space left for it', async () => {
+    await fc.assert(
       fc.property(plainPartitions, anyFree, (plain, free) => {
         const partitions = plain.map((one) => ({ ...one, lost: one.replicas.slice(0, 1) }));
         const brokers = IDS.map((brokerId): PlanBroker => ({ brokerId, rack: null, role: 'target' }));
@@ -255,8 +255,8 @@ describe('a plan for brokers with limited space', () => {
     );
   });
 
-  test('is the plan without limits if there is enough space', () => {
-    fc.assert(
+  test('is the plan without limits if there is enough space', async () => {
+    await fc.assert(
       fc.property(anyPartitions, anyBrokers, fc.boolean(), (partitions, brokers, balance) => {
         const ample = withSpace(brokers, Array(IDS.length).fill(1e5));
         expect(planned(partitions, ample, balance).after).toEqual(planned(partitions, brokers, balance).after);

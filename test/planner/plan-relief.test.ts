@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { DiskReport } from '../../src/planner/broker-space.ts';
 import { planRelief, type ReliefPlan } from '../../src/planner/plan-relief.ts';
@@ -82,9 +82,9 @@ const clusters = fc.integer({ min: 2, max: 6 }).chain((count) => {
   });
 });
 
-test('every plan keeps racks and replica counts, fills no target, and has no needless move', () => {
+test('every plan keeps racks and replica counts, fills no target, and has no needless move', async () => {
   let moved = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(clusters, (cluster) => {
       const { moves, unrelieved } = planOf(cluster);
       const free = [...cluster.free];

@@ -1,5 +1,5 @@
 /** Checks plans for topics that prefer racks for their leaders. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { SeededRandom } from '../../src/base/random.ts';
 import { layoutOf, StripedReplicaPlacer } from '../../src/controller/topics/striped-replica-placer.ts';
@@ -107,8 +107,8 @@ const anyGrownCluster = fc
   .map(([cluster, rack]) => (rack === null ? cluster : withBroker(cluster, rack)));
 
 describe('a rebalance of topics that prefer racks', () => {
-  test('puts the replicas in the order of the racks, and no partition into fewer racks or a worse one', () => {
-    fc.assert(
+  test('puts the replicas in the order of the racks, and no partition into fewer racks or a worse one', async () => {
+    await fc.assert(
       fc.property(anyGrownCluster, (before) => {
         eachChange(before, planned(before), (was, is) => {
           const ranks = ranksOf(before, is);
@@ -122,8 +122,8 @@ describe('a rebalance of topics that prefer racks', () => {
     );
   });
 
-  test('leaves nothing for a second one', () => {
-    fc.assert(
+  test('leaves nothing for a second one', async () => {
+    await fc.assert(
       fc.property(anyGrownCluster, (cluster) => {
         expect(planned(planned(cluster)).changed).toEqual([]);
       }),
@@ -131,8 +131,8 @@ describe('a rebalance of topics that prefer racks', () => {
     );
   });
 
-  test('copies nothing in a cluster that is even', () => {
-    fc.assert(
+  test('copies nothing in a cluster that is even', async () => {
+    await fc.assert(
       fc.property(anyCluster, (cluster) => {
         const even = planned(withoutPreferences(cluster));
         fc.pre(planned(even).copies === 0);
@@ -142,8 +142,8 @@ describe('a rebalance of topics that prefer racks', () => {
     );
   });
 
-  test('leaves no leader that a follower of its rack with two fewer of the topic could replace', () => {
-    fc.assert(
+  test('leaves no leader that a follower of its rack with two fewer of the topic could replace', async () => {
+    await fc.assert(
       fc.property(anyGrownCluster, (before) => {
         const after = planned(before);
         const leadsOf = (topic: number, id: number | undefined): number =>
@@ -159,10 +159,10 @@ describe('a rebalance of topics that prefer racks', () => {
     );
   });
 
-  test('gives a new broker in the rack as many leaders of each topic as the others there', () => {
+  test('gives a new broker in the rack as many leaders of each topic as the others there', async () => {
     const anySizes = fc.tuple(...Array(3).fill(fc.integer({ min: 1, max: 4 })));
     const anyCounts = fc.array(fc.integer({ min: 2, max: 24 }), { minLength: 1, maxLength: 8 });
-    fc.assert(
+    await fc.assert(
       fc.property(anySizes, anyCounts, fc.nat(), (sizes, counts, seed) => {
         const racks = [...'abc'].flatMap((rack, at) => Array<string>(sizes[at] as number).fill(rack));
         const brokers = racks.map((rack, brokerId) => ({ brokerId, rack, role: 'target', fenced: false }) as const);
@@ -195,8 +195,8 @@ describe('a rebalance of topics that prefer racks', () => {
 });
 
 describe('a plan that only makes required moves', () => {
-  test('keeps the leaders of a drained broker in its rack, and changes no other partition', () => {
-    fc.assert(
+  test('keeps the leaders of a drained broker in its rack, and changes no other partition', async () => {
+    await fc.assert(
       fc.property(anyCluster, (cluster) => {
         const before = withRole(withBroker(cluster, 'a'), 0, 'drain');
         const after = planned(before, false);
@@ -211,8 +211,8 @@ describe('a plan that only makes required moves', () => {
     );
   });
 
-  test('keeps the best rack for a lower factor, and gains the first for a higher one', () => {
-    fc.assert(
+  test('keeps the best rack for a lower factor, and gains the first for a higher one', async () => {
+    await fc.assert(
       fc.property(anyCluster, fc.integer({ min: 1, max: 3 }), (cluster, factor) => {
         const before = { ...cluster, partitions: cluster.partitions.map((one) => ({ ...one, factor })) };
         eachChange(before, planned(before, false), (was, is) => {

@@ -1,5 +1,5 @@
 /** Checks that plans spread what clients feel: each topic, and the bytes written per second. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { SeededRandom } from '../../src/base/random.ts';
 import { Layout, type LayoutPartition } from '../../src/planner/layout.ts';
@@ -115,8 +115,8 @@ describe('a rebalance after a broker is added', () => {
     expect([copiedTo, changed.length]).toEqual([Array(36).fill(3), 36]);
   });
 
-  test('lets no broker lead more than its share plus one of any topic, whatever racks, sizes and writes are', () => {
-    fc.assert(
+  test('lets no broker lead more than its share plus one of any topic, whatever racks, sizes and writes are', async () => {
+    await fc.assert(
       fc.property(anyCluster, anyRacks, fc.boolean(), ({ size, partitions, seed }, racks, hasWeights) => {
         const brokers = brokersOf(size + 1, racks);
         const { after } = planned(hasWeights ? weighed(partitions, seed) : partitions, brokers);
@@ -145,8 +145,8 @@ describe('a rebalance after a broker is added', () => {
     expect(planned(striped, brokersOf(20)).changed).toEqual([]);
   });
 
-  test('copies hardly more than the share of the new broker', () => {
-    fc.assert(
+  test('copies hardly more than the share of the new broker', async () => {
+    await fc.assert(
       fc.property(anyCluster, ({ size, partitions }) => {
         const even = planned(partitions, brokersOf(size)).after;
         const share = Math.ceil(even.flatMap(({ replicas }) => replicas).length / (size + 1));
@@ -155,8 +155,8 @@ describe('a rebalance after a broker is added', () => {
     );
   });
 
-  test('lets the bytes written per broker differ by at most a fifth, with one busy topic among idle ones', () => {
-    fc.assert(
+  test('lets the bytes written per broker differ by at most a fifth, with one busy topic among idle ones', async () => {
+    await fc.assert(
       fc.property(anyBusyCluster, ({ size, partitions }) => {
         const brokers = brokersOf(size + 1);
         expect(spreadOf(sums(planned(partitions, brokers).after, brokers, rateOf))).toBeLessThanOrEqual(0.2);
@@ -182,8 +182,8 @@ describe('a rebalance of four busy partitions among twelve, with two replicas ea
 });
 
 describe('a second rebalance', () => {
-  test('plans nothing', () => {
-    fc.assert(
+  test('plans nothing', async () => {
+    await fc.assert(
       fc.property(anyCluster, anyRacks, fc.boolean(), ({ size, partitions, seed }, racks, hasWeights) => {
         const brokers = brokersOf(size + 1, racks);
         const { after } = planned(hasWeights ? weighed(partitions, seed) : partitions, brokers);
@@ -192,15 +192,15 @@ describe('a second rebalance', () => {
     );
   });
 
-  test('seldom plans anything if each rate of a busy topic is off by up to 5%', () => {
-    const changing = fc
-      .sample(fc.tuple(anyBusyCluster, anyRacks), 100)
-      .filter(([{ size, partitions, seed }, racks]) => {
+  test('seldom plans anything if each rate of a busy topic is off by up to 5%', async () => {
+    const changing = (await fc.sample(fc.tuple(anyBusyCluster, anyRacks), { numRuns: 100 })).filter(
+      ([{ size, partitions, seed }, racks]) => {
         const [brokers, next] = [brokersOf(size + 1, racks), randomParts(seed + 1)];
         const { after } = planned(partitions, brokers);
         const noisy = after.map((one) => ({ ...one, rate: rateOf(one) * (0.95 + 0.1 * next()) }));
         return planned(noisy, brokers).changed.length > 0;
-      });
+      },
+    );
     // src/planner/README.md says why a few clusters get another plan.
     expect(changing.length).toBeLessThanOrEqual(3);
   });
@@ -249,8 +249,8 @@ describe('a rebalance of a cluster whose topics are even', () => {
 });
 
 describe('a plan that has to copy or drop replicas', () => {
-  test('chooses brokers so that no broker with a new replica could leave it to one with two fewer of its topic', () => {
-    fc.assert(
+  test('chooses brokers so that no broker with a new replica could leave it to one with two fewer of its topic', async () => {
+    await fc.assert(
       fc.property(anyCluster, ({ size, partitions, seed }) => {
         const before = planned(weighed(partitions, seed), brokersOf(size + 1)).after;
         const brokers = withDrained(brokersOf(size + 1), size);

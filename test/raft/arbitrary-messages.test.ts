@@ -1,5 +1,5 @@
 /** No message from another process, in any role, may fail an assertion or lead to an invalid epoch. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Epoch, MAX_EPOCH, type NodeId, type Offset, offset } from '../../src/base/ids.ts';
 import type { Uuid } from '../../src/base/uuid.ts';
@@ -217,9 +217,9 @@ const BEGINNINGS: Readonly<Record<string, () => Listener>> = {
 };
 
 for (const [role, begin] of Object.entries(BEGINNINGS))
-  test(`no sequence of messages makes an assertion fail on a node that starts as ${role}`, () => {
+  test(`no sequence of messages makes an assertion fail on a node that starts as ${role}`, async () => {
     expect(role).toContain(begin().role);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(said, { minLength: 1, maxLength: 12 }), (conversation) => {
         const node = begin();
         for (const event of conversation) node.hear(event);

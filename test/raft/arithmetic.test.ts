@@ -1,5 +1,5 @@
 /** Compares the arithmetic of consensus with naive implementations that are obviously correct. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Epoch, type Offset, type OffsetAndEpoch, offset } from '../../src/base/ids.ts';
 import { EpochHistory } from '../../src/raft/epoch-history.ts';
@@ -22,16 +22,16 @@ test('any two majorities share a voter', () => {
   }
 });
 
-test('the high watermark is the highest offset that a majority has', () => {
-  fc.assert(fc.property(ENDS, (ends) => void expect(majorityEnd(ends)).toBe(naiveMajorityEnd(ends))));
+test('the high watermark is the highest offset that a majority has', async () => {
+  await fc.assert(fc.property(ENDS, (ends) => void expect(majorityEnd(ends)).toBe(naiveMajorityEnd(ends))));
 });
 
 test('there is no high watermark without voters', () => {
   expect(majorityEnd([])).toBe(null);
 });
 
-test('the high watermark is unknown until it passes the epoch start, and never decreases', () => {
-  fc.assert(
+test('the high watermark is unknown until it passes the epoch start, and never decreases', async () => {
+  await fc.assert(
     fc.property(fc.array(ENDS), fc.nat(10).map(offset), (history, start) => {
       let mark: Offset | null = null;
       let naive: number | null = null;
@@ -62,8 +62,8 @@ function naiveEndOffsetFor(log: readonly Epoch[], epoch: number): OffsetAndEpoch
   return { epoch: upTo.at(-1) ?? (0 as Epoch), offset: offset(upTo.length) };
 }
 
-test('the epoch history agrees with a naive count after any truncation', () => {
-  fc.assert(
+test('the epoch history agrees with a naive count after any truncation', async () => {
+  await fc.assert(
     fc.property(LOG, fc.nat(30), (log, cutAt) => {
       const history = historyOf(log);
       const cut = log.slice(0, cutAt);
@@ -78,8 +78,8 @@ test('the epoch history agrees with a naive count after any truncation', () => {
   );
 });
 
-test('raising the log start drops earlier epochs from the history and keeps the rest', () => {
-  fc.assert(
+test('raising the log start drops earlier epochs from the history and keeps the rest', async () => {
+  await fc.assert(
     fc.property(LOG, fc.nat(30), (log, to) => {
       const start = Math.min(to, log.length);
       const history = historyOf(log);
@@ -94,8 +94,8 @@ test('raising the log start drops earlier epochs from the history and keeps the 
   );
 });
 
-test('the uncommitted tail counts the bytes above the high watermark', () => {
-  fc.assert(
+test('the uncommitted tail counts the bytes above the high watermark', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.tuple(fc.nat(100), fc.nat(3)), { maxLength: 100 }), (turns) => {
       const tail = new UncommittedTail();
       const sizes: number[] = [];

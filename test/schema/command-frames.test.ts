@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { isFailure, QuorateError } from '../../src/base/error.ts';
 import {
@@ -18,8 +18,8 @@ import { aCommand, aResult } from './samples.ts';
 const number = fc.nat(2 ** 32 - 1);
 
 describe('command messages', () => {
-  test('any command round-trips', () => {
-    fc.assert(
+  test('any command round-trips', async () => {
+    await fc.assert(
       fc.property(aCommand, number, (command, n) => {
         const { stream } = declarationOf(command.kind);
         expect(decodeCommandFrame(stream, encodeCommandFrame(n, command))).toEqual([{ number: n, command }]);
@@ -28,8 +28,8 @@ describe('command messages', () => {
     );
   });
 
-  test('any response round-trips', () => {
-    fc.assert(
+  test('any response round-trips', async () => {
+    await fc.assert(
       fc.property(aResult, number, (result, n) => {
         const stream = result.kind === 'reply' ? declarationOf(result.reply.kind).stream : 'commands';
         expect(decodeResultFrame(stream, encodeResultFrame(n, result))).toEqual([{ number: n, result }]);
@@ -126,8 +126,8 @@ describe('command messages', () => {
     expect(encodeResultFrame(17, { kind: 'reply', reply }).length).toBeLessThan(10);
   });
 
-  test('random bytes decode to frames or a typed error', () => {
-    fc.assert(
+  test('random bytes decode to frames or a typed error', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 60 }), fc.constantFrom('session', 'commands'), (bytes, stream) => {
         for (const read of [decodeCommandFrame, decodeResultFrame]) {
           try {
@@ -141,8 +141,8 @@ describe('command messages', () => {
     );
   });
 
-  test('errors round-trip with and without a leader', () => {
-    fc.assert(
+  test('errors round-trip with and without a leader', async () => {
+    await fc.assert(
       fc.property(aFailure, aLeader, (failure, leader) => {
         expect(decodeError(encodeError(failure, leader))).toEqual({ failure, leader });
       }),

@@ -1,6 +1,6 @@
 /** Compares the codec of each command with protobufjs, which reads the generated .proto files. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Type } from 'protobufjs';
 import { describe, expect, test } from 'vitest';
 import { SeededRandom } from '../../src/base/random.ts';
@@ -24,9 +24,9 @@ for (const [name, place] of Object.entries(OF_SINGLE_CALLS)) {
 }
 
 describe('declared messages', () => {
-  test.each(MESSAGES)('any %s round-trips, also through protobufjs', (name, message) => {
+  test.each(MESSAGES)('any %s round-trips, also through protobufjs', async (name, message) => {
     const type = protoType(name);
-    fc.assert(
+    await fc.assert(
       fc.property(samples(message), (value) => {
         const bytes = message.encode(value);
         expect(message.decode(bytes)).toEqual(value);

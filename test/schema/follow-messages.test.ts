@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { QuorateError } from '../../src/base/error.ts';
 import { epoch, offset } from '../../src/base/ids.ts';
@@ -78,8 +78,8 @@ function controlBatchOf(baseOffset: number): Uint8Array {
 }
 
 describe('follow messages', () => {
-  test('any request round-trips', () => {
-    fc.assert(
+  test('any request round-trips', async () => {
+    await fc.assert(
       fc.property(
         fc.option(aPosition, { nil: null }),
         fc.string(),
@@ -92,9 +92,9 @@ describe('follow messages', () => {
     );
   });
 
-  test('stored snapshots and batches round-trip', () => {
+  test('stored snapshots and batches round-trip', async () => {
     const chunks = someBatches(2).map((batch) => batch.bytes);
-    fc.assert(
+    await fc.assert(
       fc.property(aPosition, fc.maxSafeNat(), anOffset, aLeader, (position, sizeBytes, stableEndOffset, leader) => {
         const begin = decodeFollowFrame(encodeSnapshotBegin(position, sizeBytes));
         expect(begin).toEqual({ kind: 'snapshotBegin', position, sizeBytes });
@@ -184,8 +184,8 @@ describe('follow messages', () => {
     expect(kinds(true)).toEqual(['Partition', 'NoOp', 'Partition']);
   });
 
-  test('random bytes decode to an event or a typed error', () => {
-    fc.assert(
+  test('random bytes decode to an event or a typed error', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 60 }), (bytes) => {
         for (const read of [decodeFollowFrame, followRequest.decode]) {
           try {

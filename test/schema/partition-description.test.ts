@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { messageOf } from '../../src/base/error.ts';
 import { SeededRandom } from '../../src/base/random.ts';
@@ -18,8 +18,8 @@ function outcomeOf(work: () => unknown): unknown {
   }
 }
 
-test('writes the bytes of the declaration, and reads them back', () => {
-  fc.assert(
+test('writes the bytes of the declaration, and reads them back', async () => {
+  await fc.assert(
     fc.property(samples, (value) => {
       expect(byHand.encode(value)).toEqual(declared.encode(value));
       expect(byHand.decode(declared.encode(value))).toEqual(value);
@@ -27,8 +27,8 @@ test('writes the bytes of the declaration, and reads them back', () => {
   );
 });
 
-test('gives the value or the error of the declaration for damaged bytes', () => {
-  fc.assert(
+test('gives the value or the error of the declaration for damaged bytes', async () => {
+  await fc.assert(
     fc.property(samples, fc.nat(), fc.nat(255), (value, at, byte) => {
       const bytes = declared.encode(value);
       bytes[at % bytes.length] = byte;

@@ -1,5 +1,5 @@
 /** Random commands and replies, derived from their declarations. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { SeededRandom } from '../../src/base/random.ts';
 import { COMMANDS, type Command, declarationOf, type Reply } from '../../src/schema/commands/commands.ts';
 import type { CommandResult } from '../../src/schema/descriptions.ts';

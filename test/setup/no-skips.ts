@@ -5,8 +5,6 @@ export const FORBIDS_SKIPS: boolean = Boolean(process.env.TEST_NO_SKIPS);
 
 /** The names of the tests that CI may skip. */
 const OPTIONAL: readonly RegExp[] = [
-  // Node 20 cannot do this. CI runs these tests on Node 24 as well.
-  ...(process.versions.node.startsWith('20.') ? [/^running from source /] : []),
   // CI installs no tools from PyPI.
   /^(hadolint|docker-compose|kubernetes-validate) accepts /,
   // Many containers have no IPv6.

@@ -149,7 +149,7 @@ function batchesOf(names: SimDirectory): Stored[] {
 function batchesIn(path: string, file: SimFile, from: number): Stored[] {
   const bytes = file.volatile.read(0, file.volatile.size);
   const found: Stored[] = [];
-  for (let position = from; ; ) {
+  for (let position = from; ;) {
     const header = tryReadBatchHeader(bytes, position);
     if (typeof header === 'string') return found;
     const { length, endOffset, durableEndOffset } = header;

@@ -1,7 +1,7 @@
 /** The name of a run: `sim:v1:<commit>:<profile>:<seed>[:<path>]`. The path describes the steps of shrinking. */
 import { generate } from './generate/generate.ts';
 import { isProfile, type Profile, type Scenario } from './scenario.ts';
-import { followPath } from './shrink/scenario-arbitrary.ts';
+import { followPath } from './shrink/scenario-tree.ts';
 
 export interface Token {
   /** The commit of the generators. */

@@ -63,7 +63,7 @@ function valueOfNode(node, scope) {
       return entriesOf(later(node.object)).get(nameOf(node.property))?.value() ?? unknown('this property');
     case 'CallExpression': {
       const callee = evaluate(node.callee, scope);
-      const types = (node.typeParameters?.params ?? []).map((type) => ({ file: scope.file, node: type }));
+      const types = (node.typeArguments?.params ?? []).map((type) => ({ file: scope.file, node: type }));
       return callee.kind === 'function' ? callee.call(node.arguments.map(later), types) : unknown('this call');
     }
     default:

@@ -33,9 +33,9 @@ function propertiesOf(sources, { file, node }) {
     case 'TSArrayType':
       return ofAll([node.elementType]);
     case 'TSTypeReference':
-      return ofName(node.typeName, node.typeParameters?.params);
-    case 'TSExpressionWithTypeArguments':
-      return ofName(node.expression, node.typeParameters?.params);
+      return ofName(node.typeName, node.typeArguments?.params);
+    case 'TSInterfaceHeritage':
+      return ofName(node.expression, node.typeArguments?.params);
     default:
       return 'typeAnnotation' in node ? ofAll([node.typeAnnotation]) : [];
   }
@@ -47,6 +47,6 @@ function propertiesOf(sources, { file, node }) {
  * @param {TypeInFile} type
  */
 export function declarationOf(sources, { file, node }) {
-  const isPlain = node.type === 'TSTypeReference' && !node.typeParameters;
+  const isPlain = node.type === 'TSTypeReference' && !node.typeArguments;
   return isPlain ? sources.find(file, nameOf(node.typeName)) : null;
 }

@@ -43,7 +43,8 @@ export class SourceFiles {
     if (statement.type === 'ExportAllDeclaration') return this.find(source, name);
     for (const each of ('specifiers' in statement && statement.specifiers) || []) {
       if (each.type === 'ImportSpecifier' && each.local.name === name) return this.find(source, nameOf(each.imported));
-      if (each.type === 'ExportSpecifier' && nameOf(each.exported) === name) return this.find(source, each.local.name);
+      if (each.type === 'ExportSpecifier' && nameOf(each.exported) === name)
+        return this.find(source, nameOf(each.local));
     }
     return null;
   }

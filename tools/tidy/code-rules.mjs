@@ -26,6 +26,11 @@ export function moduleMocks(source) {
   return findInCode(source, mocks, (call) => `${call} would affect other test files; pass in a fake instead`);
 }
 
+/** fast-check reports a failed property by a promise. @param {Source} source */
+export function ignoredProperties(source) {
+  return findInCode(source, /(?<!\bawait )\bfc\.assert\(/g, () => 'await fc.assert, or this test cannot fail');
+}
+
 /** Skipped tests, notes about work to do, and comments that switch off the type checker. @param {Source} source */
 export function unfinishedWork(source) {
   const notes = source.comments.flatMap(({ text, start }) =>

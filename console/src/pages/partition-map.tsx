@@ -77,7 +77,7 @@ function topicsOf(cells: readonly Cell[]): readonly (readonly Cell[])[] {
 }
 
 function textUnder(target: EventTarget | null): string | null {
-  return target instanceof HTMLAnchorElement ? target.innerText : null;
+  return target instanceof HTMLAnchorElement ? target.textContent : null;
 }
 
 /** Only squares with problems can be reached with the keyboard. */

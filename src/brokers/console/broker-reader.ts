@@ -1,17 +1,16 @@
 /** Asks Kafka's brokers about groups, sizes and messages. */
 
+import { FetchIsolationLevels, ListOffsetTimestamps } from '@platformatic/kafka';
 import {
   apiVersionsV3,
   describeGroupsV5,
   describeLogDirsV4,
-  FetchIsolationLevels,
   fetchV17,
-  ListOffsetTimestamps,
   listGroupsV5,
   listOffsetsV8,
   metadataV12,
   offsetFetchV9,
-} from '@platformatic/kafka';
+} from '@platformatic/kafka/apis';
 import { ERROR_NUMBERS, QuorateError } from '../../base/error.ts';
 import { naturalOrder } from '../../base/text/natural-order.ts';
 import type { BrokerAddress } from '../broker-login.ts';
@@ -236,7 +235,7 @@ export class BrokerReader {
       const found = responses[0]?.partitions[0];
       if (found?.errorCode !== 0)
         throw new QuorateError('NOT_LEADER_OR_FOLLOWER', `broker ${leader.id} no longer leads ${keyOf(place)}`);
-      return { batches: found.records ?? [], aborted: found.abortedTransactions };
+      return { batches: found.records ?? [], aborted: found.abortedTransactions ?? [] };
     };
   }
 

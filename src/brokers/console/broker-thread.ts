@@ -4,7 +4,7 @@
  */
 import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
-import { errorOf, QuorateError } from '../../base/error.ts';
+import { errorOf, messageOf, QuorateError } from '../../base/error.ts';
 import { packageFile } from '../../base/package-files.ts';
 import { isJavaLogin } from '../../base/sasl.ts';
 import { prepareLogin } from '../../net/sasl/prepare-login.ts';
@@ -73,7 +73,7 @@ export class BrokerThread {
       this.#lastResponseMs = performance.now();
       this.#waiting.get(result.id)?.(result);
     });
-    worker.on('error', (error) => this.#end(error.message, worker));
+    worker.on('error', (error) => this.#end(messageOf(error), worker));
     // A listener for messages keeps the process alive again, so this comes last.
     worker.unref();
     this.#worker = worker;

@@ -5,11 +5,11 @@ import type { SASLOptions } from '@platformatic/kafka';
 import { QuorateError } from '../../base/error.ts';
 import { BrokerRejection, loginRejected, notAvailable } from '../broker-errors.ts';
 import { BrokerReader } from './broker-reader.ts';
-import { improveDecompression } from './decompression.ts';
+import { limitDecompression } from './decompression.ts';
 import { LibraryConnections } from './library-connections.ts';
 import type { LoginRequest, LoginStep, WorkerLogin, WorkerRequest, WorkerResult } from './thread-messages.ts';
 
-improveDecompression();
+limitDecompression();
 parentPort?.on('message', (request: WorkerRequest) => {
   void execute(request).then((result) => parentPort?.postMessage(result));
 });

@@ -1,5 +1,6 @@
 /** Reads the members of a consumer group, for both protocols: `classic` and `consumer`. */
-import { type API, createAPI, type describeGroupsV5, Reader, ResponseError, Writer } from '@platformatic/kafka';
+import { type API, createAPI, Reader, ResponseError, Writer } from '@platformatic/kafka';
+import type { describeGroupsV5 } from '@platformatic/kafka/apis';
 import type { GroupMember } from '../readings.ts';
 
 type Assigned = GroupMember['assigned'][number];

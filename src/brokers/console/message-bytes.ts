@@ -13,7 +13,7 @@ export function contentOf(bytes: Uint8Array | null): Content | null {
   if (bytes === null) return null;
   const parts: (string | { hex: string })[] = [];
   const end = Math.min(bytes.length, MAX_SHOWN_BYTES);
-  for (let at = 0; at < end; ) {
+  for (let at = 0; at < end;) {
     const length = Math.min(characterLength(bytes[at] ?? 0), bytes.length - at);
     const text = readUtf8(bytes, at, at + length);
     const isText = text !== null && (LAYOUT.has(text) || !CONTROL.test(text));

@@ -37,5 +37,4 @@ export interface WorkerRequest<K extends ConsoleQuery = ConsoleQuery> {
 }
 
 export type WorkerResult =
-  | { readonly id: number; readonly result: unknown }
-  | { readonly id: number; readonly failure: Failure };
+  { readonly id: number; readonly result: unknown } | { readonly id: number; readonly failure: Failure };

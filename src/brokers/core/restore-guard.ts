@@ -27,9 +27,7 @@ const MAX_NAMED = 5;
  * later.
  */
 export type FetchAdmission =
-  | { readonly kind: 'serve' }
-  | { readonly kind: 'hold' }
-  | { readonly kind: 'snapshot'; readonly minOffset: number };
+  { readonly kind: 'serve' } | { readonly kind: 'hold' } | { readonly kind: 'snapshot'; readonly minOffset: number };
 
 const SERVE: FetchAdmission = { kind: 'serve' };
 const HOLD: FetchAdmission = { kind: 'hold' };

@@ -99,7 +99,7 @@ export class ListenerWatch {
 
 /** Connects again at once whenever the address closes the connection, until it no longer accepts or holds one. */
 async function reconnect(address: Address, report: Report, signal: AbortSignal): Promise<void> {
-  for (let drops = 0; drops < DROPS_AS_REFUSAL; ) {
+  for (let drops = 0; drops < DROPS_AS_REFUSAL;) {
     const ending = await hold(address, report, signal);
     if (ending === 'refused') report('listenerRefused');
     if (ending === 'refused' || ending === 'failed') return;

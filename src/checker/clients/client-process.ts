@@ -23,8 +23,7 @@ const HEAD = z.looseObject({
 
 /** `refused`: the request has changed nothing, and never will. */
 export type ClientResponse<Fields> =
-  | ({ readonly outcome: 'acked' } & Fields)
-  | { readonly outcome: 'refused' | 'unknown'; readonly code: string };
+  ({ readonly outcome: 'acked' } & Fields) | { readonly outcome: 'refused' | 'unknown'; readonly code: string };
 
 interface Waiting {
   readonly resolve: (response: z.infer<typeof HEAD>) => void;

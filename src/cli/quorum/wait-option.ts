@@ -38,7 +38,7 @@ export async function repeatCheck<T>(
 ): Promise<T> {
   const deadlineMs = io.monotonicMs() + 1_000 * (wait === true ? DEFAULT_WAIT_SECONDS : (wait ?? 0));
   const isOver = (): boolean => io.monotonicMs() >= deadlineMs || io.interrupted.aborted;
-  for (let printed: string | undefined; ; ) {
+  for (let printed: string | undefined; ;) {
     let problem: string | undefined;
     try {
       const result = await check();

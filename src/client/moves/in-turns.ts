@@ -5,7 +5,7 @@ import type { Steps } from '../../planner/draft.ts';
 const TURN_MS = 2;
 
 export async function inTurns<Result>(steps: Steps<Result>): Promise<Result> {
-  for (let endMs = performance.now() + TURN_MS; ; ) {
+  for (let endMs = performance.now() + TURN_MS; ;) {
     const next = steps.next();
     if (next.done === true) return next.value;
     if (performance.now() < endMs) continue;

@@ -29,7 +29,7 @@ export interface PartitionRun {
 
 /** Adds the partitions to the builder, with one bulk record for each batch that they fill. */
 export function* newPartitionSteps(builder: BatchBuilder, replicas: NewReplicas, run: PartitionRun): Steps {
-  for (let done = 0; done < run.count; ) {
+  for (let done = 0; done < run.count;) {
     const max = Math.floor(MAX_BULK_REPLICAS / run.replicationFactor);
     const maxCount = Math.min(builder.capacityFor(partitionBytes(run.replicationFactor)), run.count - done, max);
     if (maxCount === 0) {

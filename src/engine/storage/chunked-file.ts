@@ -37,7 +37,7 @@ export class ChunkedFile {
 
   /** The first position from `position` on with a byte that is not zero; null: there are only zeros up to the end. */
   nextNonZero(position: number): number | null {
-    for (let at = position; at < this.size; ) {
+    for (let at = position; at < this.size;) {
       const bytes = this.chunkAt(at);
       if (bytes.length === 0) return null;
       // Reserved space is megabytes of zeros. A function call for each byte took a tenth of the time of a start.

@@ -351,7 +351,7 @@ function withFile<T>(path: string, flags: string | number, use: (fd: number) => 
 }
 
 function writeAllSync(fd: number, bytes: Uint8Array, position: number): void {
-  for (let written = 0; written < bytes.length; ) {
+  for (let written = 0; written < bytes.length;) {
     written += fs.writeSync(fd, bytes, written, bytes.length - written, position + written);
   }
 }

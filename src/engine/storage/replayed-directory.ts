@@ -119,7 +119,7 @@ function* batchesAfter(disk: Disk, { segments, snapshotId }: RecoveredLog): Gene
   for (const segment of segments) {
     if (segment.endOffset <= from) continue;
     const file = new ChunkedFile(disk, segment.path, OPTIONS.recoveryChunkBytes);
-    for (let position = 0; position < segment.size; ) {
+    for (let position = 0; position < segment.size;) {
       const header = readBatchHeader(file.at(position, BATCH_HEADER_BYTES));
       if (header.baseOffset >= from) yield file.at(position, header.length);
       position += header.length;

@@ -132,7 +132,7 @@ function decodeFile(
   take: (records: readonly MetadataRecord[], head: SnapshotHead) => void,
 ): SnapshotHead {
   let head: SnapshotHead | null = null;
-  for (let position = 0; ; ) {
+  for (let position = 0; ;) {
     const bytes = disk.readSync(path, position, chunkBytes);
     position += bytes.length;
     const parts = partsOf(path, decoder, bytes);

@@ -192,7 +192,7 @@ export class PartitionTable extends PartitionRows {
   /** Fills `record.count` allocated rows. `directoryIndexes` are the numbers of `record.directoryIds` in this table. */
   createMany(firstRow: number, topicNumber: number, record: PartitionsRecord, directoryIndexes: Uint32Array): void {
     let isrAt = 0;
-    for (let done = 0; done < record.count; ) {
+    for (let done = 0; done < record.count;) {
       const chunk = this.#writable(firstRow + done);
       const index = this.indexOf(firstRow + done);
       const count = Math.min(record.count - done, (1 << this.chunkBits) - index);
@@ -347,7 +347,7 @@ export class PartitionTable extends PartitionRows {
   }
 
   #setLive(firstRow: number, count: number, live: boolean): void {
-    for (let done = 0; done < count; ) {
+    for (let done = 0; done < count;) {
       const chunk = this.#writable(firstRow + done);
       const index = this.indexOf(firstRow + done);
       const inChunk = Math.min(count - done, (1 << this.chunkBits) - index);
@@ -366,7 +366,7 @@ export class PartitionTable extends PartitionRows {
 
   /** Deletes rare values of rows that another topic will use. */
   #forgetRareValues(firstRow: number, count: number): void {
-    for (let row = firstRow; row < firstRow + count; ) {
+    for (let row = firstRow; row < firstRow + count;) {
       const base = row - this.indexOf(row);
       const chunk = this.chunkOf(row);
       if (chunk.longLists.size > 0 || chunk.extras.size > 0)

@@ -50,7 +50,7 @@ export class CommittedReplay {
   /** Returns whether `current` has changed. Throws QuorateError for a malformed batch. */
   step(): boolean {
     const before = this.#current;
-    for (let records = 0; records < STEP_RECORDS && !this.isIdle; ) {
+    for (let records = 0; records < STEP_RECORDS && !this.isIdle;) {
       this.#work ??= this.#applyBatch(must(this.#waiting.shift(), 'a replay that is not idle has work'));
       const next = this.#work.next();
       if (next.done === true) this.#work = null;

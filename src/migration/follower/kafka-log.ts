@@ -98,7 +98,7 @@ export type FoundInFile =
 export function* checkedBatchesOf(disk: DiskReader, path: string): Generator<FoundInFile> {
   const file = new ChunkedFile(disk, path, CHUNK_BYTES);
   if (file.size === 0 && disk.size(path) === null) throw new QuorateError('CORRUPT', `${path} is missing`);
-  for (let position = 0; position < file.size; ) {
+  for (let position = 0; position < file.size;) {
     const size = batchSize(file.at(position, PREFIX_BYTES));
     if (size === null || position + size > file.size) {
       yield { position, problem: 'the file ends within a batch', isLast: true };

@@ -38,7 +38,7 @@ export function openJavaLogin({ mechanism, file, listener, properties }: JavaLog
 export async function authenticateInJava(login: JavaLogin, host: string, ask: Ask): Promise<void> {
   const service = await openJavaLogin(login);
   const id = ++lastId;
-  for (let challenge: string | null = null; ; ) {
+  for (let challenge: string | null = null; ;) {
     const step = (await service.call('next', { id, host, challenge }).catch(throwWithDetail)) as ClientStep;
     if ('why' in step) {
       const code = step.kind === 'refused' ? 'CLUSTER_AUTHORIZATION_FAILED' : 'UNKNOWN_SERVER_ERROR';

@@ -12,7 +12,7 @@ export const TAGS = { boolean: 0x01, integer: 0x02, octets: 0x04, oid: 0x06, seq
 /** Splits bytes into consecutive elements. */
 export function elements(bytes: Uint8Array = new Uint8Array()): readonly Element[] {
   const found: Element[] = [];
-  for (let start = 0; start + 1 < bytes.length; ) {
+  for (let start = 0; start + 1 < bytes.length;) {
     const tag = bytes[start] ?? 0;
     const short = bytes[start + 1] ?? 0;
     const sizeBytes = short < 0x80 ? 0 : short & 0x7f;

@@ -108,7 +108,7 @@ function keyEntry(key: Bag, certificates: readonly CertificateBag[]): KeyEntry |
 /** Each certificate is followed by that of its issuer, as TLS requires. */
 function chainOf(own: X509Certificate, all: readonly X509Certificate[]): KeyEntry['chain'] {
   const chain: [X509Certificate, ...X509Certificate[]] = [own];
-  for (let last = own; !last.checkIssued(last); ) {
+  for (let last = own; !last.checkIssued(last);) {
     const issuer = all.find((other) => !chain.includes(other) && last.checkIssued(other));
     if (issuer === undefined) break;
     chain.push(issuer);

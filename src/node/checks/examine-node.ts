@@ -65,7 +65,7 @@ export async function examineNode(
           ...(await examineBackups(controller, broker?.dirs ?? [])),
           ...(await examineOthers(io, options, controller, layoutOf(node, controller), timeoutMs)),
         ]),
-    ...examineProcess(broker !== null, controller),
+    ...examineProcess(broker !== null),
     ...(await examineLimits(node, (config) => askNearLimits(io, options, config, layoutOf(node, config), timeoutMs))),
   ];
 }

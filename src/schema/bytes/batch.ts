@@ -222,7 +222,7 @@ export function mismatch(header: BatchHeader, before: Predecessor): string | nul
 export function splitBatches(bytes: Uint8Array): StoredBatch[] {
   const batches: StoredBatch[] = [];
   let before: BatchHeader | null = null;
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const header = checkBatch(bytes, at);
     const problem = before === null ? null : mismatch(header, before);
     if (problem !== null) throw malformed(problem, at, bytes);

@@ -83,7 +83,7 @@ function* layOut(state: ReadonlyState, topics: readonly Topic[], rows: number): 
     places[topic.number] = total;
     let cell = cells.at(-1);
     if (cell !== undefined && cell.partitions < cellSize && topic.partitionCount > 0) cell.topics++;
-    for (let at = 0; at < topic.partitionCount; ) {
+    for (let at = 0; at < topic.partitionCount;) {
       if (cell === undefined || cell.partitions === cellSize) {
         const problems = { offline: 0, underMinIsr: 0, underReplicated: 0 };
         cell = { topic: topic.name, firstPartition: at, topics: 0, partitions: 0, ...problems };

@@ -91,7 +91,7 @@ function* inOrder(topics: TopicsView): Generator<void, readonly Topic[]> {
 function* merge(left: readonly Topic[], right: readonly Topic[]): Generator<void, Topic[]> {
   const merged: Topic[] = [];
   let [l, r] = [0, 0];
-  for (let [a, b] = [left[0], right[0]]; a !== undefined || b !== undefined; ) {
+  for (let [a, b] = [left[0], right[0]]; a !== undefined || b !== undefined;) {
     if (b === undefined || (a !== undefined && byName(a, b) < 0)) {
       merged.push(a as Topic);
       a = left[++l];

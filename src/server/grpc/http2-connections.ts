@@ -53,12 +53,15 @@ export function connectionOf({ metadata }: { readonly metadata: Metadata }): Grp
   return must(BY_METADATA.get(metadata), 'each call must belong to a connection');
 }
 
+/** The arguments of Node's event for a new stream. */
+type StreamEvent = [stream: ServerHttp2Stream, headers: IncomingHttpHeaders, flags: number, rawHeaders: string[]];
+
 export class Http2Connections {
   readonly server: Server;
   readonly #options: Http2Options;
   readonly #injector: ReturnType<Server['createConnectionInjector']>;
   readonly #http2: Http2Server;
-  readonly #beginCall: (stream: ServerHttp2Stream, headers: IncomingHttpHeaders) => void;
+  readonly #beginCall: (...event: StreamEvent) => void;
   /** The connection for which grpc-js is creating a call. */
   #calling: { readonly connection: GrpcConnection; readonly isPaced: boolean } | null = null;
   #lastInflation: Promise<unknown> = Promise.resolve();
@@ -71,8 +74,7 @@ export class Http2Connections {
     // grpc-js has no public way to its HTTP/2 streams.
     const servers: Map<Http2Server, unknown> = Reflect.get(this.server, 'http2Servers');
     this.#http2 = must([...servers.keys()][0], 'grpc-js did not create an HTTP/2 server for the connection injector');
-    const listener = must(this.#http2.listeners('stream')[0], 'grpc-js does not listen for HTTP/2 streams');
-    this.#beginCall = (stream, headers) => listener(stream, headers);
+    this.#beginCall = must(this.#http2.listeners('stream')[0], 'grpc-js does not listen for HTTP/2 streams');
     this.#http2.removeAllListeners('stream');
   }
 
@@ -82,9 +84,7 @@ export class Http2Connections {
     this.#http2.updateSettings({ maxConcurrentStreams: isPaced ? Math.min(maxCalls, MAX_PACED_CALLS) : maxCalls });
     const serve = (session: Http2Session): void => {
       connection.account.containment.watch(session);
-      session.on('stream', (stream: ServerHttp2Stream, headers) =>
-        this.#takeStream(stream, headers, connection, isPaced),
-      );
+      session.on('stream', (...event: StreamEvent) => this.#takeStream(event, connection, isPaced));
     };
     this.#http2.once('session', serve);
     try {
@@ -95,12 +95,8 @@ export class Http2Connections {
     }
   }
 
-  #takeStream(
-    stream: ServerHttp2Stream,
-    headers: IncomingHttpHeaders,
-    connection: GrpcConnection,
-    isPaced: boolean,
-  ): void {
+  #takeStream(event: StreamEvent, connection: GrpcConnection, isPaced: boolean): void {
+    const [stream, headers] = event;
     connection.account.containment.watch(stream);
     // grpc-js throws if it responds to a call that the client has cancelled already.
     if (stream.closed || stream.destroyed) {
@@ -109,7 +105,7 @@ export class Http2Connections {
     }
     this.#calling = { connection, isPaced };
     try {
-      this.#beginCall(stream, headers);
+      this.#beginCall(...event);
     } finally {
       this.#calling = null;
     }

@@ -24,7 +24,7 @@ export class MessageMeter {
   }
 
   push(chunk: Buffer): void {
-    for (let at = 0; at < chunk.length; ) {
+    for (let at = 0; at < chunk.length;) {
       const start = at;
       if (this.#prefixBytes < PREFIX_BYTES) {
         const copied = chunk.copy(this.#prefix, this.#prefixBytes, at);

@@ -49,7 +49,7 @@ export function joinedReply(parts: readonly EncodedPart[]): Uint8Array {
 
 function piecesOfReply(parts: readonly EncodedPart[]): readonly Uint8Array[] {
   const joined: Uint8Array[] = [];
-  for (let at = 0; at < parts.length; ) {
+  for (let at = 0; at < parts.length;) {
     let end = at + 1;
     while (parts[end]?.isContinued === true) end++;
     const pieces = parts.slice(at, end).map(({ bytes }) => bytes);

@@ -148,7 +148,7 @@ export class SnapshotFeed {
   #take(maxBytes: number): SnapshotPiece {
     const length = Math.min(maxBytes, this.#madeBytes);
     const bytes = new Uint8Array(length);
-    for (let at = 0; at < length; ) {
+    for (let at = 0; at < length;) {
       const part = this.#takeFirst(length - at);
       bytes.set(part, at);
       at += part.length;

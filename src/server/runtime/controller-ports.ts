@@ -35,7 +35,6 @@ import { RefusalLog } from '../kafka/refusal-log.ts';
 import { JavaLogins } from './java-logins.ts';
 import { Logins, loginOptionsOf } from './logins.ts';
 import { onTick } from './loop/shared-tick.ts';
-import { reachableNodeFault } from './node-faults.ts';
 import { ListenerStores } from './stores/listener-stores.ts';
 
 /** A port of the configuration, and how it is protected. */
@@ -182,8 +181,6 @@ export class ControllerPorts {
       else this.#log('info', 'kafka-listening', where);
       addresses.push(addressText(where));
     }
-    const fault = reachableNodeFault(this.#config, process.versions.node);
-    if (fault !== null) this.#log('warn', 'node-fault-reachable', { message: fault });
     const { http: address } = this.#config;
     if (address !== null) {
       const port = await this.#bind(address, this.first, {

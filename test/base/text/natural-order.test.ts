@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { naturalOrder } from '../../../src/base/text/natural-order.ts';
 
@@ -20,9 +20,9 @@ test('compares numbers by value, wherever they are in a name', () => {
   expect(inOrder.toReversed().toSorted(naturalOrder)).toEqual(inOrder);
 });
 
-test('is a total order in which only identical names are equal', () => {
+test('is a total order in which only identical names are equal', async () => {
   const name = fc.stringMatching(/^[ab0-2.]{0,5}$/);
-  fc.assert(
+  await fc.assert(
     fc.property(name, name, name, (a, b, c) => {
       expect(Math.sign(naturalOrder(a, b))).toBe(0 - Math.sign(naturalOrder(b, a)));
       expect(naturalOrder(a, b) === 0).toBe(a === b);

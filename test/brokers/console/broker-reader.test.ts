@@ -1,15 +1,14 @@
 /** The console's responses about groups and sizes, from two brokers that are mocks. */
 
+import { FetchIsolationLevels, ListOffsetTimestamps } from '@platformatic/kafka';
 import {
   describeGroupsV5,
   describeLogDirsV4,
-  FetchIsolationLevels,
-  ListOffsetTimestamps,
   listGroupsV5,
   listOffsetsV8,
   metadataV12,
   offsetFetchV9,
-} from '@platformatic/kafka';
+} from '@platformatic/kafka/apis';
 import { expect, test } from 'vitest';
 import type { BrokerAddress } from '../../../src/brokers/broker-login.ts';
 import { BrokerReader } from '../../../src/brokers/console/broker-reader.ts';

@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { createServer } from 'node:tls';
-import { apiVersionsV3 } from '@platformatic/kafka';
+import { apiVersionsV3 } from '@platformatic/kafka/apis';
 import { expect, onTestFinished, test } from 'vitest';
 import { LibraryConnections } from '../../../src/brokers/console/library-connections.ts';
 import { type Content, issue } from '../../net/tls/any-certificate.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { contentOf, MAX_SHOWN_BYTES } from '../../../src/brokers/console/message-bytes.ts';
 
@@ -26,8 +26,8 @@ test('truncates a long value at a character boundary', () => {
   expect(content?.parts).toHaveLength(1);
 });
 
-test('the displayed parts contain all bytes of any value in order', () => {
-  fc.assert(
+test('the displayed parts contain all bytes of any value in order', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 40 }), (bytes) => {
       const parts = contentOf(bytes)?.parts ?? [];
       const back = parts.map((part) => (typeof part === 'string' ? Buffer.from(part) : Buffer.from(part.hex, 'hex')));

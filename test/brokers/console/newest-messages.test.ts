@@ -1,6 +1,6 @@
 /** Reads pages of messages from logs that are mocks. */
 import type { RecordsBatch } from '@platformatic/kafka';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { FETCH_BYTES, type Fetch, readNewestMessages } from '../../../src/brokers/console/newest-messages.ts';
 
@@ -85,7 +85,7 @@ test('shows every committed message once across all pages', async () => {
       if (end !== 'none') log.push(batch(next++, 1, { attributes: CONTROL, producerId: 7n }));
     }
     const shown: number[] = [];
-    for (let before = next; before > 0; ) {
+    for (let before = next; before > 0;) {
       const { items, from } = await readNewestMessages(
         fetchFrom(log, aborted),
         { start: 0, stableEnd: next },

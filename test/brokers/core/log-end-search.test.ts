@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ERROR_NUMBERS } from '../../../src/base/error.ts';
 import {
@@ -77,8 +77,10 @@ function search(
 
 const endOf = ({ log }: Replica): LogEndResult => log;
 
-test('finds the start of every log, and the end of each epoch that has messages', () => {
-  fc.assert(fc.property(anyReplicas, (replicas) => void expect(search(replicas).results).toEqual(replicas.map(endOf))));
+test('finds the start of every log, and the end of each epoch that has messages', async () => {
+  await fc.assert(
+    fc.property(anyReplicas, (replicas) => void expect(search(replicas).results).toEqual(replicas.map(endOf))),
+  );
 });
 
 test('leaves out the earliest epochs of a log that has many', () => {
@@ -88,8 +90,8 @@ test('leaves out the earliest epochs of a log that has many', () => {
   expect(search([{ leaderEpoch: 100, log }]).results).toEqual([{ ...log, epochEnds }]);
 });
 
-test('needs three queries, and one more for each bit of the highest leader epoch and each epoch of a log', () => {
-  fc.assert(
+test('needs three queries, and one more for each bit of the highest leader epoch and each epoch of a log', async () => {
+  await fc.assert(
     fc.property(anyReplicas, (replicas) => {
       const candidates = Math.max(...replicas.map(({ leaderEpoch }) => leaderEpoch)) + 2;
       const epochs = Math.max(...replicas.map(({ log }) => log.epochEnds.length));
@@ -98,11 +100,11 @@ test('needs three queries, and one more for each bit of the highest leader epoch
   );
 });
 
-test('reports no log end after one invalid response about a partition, and still finds the others', () => {
+test('reports no log end after one invalid response about a partition, and still finds the others', async () => {
   const anyError = fc.option(
     fc.integer({ min: -1, max: 130 }).filter((code) => code < 0 || code > OFFSET_OUT_OF_RANGE),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(anyReplicas, fc.nat(5), fc.nat(5), anyError, (replicas, victim, failing, errorCode) => {
       let hasFailed = false;
       const { results } = search(replicas, (response, index, number) => {

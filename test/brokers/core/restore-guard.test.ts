@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { must } from '../../../src/base/assert.ts';
 import { epoch, type OffsetAndEpoch, offset } from '../../../src/base/ids.ts';
@@ -103,7 +103,7 @@ describe('a running broker with newer metadata', () => {
     expect(restored.guard.logEndFailureOf(restored.broker)?.reason).toContain('restart it');
   });
 
-  test('is served exactly when the last response for its registration lists only known replicas', () => {
+  test('is served exactly when the last response for its registration lists only known replicas', async () => {
     const anyStep = fc.constantFrom('fetch', 'wait', 'listed', 'unlisted', 'failure', 'other registration');
     const property = fc.property(fc.array(anyStep, { maxLength: 30, size: 'max' }), (steps) => {
       const restored = new Restored();
@@ -120,7 +120,7 @@ describe('a running broker with newer metadata', () => {
         expect(inFlight).toBeLessThanOrEqual(1);
       }
     });
-    fc.assert(property);
+    await fc.assert(property);
   });
 });
 
@@ -150,9 +150,9 @@ test('sends a broker that starts a snapshot with its registration while a partit
   expect(restored.fetch(NEWER, 3)).toEqual({ kind: 'snapshot', minOffset: POINT.base.offset + 1 });
 });
 
-test('says that a broker knows nothing newer only if it came with its registration, and never with more', () => {
+test('says that a broker knows nothing newer only if it came with its registration, and never with more', async () => {
   const lost = at(0, 0);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.constantFrom(lost, POINT.from, NEWER), { maxLength: 4 }), (positions) => {
       const restored = new Restored();
       for (const position of positions) restored.fetch(position);

@@ -1,5 +1,5 @@
 /** What health says about the loss of a rack, and whether its remedies work. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { rackRemarks } from '../../../src/client/health/rack-remarks.ts';
 import type { BrokerDescription, CheckHealthReply } from '../../../src/schema/commands/commands.ts';

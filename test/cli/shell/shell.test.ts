@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Uuid } from '../../../src/base/uuid.ts';
 import { completionsOf } from '../../../src/cli/shell/completions.ts';
@@ -191,8 +191,8 @@ describe('completion', () => {
 describe('words and paths', () => {
   const text = fc.string({ unit: 'grapheme', minLength: 1 });
 
-  test('any quoted text is one word and, as a pattern, matches only itself', () => {
-    fc.assert(
+  test('any quoted text is one word and, as a pattern, matches only itself', async () => {
+    await fc.assert(
       fc.property(text, (any) => {
         const { words, open } = wordsOf(typed(any));
         expect([words.length, open]).toEqual([1, null]);
@@ -202,8 +202,8 @@ describe('words and paths', () => {
     );
   });
 
-  test('any text converts to a node name without a slash, and back', () => {
-    fc.assert(
+  test('any text converts to a node name without a slash, and back', async () => {
+    await fc.assert(
       fc.property(text, (any) => {
         expect(nodeName(any)).not.toMatch(/[/\p{Cc}]/u);
         expect(textOfName(nodeName(any))).toBe(any);
@@ -211,8 +211,8 @@ describe('words and paths', () => {
     );
   });
 
-  test('no line or pattern causes an exception', () => {
-    fc.assert(
+  test('no line or pattern causes an exception', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: fc.constantFrom(...'ab/*?{},\\\'" .') }), (line) => {
         report(newShell(), `ls ${line}`);
         completionsOf(`ls ${line}`, ROOT, []);

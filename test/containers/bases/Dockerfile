@@ -1,5 +1,5 @@
 # Images that only the tests use. bases.ts prepares the context of each stage.
-ARG DEBIAN_IMAGE=debian:bookworm-slim
+ARG DEBIAN_IMAGE=debian:trixie-slim
 ARG KAFKA_IMAGE=scratch
 ARG SERVER_IMAGE=scratch
 
@@ -8,7 +8,9 @@ FROM ${DEBIAN_IMAGE} AS node
 COPY node /opt/node
 COPY certificates.pem /etc/extra-certificates.pem
 ENV NODE_EXTRA_CA_CERTS=/etc/extra-certificates.pem
-RUN ln -s /opt/node/bin/node /opt/node/bin/npm /usr/local/bin/
+RUN apt-get update \
+  && apt-get install -y --no-install-recommends libatomic1 \
+  && ln -s /opt/node/bin/node /opt/node/bin/npm /usr/local/bin/
 
 # In place of Kafka's image.
 FROM scratch AS kafka
@@ -31,7 +33,7 @@ FROM ${KAFKA_IMAGE} AS release
 # A machine for the archive: it has systemd, Java and Kafka, but no Node. Root may log in to each other one by SSH.
 FROM ${DEBIAN_IMAGE} AS machine
 RUN apt-get update \
-  && apt-get install -y --no-install-recommends systemd sudo openjdk-17-jre-headless openssh-server prometheus \
+  && apt-get install -y --no-install-recommends systemd sudo libatomic1 openjdk-25-jre-headless openssh-server prometheus \
   && systemctl disable prometheus \
   && echo 'UsePAM no' >/etc/ssh/sshd_config.d/container.conf \
   && ssh-keygen -q -t ed25519 -N '' -f /root/.ssh/id_ed25519 \

@@ -11,7 +11,7 @@ const RECOVERING = {
 };
 
 function pass(world: World, ms: number, fetches: boolean): void {
-  for (const endMs = world.nowMs + ms; world.nowMs < endMs; ) {
+  for (const endMs = world.nowMs + ms; world.nowMs < endMs;) {
     world.nowMs += 500;
     if (fetches) world.controller.noteFetch(1, world.nowMs);
     while (world.controller.nextDeadlineMs() <= world.nowMs) world.tick();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { must } from '../../../src/base/assert.ts';
 import { withoutHidden } from '../../../src/controller/access/hidden-topics.ts';
@@ -34,10 +34,10 @@ const leaders = (world: World): number[] => partitionsNamed(world, 't').map(({ l
 const promote = (world: World, brokerId: number): unknown =>
   world.run({ kind: 'PromoteBrokers', brokerIds: [brokerId], validateOnly: false });
 
-test('moves exactly the leaders that it has announced, to undemoted members of the ISR, and changes nothing else', () => {
+test('moves exactly the leaders that it has announced, to undemoted members of the ISR, and changes nothing else', async () => {
   const lists = fc.array(fc.shuffledSubarray([...BROKERS], { minLength: 1 }), { minLength: 1, maxLength: 12 });
   const some = (minLength: number): fc.Arbitrary<number[]> => fc.subarray([...BROKERS], { minLength });
-  fc.assert(
+  await fc.assert(
     fc.property(lists, some(0), some(0), some(1), fc.boolean(), (replicas, fenced, back, demoted, hasElr) => {
       const world = moveWorld({ autoLeaderRebalance: false });
       if (hasElr) world.write(ENABLE_ELR);

@@ -1,5 +1,5 @@
 /** Changes of ACLs and passwords that would lock out a broker or their author. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ACCEPTED_RISKS } from '../../../src/base/settings/accepted-risks.ts';
 import type { Client } from '../../../src/controller/access/client.ts';
@@ -90,7 +90,7 @@ test('revokes the right of a broker that is unregistered, and is not misled by a
   expect(verdict(world, ROOT, remove(OF_BROKER))).toBe('done');
 });
 
-test('after any changes of ACLs, the broker may send heartbeats and their author may change ACLs', () => {
+test('after any changes of ACLs, the broker may send heartbeats and their author may change ACLs', async () => {
   const acl = fc
     .tuple(
       fc.constantFrom(allow, allow, deny),
@@ -122,7 +122,7 @@ test('after any changes of ACLs, the broker may send heartbeats and their author
       }
     },
   );
-  fc.assert(property, { numRuns: 15 });
+  await fc.assert(property, { numRuns: 15 });
   expect(written).toBeGreaterThan(30);
 });
 

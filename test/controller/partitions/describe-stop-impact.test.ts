@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ELR_FEATURE } from '../../../src/metadata/features.ts';
 import { rowOf } from '../../../src/metadata/topics.ts';
@@ -28,10 +28,10 @@ const randomTopic = fc.record({
   minimum: fc.integer({ min: 1, max: 3 }),
 });
 
-test('predicts what happens to each partition when the brokers are really fenced', () => {
+test('predicts what happens to each partition when the brokers are really fenced', async () => {
   const seen = new Set<string>();
   const topics = fc.array(randomTopic, { minLength: 1, maxLength: 6 });
-  fc.assert(
+  await fc.assert(
     fc.property(topics, fc.subarray(BROKERS, { minLength: 1 }), (wanted, stopping) => {
       const world = activeWorld({ maxScanRowsPerStep: 32 });
       for (const id of BROKERS) startKafkaBroker(world, id);
@@ -119,9 +119,9 @@ test('lists at most 1,000 topics and ten partitions of each, and counts all of t
   expect(topics[0]?.offline).toEqual({ count: 12, examples: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9], withoutSpare: 12 });
 });
 
-test('counts as without a spare exactly the harmed partitions that are as well as they can be', () => {
+test('counts as without a spare exactly the harmed partitions that are as well as they can be', async () => {
   const seen = new Set<number>();
-  fc.assert(
+  await fc.assert(
     fc.property(randomTopic, ({ replicas, inSync, minimum }) => {
       const world = activeWorld();
       for (const id of BROKERS) startKafkaBroker(world, id);

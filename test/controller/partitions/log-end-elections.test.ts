@@ -1,6 +1,6 @@
 /** Elections by log ends: after a restore, and in topics that allow unclean elections. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { offset } from '../../../src/base/ids.ts';
 import { partitionAt } from '../../../src/controller/lookups.ts';
@@ -85,9 +85,9 @@ describe('after a restore', () => {
     expect(partitionOf(world)).toMatchObject({ leader: 1, isr: [1], replicas: [2, 1], removingReplicas: [] });
   });
 
-  test('elects the replica with the latest epoch, and breaks a tie by log length', () => {
+  test('elects the replica with the latest epoch, and breaks a tie by log length', async () => {
     const logEnd = fc.tuple(fc.integer({ min: 1, max: 4 }), fc.nat(2)).map(([end, epoch]) => logTo(end, epoch));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.tuple(logEnd, logEnd, logEnd), (ends) => {
         const world = restore(clusterWith([1, 2, 3]));
         pass(world, { 1: ends[0], 2: ends[1], 3: ends[2] }, 100);

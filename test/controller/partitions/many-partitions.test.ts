@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { HEAD_START_MS } from '../../../src/controller/partitions/busy-topics.ts';
 import { partitionsNamed } from '../operations/moves/move-world.ts';
@@ -97,10 +97,10 @@ describe('a crashed broker with many partitions', () => {
     nodes.pass(2_000, () => expect(nodes.fenced).toEqual([]));
   });
 
-  test('leaves the same leaders and ISRs behind, whichever topics are busy', () => {
+  test('leaves the same leaders and ISRs behind, whichever topics are busy', async () => {
     const replicas = fc.array(fc.shuffledSubarray([1, 2, 3], { minLength: 1 }), { minLength: 20, maxLength: 20 });
     const busy = fc.shuffledSubarray(MANY.map((_, at) => `t${at}`));
-    fc.assert(
+    await fc.assert(
       fc.property(replicas, busy, fc.subarray([2]), (lists, names, brokerIds) => {
         const [first, plain] = [names, []].map((known) => {
           const nodes = nodesWith(lists, known);
@@ -163,7 +163,7 @@ describe('a stopping broker with many partitions', () => {
     expect([nodes.fenced, isShuttingDown(nodes)]).toEqual([[], false]);
   });
 
-  test('leaves the same leaders and ISRs behind, whichever topics are busy', () => {
+  test('leaves the same leaders and ISRs behind, whichever topics are busy', async () => {
     const replicas = fc.array(fc.shuffledSubarray([1, 2, 3], { minLength: 1 }), { minLength: 20, maxLength: 20 });
     const property = fc.property(replicas, fc.shuffledSubarray(MANY.map((_, at) => `t${at}`)), (lists, names) => {
       const [first, plain] = [names, []].map((known) => {
@@ -174,7 +174,7 @@ describe('a stopping broker with many partitions', () => {
       });
       expect(first).toEqual(plain);
     });
-    fc.assert(property, { numRuns: 20 });
+    await fc.assert(property, { numRuns: 20 });
   });
 });
 

@@ -1,5 +1,5 @@
 /** The parts that decide how many partitions change at a time, and which go first. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { BatchBuilder } from '../../../src/controller/batch-builder.ts';
 import { leaderAndIsrBytes } from '../../../src/controller/kafka-size.ts';
@@ -166,8 +166,8 @@ describe('a scan of rows', () => {
     maxBatchBytes: fc.integer({ min: LARGEST_CHANGE, max: 20 * LARGEST_CHANGE }),
   });
 
-  test('visits each wanted row once and in order, and loses no record', () => {
-    fc.assert(
+  test('visits each wanted row once and in order, and loses no record', async () => {
+    await fc.assert(
       fc.property(tables, limits, (areWanted, given) => {
         const steps = stepsOf(areWanted, given);
         const wanted = areWanted.flatMap((isWanted, row) => (isWanted ? [row] : []));
@@ -177,8 +177,8 @@ describe('a scan of rows', () => {
     );
   });
 
-  test('exceeds the budget in no step, and pauses only when it is spent', () => {
-    fc.assert(
+  test('exceeds the budget in no step, and pauses only when it is spent', async () => {
+    await fc.assert(
       fc.property(tables, limits, (areWanted, given) => {
         const budget = given.maxScanRowsPerStep;
         const steps = stepsOf(areWanted, given);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { BatchBuilder } from '../../../src/controller/batch-builder.ts';
 import { departureSteps } from '../../../src/controller/brokers/broker-moves.ts';
@@ -130,8 +130,8 @@ const scenario = fc.record({
   uncleanTopic: fc.boolean(),
 });
 
-test('bulk elections after a broker leaves make the same changes as single elections', () => {
-  fc.assert(
+test('bulk elections after a broker leaves make the same changes as single elections', async () => {
+  await fc.assert(
     fc.property(scenario, ({ rows, inactive, demoted, uncleanTopic }) => {
       const world = worldOf(rows, inactive, demoted, uncleanTopic);
       const broker = world.state.brokers.get(1);
@@ -152,8 +152,8 @@ test('bulk elections after a broker leaves make the same changes as single elect
   );
 });
 
-test('bulk elections of each kind make the same changes as single elections', () => {
-  fc.assert(
+test('bulk elections of each kind make the same changes as single elections', async () => {
+  await fc.assert(
     fc.property(
       scenario,
       fc.constantFrom<Election>('ONLINE', 'PREFERRED', 'UNCLEAN', 'HAND_OVER'),

@@ -1,5 +1,5 @@
 /** The config that names racks for leaders: which values are stored, and where new partitions go. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../../src/base/random.ts';
 import { LEADER_RACKS, LeaderRacks } from '../../../src/base/settings/leader-racks.ts';
@@ -117,13 +117,13 @@ test('spreads the second replicas over the other racks, so that they share the l
   expect(Math.abs(inB - 300)).toBeLessThan(30);
 });
 
-test('places replicas evenly over the racks and in their order, and the leaders evenly in the best live rack', () => {
+test('places replicas evenly over the racks and in their order, and the leaders evenly in the best live rack', async () => {
   const anyBrokers = fc
     .array(fc.record({ rack: fc.constantFrom(null, 'a', 'b', 'c'), fenced: fc.boolean() }), { maxLength: 12 })
     .filter((brokers) => brokers.some(({ fenced }) => !fenced))
     .map((brokers) => brokers.map((broker, brokerId) => ({ ...broker, brokerId })));
   const anyRacks = fc.shuffledSubarray(['a', 'b', 'c'], { minLength: 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(anyBrokers, anyRacks, fc.nat(), fc.integer({ min: 1, max: 30 }), (brokers, racks, seed, count) => {
       const factor = 1 + (seed % brokers.length);
       const placer = new StripedReplicaPlacer(layoutOf(brokers), new SeededRandom(seed), racks);

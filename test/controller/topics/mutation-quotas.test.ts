@@ -1,5 +1,5 @@
 /** Compares the mutation quota with a naive token bucket that is never forgotten. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { MutationQuotas } from '../../../src/controller/topics/mutation-quotas.ts';
 import { ClientQuotaTable } from '../../../src/metadata/entity-tables.ts';
@@ -61,14 +61,14 @@ test('searches for the quota of a client only while some entity has a mutation r
   expect(searches()).toBe(false);
 });
 
-test('throttles each client as if it had its own token bucket', () => {
+test('throttles each client as if it had its own token bucket', async () => {
   const request = fc.record({
     afterMs: fc.integer({ min: 0, max: 20_000 }),
     partitions: fc.integer({ min: 1, max: 60 }),
     isStrict: fc.boolean(),
   });
   const given = fc.record({ rate: fc.constantFrom(0.5, 1, 5), requests: fc.array(request, { maxLength: 20 }) });
-  fc.assert(
+  await fc.assert(
     fc.property(given, ({ rate, requests }) => {
       const table = new ClientQuotaTable();
       table.change([{ type: 'user', name: 'alice' }], KEY, rate);

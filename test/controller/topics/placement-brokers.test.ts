@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../../src/base/random.ts';
 import { chooseBrokers } from '../../../src/controller/topics/placement-brokers.ts';
@@ -31,8 +31,8 @@ function spreadOf(brokers: readonly UsableBroker[], factor: number): number[] {
   return [...new Set(racks)].map((rack) => racks.filter((other) => other === rack).length).sort();
 }
 
-test('the chosen brokers spread a partition over racks as well as all brokers do', () => {
-  fc.assert(
+test('the chosen brokers spread a partition over racks as well as all brokers do', async () => {
+  await fc.assert(
     fc.property(clusters, ({ usable, full, factor }) => {
       const chosen = chooseBrokers(usable, full, factor);
       expect(chosen.length).toBeGreaterThanOrEqual(factor);
@@ -41,8 +41,8 @@ test('the chosen brokers spread a partition over racks as well as all brokers do
   );
 });
 
-test('a nearly full broker is chosen only if the partition would be worse without it', () => {
-  fc.assert(
+test('a nearly full broker is chosen only if the partition would be worse without it', async () => {
+  await fc.assert(
     fc.property(clusters, ({ usable, full, factor }) => {
       const chosen = chooseBrokers(usable, full, factor);
       for (const broker of chosen.filter(({ brokerId }) => full.has(brokerId))) {

@@ -1,5 +1,5 @@
 /** Invariant 5 of topic-protection.ts, for random requests and brokers with different files. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { PROTECTED_TOPICS, UNPROTECTED_TOPICS } from '../../../src/base/settings/protected-topics.ts';
 import type { Command, ConfigResource } from '../../../src/schema/commands/commands.ts';
@@ -80,7 +80,7 @@ function valuesOn({ state }: World, files: readonly File[], brokerId: number, na
   return { policy, limits: policy.includes('delete') ? limits.map(limitOf) : [] };
 }
 
-test('no sequence of requests deletes a protected topic, shortens its retention or changes its cleanup policy', () => {
+test('no sequence of requests deletes a protected topic, shortens its retention or changes its cleanup policy', async () => {
   let lengthened = 0;
   const start = fc.record({ files: fc.tuple(file, file), own: fc.tuple(configs, configs) });
   const property = fc.property(
@@ -113,7 +113,7 @@ test('no sequence of requests deletes a protected topic, shortens its retention 
       }
     },
   );
-  fc.assert(property, { numRuns: 100 });
+  await fc.assert(property, { numRuns: 100 });
   // Refusing everything would keep the invariants too.
   expect(lengthened).toBeGreaterThan(10);
 });

@@ -1,5 +1,5 @@
 /** New partitions that would take the cluster down. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isFailure } from '../../../src/base/error.ts';
 import { ACCEPTED_RISKS } from '../../../src/base/settings/accepted-risks.ts';
@@ -125,7 +125,7 @@ test('counts only the replicas that a broker gets', () => {
   expect(create(world, [on(1), on(2)])).toEqual(['done', expect.stringContaining('for only 0:')]);
 });
 
-test('no sequence of new topics and partitions takes a broker above its open files', () => {
+test('no sequence of new topics and partitions takes a broker above its open files', async () => {
   const names = fc.subarray(['a', 'b', 'c', 'd'], { minLength: 1 });
   const step = fc.record({
     names,
@@ -149,7 +149,7 @@ test('no sequence of new topics and partitions takes a broker above its open fil
       expect(world.state.partitions.inIsrOf(2)).toBeLessThanOrEqual(28);
     }
   });
-  fc.assert(property, { numRuns: 20 });
+  await fc.assert(property, { numRuns: 20 });
   expect(refusals).toBeGreaterThan(3);
 });
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../../src/base/random.ts';
 import {
@@ -28,8 +28,8 @@ function place(brokers: readonly UsableBroker[], factor: number, partitions: num
   });
 }
 
-test('places replicas on distinct brokers, alternates racks, and puts fenced brokers last', () => {
-  fc.assert(
+test('places replicas on distinct brokers, alternates racks, and puts fenced brokers last', async () => {
+  await fc.assert(
     fc.property(cluster, fc.nat(), fc.nat(), (brokers, seed, wanted) => {
       const factor = (wanted % brokers.length) + 1;
       const byId = new Map(brokers.map((broker) => [broker.brokerId, broker]));
@@ -57,8 +57,8 @@ test('places replicas on distinct brokers, alternates racks, and puts fenced bro
   );
 });
 
-test('makes every broker of a single rack the leader once per round', () => {
-  fc.assert(
+test('makes every broker of a single rack the leader once per round', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 2, max: 9 }), fc.nat(), (count, seed) => {
       const brokers = Array.from({ length: count }, (_, brokerId) => ({ brokerId, rack: null, fenced: false }));
       const placed = place(brokers, Math.min(3, count), count * 4, seed);

@@ -219,7 +219,7 @@ export class SmallCluster {
   grow(records: number): void {
     const end = (): number => this.driver(this.leader ?? 0).status().logEndOffset;
     this.until('a leader', () => this.leader !== null);
-    for (const target = end() + records; end() < target; ) this.run({ kind: 'CheckHealth' });
+    for (const target = end() + records; end() < target;) this.run({ kind: 'CheckHealth' });
   }
 
   /** Waits until every node has applied the committed log. */
@@ -238,7 +238,7 @@ export class SmallCluster {
   }
 
   #settle(): void {
-    for (let isBusy = true; isBusy; ) {
+    for (let isBusy = true; isBusy;) {
       isBusy = false;
       for (const node of this.nodes.values()) {
         for (let next = node.deferred.shift(); next !== undefined; next = node.deferred.shift()) {

@@ -32,7 +32,7 @@ function readDamaged(damage: (disk: MemoryDisk) => void, maxBytes: number): Serv
   damage(disk);
   const contents: string[] = [];
   let error: QuorateError | null = null;
-  for (let from = log.startOffset; from < log.endOffset && error === null; ) {
+  for (let from = log.startOffset; from < log.endOffset && error === null;) {
     log.read(from, log.endOffset, maxBytes, (result) => {
       if (!Array.isArray(result)) {
         error = result;

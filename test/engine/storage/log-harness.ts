@@ -69,7 +69,7 @@ export function draft(baseOffset: number, span = 1, epoch = 1, name = ''): Batch
 /** All stored batches, without their local header part, read through the log. */
 export function contentOf(log: MetadataLog, disk: MemoryDisk, maxBytes = 200): string[] {
   const found: string[] = [];
-  for (let from: number = log.startOffset; from < log.endOffset; ) {
+  for (let from: number = log.startOffset; from < log.endOffset;) {
     let next = from;
     log.read(at(from), log.endOffset, maxBytes, (result) => {
       if (!Array.isArray(result)) throw result;

@@ -133,7 +133,7 @@ function storedOn(disk: MemoryDisk, segments: readonly string[]): Stored[] {
   for (const name of segments) {
     const path = `${LOG_DIRECTORY}/${name}`;
     const bytes = disk.raw(path);
-    for (let position = 0; ; ) {
+    for (let position = 0; ;) {
       const header = tryReadBatchHeader(bytes, position);
       if (typeof header === 'string') break;
       const { length, endOffset, durableEndOffset } = header;

@@ -230,7 +230,7 @@ export class Cluster {
 
   /** Runs all work that is due now, until none is left. */
   settle(): void {
-    for (let isBusy = true; isBusy; ) {
+    for (let isBusy = true; isBusy;) {
       isBusy = false;
       this.controlPlane.tick();
       for (const { process, brokerId, isDiskSlow } of this.machines.values()) {

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { DiskLog, type FlushPolicy } from '../../../examples/log-broker/src/log/disk-log.ts';
 import { decodeEntries } from '../../../examples/log-broker/src/log/entry.ts';
@@ -205,8 +205,8 @@ const act = fc.oneof(
   },
 );
 
-test('behaves like an array under random operations', () => {
-  fc.assert(
+test('behaves like an array under random operations', async () => {
+  await fc.assert(
     fc.property(fc.array(act, { maxLength: 25 }), (acts) => {
       const path = newPath();
       const model = new MemoryLog();

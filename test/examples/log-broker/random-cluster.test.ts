@@ -1,14 +1,14 @@
 /** Random runs of a cluster, checked after every step. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { InvariantChecks } from './invariants.ts';
 import { BROKERS, heal, perform, randomCluster, step } from './random-cluster.ts';
 
 const RUNS = Number(process.env.RUNS ?? 40);
 
-test('the invariants of replication hold after every random step, and the cluster recovers', () => {
+test('the invariants of replication hold after every random step, and the cluster recovers', async () => {
   const reached = { leaderEpochs: 0, cuts: 0, acknowledged: 0, refused: 0, smallIsrs: 0, restarts: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(step, { minLength: 1, maxLength: 120, size: 'max' }),
       fc.constantFrom(1, 2),

@@ -1,6 +1,6 @@
 /** Random runs of a cluster of log brokers: the possible steps, as values that shrink, and their effects. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Acks } from '../../../examples/log-broker/src/core/leader.ts';
 import { Cluster, MACHINE_EVENTS, type MachineEvent } from './cluster.ts';
 

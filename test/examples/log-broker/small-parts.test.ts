@@ -1,5 +1,5 @@
 /** Compares the arithmetic of replication with naive reference implementations. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { addressText, hostAndPort } from '../../../examples/log-broker/src/address.ts';
 import { EpochIndex } from '../../../examples/log-broker/src/core/epoch-index.ts';
@@ -33,8 +33,8 @@ const change = fc.oneof(
   { weight: 1, arbitrary: fc.record({ kind: fc.constant('truncate' as const), to: fc.nat(12) }) },
 );
 
-test('EpochIndex agrees with a scan of the entries after random appends and truncations', () => {
-  fc.assert(
+test('EpochIndex agrees with a scan of the entries after random appends and truncations', async () => {
+  await fc.assert(
     fc.property(fc.array(change, { maxLength: 40 }), (changes) => {
       const index = new EpochIndex();
       const log = new MemoryLog();
@@ -66,9 +66,9 @@ test('EpochIndex rejects an older epoch after a newer one', () => {
   expect(() => index.append(5, 2)).toThrow('invariant 1');
 });
 
-test('replicatedEnd is the highest offset that all replicas have', () => {
+test('replicatedEnd is the highest offset that all replicas have', async () => {
   const end = fc.nat(20);
-  fc.assert(
+  await fc.assert(
     fc.property(end, fc.array(fc.option(end)), (leaderEnd, counted) => {
       const haveAll = (offset: number): boolean =>
         leaderEnd >= offset && counted.every((other) => other !== null && other >= offset);
@@ -118,8 +118,8 @@ test('a follower that is behind on its first pull counts as behind since it was 
 
 const step = fc.record({ takes: fc.nat(4), appends: fc.nat(4), ms: fc.integer({ min: 1, max: 50 }) });
 
-test('a follower never counts as caught up later than it really was', () => {
-  fc.assert(
+test('a follower never counts as caught up later than it really was', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 1 }), (steps) => {
       const follower = new FollowerProgress(0);
       const ends: { readonly ms: number; readonly end: number }[] = [{ ms: 0, end: 0 }];
@@ -140,8 +140,8 @@ test('a follower never counts as caught up later than it really was', () => {
   );
 });
 
-test('PositionIndex returns the last mark at or before an offset, with marks 4 KiB apart', () => {
-  fc.assert(
+test('PositionIndex returns the last mark at or before an offset, with marks 4 KiB apart', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.integer({ min: 32, max: 6000 }), { maxLength: 30 }), fc.nat(30), (sizes, cut) => {
       const index = new PositionIndex();
       const marks: { readonly offset: number; readonly position: number }[] = [];

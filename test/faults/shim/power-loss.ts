@@ -79,7 +79,7 @@ function before(now: Buffer, changes: readonly Change[]): Buffer {
 function readChanges(notes: Buffer): readonly Change[] {
   const changes: Change[] = [];
   // If a note is incomplete, its change was never made.
-  for (let at = 0; at + HEADER_BYTES <= notes.length; ) {
+  for (let at = 0; at + HEADER_BYTES <= notes.length;) {
     const [kind, offset = 0, oldSize = 0, oldBytes = 0, newBytes = 0, zeros] = [0, 8, 16, 24, 32, 40].map((field) =>
       Number(notes.readBigUInt64LE(at + field)),
     );

@@ -3,25 +3,27 @@
  * behind its retries, and one of Kafka's tools would take seconds to start.
  */
 import {
-  alterPartitionReassignmentsV0,
   Connection,
   createAPI,
+  GenericError,
+  type MessageRecord,
+  MultipleErrors,
+  type Reader,
+  ResponseError,
+  Writer,
+} from '@platformatic/kafka';
+import {
+  alterPartitionReassignmentsV0,
   createTopicsV7,
   deleteRecordsV2,
   deleteTopicsV6,
   describeQuorumV2,
   fetchV12,
-  GenericError,
   incrementalAlterConfigsV1,
   listOffsetsV7,
-  type MessageRecord,
-  MultipleErrors,
   metadataV12,
   produceV9,
-  type Reader,
-  ResponseError,
-  Writer,
-} from '@platformatic/kafka';
+} from '@platformatic/kafka/apis';
 import type { Topic } from './history.ts';
 import type { Message } from './ledger.ts';
 
@@ -148,7 +150,7 @@ export class Client {
     const start = (await this.logStarts(port, [topic])).get(topic);
     if (start === undefined) return null;
     const messages: StoredMessage[] = [];
-    for (let next = start; ; ) {
+    for (let next = start; ;) {
       const fetched = await this.#fetch(port, topic, -1, next, -1);
       if (fetched?.errorCode !== 0) return null;
       const last = fetched.records?.at(-1);

@@ -9,7 +9,7 @@ export async function* shrink(
 ): AsyncGenerator<History> {
   let { steps } = history;
   let from: Removal | null = null;
-  for (let isSearching = true; isSearching; ) {
+  for (let isSearching = true; isSearching;) {
     isSearching = false;
     for (const { left, resume } of removals(steps, from)) {
       if (left.length === 0 || !(await stillFails({ ...history, steps: left }))) continue;

@@ -2,7 +2,6 @@
 import {
   Admin,
   type API,
-  addPartitionsToTxnV3,
   type BaseOptions,
   type Callback,
   GenericError,
@@ -13,6 +12,7 @@ import {
   type ProducerOptions,
   stringSerializers,
 } from '@platformatic/kafka';
+import { addPartitionsToTxnV3 } from '@platformatic/kafka/apis';
 
 export type StringProducer = Producer<string, string, string, string>;
 type StringProducerOptions = ProducerOptions<string, string, string, string>;

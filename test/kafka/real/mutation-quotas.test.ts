@@ -1,5 +1,6 @@
 /** Quotas for creating and deleting partitions, set and exceeded with Kafka's own tools at a real broker. */
-import { Connection, createAPI, createTopicsV7 } from '@platformatic/kafka';
+import { Connection, createAPI } from '@platformatic/kafka';
+import { createTopicsV7 } from '@platformatic/kafka/apis';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import { withClient } from './kafka-client.ts';

@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { promisify } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { QuorateError } from '../../../src/base/error.ts';
 import { isSecretConfig } from '../../../src/base/secret-configs.ts';
@@ -47,7 +47,7 @@ let comparisons: readonly Comparison[] = [];
 
 beforeAll(async () => {
   mkdirSync(workingDirectory);
-  const cases = fc.sample(randomNode, COUNT).map((node, index) => {
+  const cases = (await fc.sample(randomNode, { numRuns: COUNT })).map((node, index) => {
     const file = join(root, `${index}.${node.kind === 'file' ? 'properties' : 'json'}`);
     const content = node.kind === 'file' ? node.bytes : Buffer.from(JSON.stringify(node.variables, null, 1));
     writeFileSync(file, content);

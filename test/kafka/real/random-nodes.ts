@@ -1,5 +1,5 @@
 /** Generates configurations of Kafka nodes as people write them. Most are valid, and some have one mistake. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { imageVariableOf } from '../../../src/config/kafka/kafka-keys.ts';
 
 /** Values are written as in a .properties file, with their escapes. */

@@ -3,7 +3,7 @@
  *
  *   node draw-mapping-rules.ts SEED COUNT
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const words = (text: string): fc.Arbitrary<string> => fc.constantFrom(...text.split(' '));
 const joined = (...parts: fc.Arbitrary<string>[]): fc.Arbitrary<string> =>
@@ -65,7 +65,7 @@ const letter = mostly(words('a a b b A 1'), fc.constantFrom(...'éß -./\n\r\u{1
 const subject = joined(constant('CN='), several(letter, 1, 5), fc.constantFrom('', '', ',OU=ab', ',OU=a,O=B'));
 
 const [seed = 1, numRuns = 1] = process.argv.slice(2).map(Number);
-for (const drawn of fc.sample(fc.record({ rules, subject }), { seed, numRuns, unbiased: true }))
+for (const drawn of await fc.sample(fc.noBias(fc.record({ rules, subject })), { seed, numRuns }))
   process.stdout.write(`${escaped(drawn.rules)}\t${escaped(drawn.subject)}\n`);
 
 /** Only printable ASCII remains. Every other UTF-16 unit becomes `%` and four hexadecimal digits. */

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Regenerates settings.txt with Kafka's own checks, which Maven fetches. Needs Java 17 and Maven; no test needs either.
+# Regenerates settings.txt with Kafka's own checks, which Maven fetches. Needs Java and Maven; no test needs either.
 #
 #   test/kafka/vectors/make-settings.sh [VERSION]
 set -euo pipefail

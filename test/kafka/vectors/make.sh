@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Regenerates vectors.txt, levels.txt, decisions.txt and names.txt with Kafka's own classes, which Maven fetches. Needs Java 17, Maven and Node 24; no test needs them.
+# Regenerates vectors.txt, levels.txt, decisions.txt and names.txt with Kafka's own classes, which Maven fetches. Needs Java, Maven and Node; no test needs them.
 #
 #   test/kafka/vectors/make.sh [VERSION]
 #

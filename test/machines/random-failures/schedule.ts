@@ -125,7 +125,7 @@ export function randomSchedule(seed: number, lengthMs: number): Schedule {
     lengthMs: nextLength()(),
   });
   const episodes: Episode[] = [];
-  for (let atMs = FIRST_MS; ; ) {
+  for (let atMs = FIRST_MS; ;) {
     const operation = draw.chance(2) ? { kind: nextOperation(), role: draw.pick(ROLES) } : null;
     // The command needs a moment to start.
     const first = fault(operation === null ? 0 : draw.between(500, 2_000));
@@ -143,7 +143,7 @@ export function harmlessSchedule(seed: number, lengthMs: number): Schedule {
   const draw = new Draw(seed, 'harmless events');
   const [nextKind, nextRole] = [deal<FaultKind>(draw, ['hung-disk', 'blackout']), deal(draw, ROLES)];
   const episodes: Episode[] = [];
-  for (let atMs = FIRST_MS; ; ) {
+  for (let atMs = FIRST_MS; ;) {
     const isPause = atMs > lengthMs / 2;
     const fault: Fault = {
       kind: isPause ? 'frozen-jvm' : nextKind(),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ColumnSpace } from '../../../src/metadata/partitions/column-space.ts';
 
@@ -6,8 +6,8 @@ const columns = fc.array(fc.tuple(fc.constantFrom('int32', 'uint16', 'uint8'), f
   maxLength: 12,
 });
 
-test('columns keep their contents until the next reset, even when the space grows', () => {
-  fc.assert(
+test('columns keep their contents until the next reset, even when the space grows', async () => {
+  await fc.assert(
     fc.property(fc.array(columns, { maxLength: 4 }), (rounds) => {
       const space = new ColumnSpace();
       for (const round of rounds) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   bitOf,
@@ -15,8 +15,8 @@ const listsWithMembers = replicaLists.chain((replicas) =>
   fc.tuple(fc.constant(replicas), fc.shuffledSubarray(replicas)),
 );
 
-test('converts an ISR to a mask and back to the same members in replica order', () => {
-  fc.assert(
+test('converts an ISR to a mask and back to the same members in replica order', async () => {
+  await fc.assert(
     fc.property(listsWithMembers, ([replicas, members]) => {
       const mask = maskOf(replicas, members);
       expect(membersOf(replicas, mask)).toEqual(replicas.filter((broker) => members.includes(broker)));
@@ -42,8 +42,8 @@ test('rejects an ISR with a duplicate or a broker that is not a replica', () => 
   ).toBe(0x8000_0000);
 });
 
-test('moving a mask to another replica list keeps the members that are in both lists', () => {
-  fc.assert(
+test('moving a mask to another replica list keeps the members that are in both lists', async () => {
+  await fc.assert(
     fc.property(listsWithMembers, replicaLists, ([from, members], to) => {
       const mask = remapMask(maskOf(from, members), from, to);
       expect(membersOf(to, mask)).toEqual(to.filter((broker) => members.includes(broker)));

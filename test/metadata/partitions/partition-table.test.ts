@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { must } from '../../../src/base/assert.ts';
 import { SeededRandom } from '../../../src/base/random.ts';
@@ -22,7 +22,7 @@ function scanAll(
 ): number[] {
   const out = new Int32Array(capacity);
   const found: number[] = [];
-  for (let row = 0; row < rows.rowEnd; ) {
+  for (let row = 0; row < rows.rowEnd;) {
     const done = scan(row, step, out);
     found.push(...out.subarray(0, done.found));
     expect(done.nextRow).toBeGreaterThan(row);
@@ -31,13 +31,13 @@ function scanAll(
   return found;
 }
 
-test('scanning in steps of any size finds the same partitions as a full scan', () => {
+test('scanning in steps of any size finds the same partitions as a full scan', async () => {
   const cases = fc.tuple(
     fc.integer({ min: 0, max: 2 ** 31 }),
     fc.integer({ min: 1, max: 50 }),
     fc.integer({ min: 1, max: 9 }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(cases, ([seed, step, capacity]) => {
       const state = new MetadataState({ chunkBits: 3, undo: true });
       for (const { record, offset } of new RecordSource(seed).take(60)) state.apply(record, offset);
@@ -78,8 +78,8 @@ test('scanning in steps of any size finds the same partitions as a full scan', (
   );
 });
 
-test('growing the chunks changes neither the image nor the frozen views', () => {
-  fc.assert(
+test('growing the chunks changes neither the image nor the frozen views', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 0, max: 2 ** 31 }), (seed) => {
       // With 2^7 rows a chunk is made with 64 and grows once; with 2^16 it grows over and over; with 2^3 never.
       const states = [3, 7, 16].map((chunkBits) => new MetadataState({ chunkBits, undo: true }));

@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { RowAllocator } from '../../../src/metadata/partitions/row-allocator.ts';
 
-test('never allocates a row twice or loses one under random allocations and releases', () => {
+test('never allocates a row twice or loses one under random allocations and releases', async () => {
   const steps = fc.array(fc.record({ count: fc.integer({ min: 1, max: 40 }), releases: fc.boolean(), pick: fc.nat() }));
-  fc.assert(
+  await fc.assert(
     fc.property(steps, (plan) => {
       const allocator = new RowAllocator();
       const held: { first: number; count: number }[] = [];

@@ -1,7 +1,7 @@
 /** Compares ACL decisions with Kafka's authorizer, and the index with a full scan. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Uuid } from '../../../src/base/uuid.ts';
 import { AclTable, type StoredAcl } from '../../../src/metadata/security/acls.ts';
@@ -81,10 +81,10 @@ function scan(acls: Iterable<StoredAcl>, attempt: Attempt): boolean {
   return about.length > 0 && about.every(({ permissionType }) => permissionType === 'ALLOW');
 }
 
-test('the ACL index agrees with a full scan after any additions and removals', () => {
+test('the ACL index agrees with a full scan after any additions and removals', async () => {
   const attempt = fc.record({ principal, host, operation, resourceType, resourceName: name });
   const some = fc.array(acl, { maxLength: 30 });
-  fc.assert(
+  await fc.assert(
     fc.property(
       some,
       fc.array(fc.nat(), { maxLength: 15 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { concatenated } from '../../../src/base/bytes.ts';
 import { offset } from '../../../src/base/ids.ts';
@@ -179,7 +179,7 @@ function summaryOf({ quorumState, snapshot, batches }: StoredVoter): string {
   return JSON.stringify([quorumState, snapshot?.id, batches.map(({ endOffset, epoch }) => [endOffset, epoch])]);
 }
 
-it('keeps every complete change, and a valid log, through a power loss between any two operations', () => {
+it('keeps every complete change, and a valid log, through a power loss between any two operations', async () => {
   const run = (seed: number): void => {
     const random = new SeededRandom(seed);
     const disk = kafkaDisk([LOG]);
@@ -198,5 +198,5 @@ it('keeps every complete change, and a valid log, through a power loss between a
       if (random.nextInt(4) === 0) files = KafkaFiles.open(disk, 200).files;
     }
   };
-  fc.assert(fc.property(fc.nat(), run), { numRuns: 20 });
+  await fc.assert(fc.property(fc.nat(), run), { numRuns: 20 });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   formatMetaProperties,
@@ -68,9 +68,9 @@ describe("metadata in a Kafka controller's directory", () => {
     expect(() => readKafkaMetadata(disk)).toThrow(/digits of its locale.*-Duser.language.format=en/);
   });
 
-  test('reads the same state from two segments, with a snapshot at any offset or without one', () => {
+  test('reads the same state from two segments, with a snapshot at any offset or without one', async () => {
     const places = fc.nat(1000);
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.nat(),
         fc.nat(200),

@@ -1,5 +1,5 @@
 /** Kafka commits records that break the rules of Quorate's own log. Every node reads them, and reaches one state. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { must } from '../../../src/base/assert.ts';
 import { epoch, offset } from '../../../src/base/ids.ts';
@@ -100,7 +100,7 @@ describe('a partition', () => {
     expect(partitionsIn(stateAfter(...MOVED, change({ elr: [] })))).toMatchObject([{ partitionEpoch: 2 }]);
   });
 
-  test('has the same state from a snapshot as from the log, whatever lists Kafka has written', () => {
+  test('has the same state from a snapshot as from the log, whatever lists Kafka has written', async () => {
     const brokers = fc.array(fc.integer({ min: 1, max: 5 }), { maxLength: 4 });
     const maybe = <T>(value: fc.Arbitrary<T>): fc.Arbitrary<T | null> => fc.option(value, { freq: 2 });
     const changes = fc.record({
@@ -108,7 +108,7 @@ describe('a partition', () => {
       isr: maybe(brokers),
       elr: maybe(brokers),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(maybe(changes), { maxLength: 6 }), fc.nat(6), (steps, cut) => {
         const first = partition({ replicas: [1, 2] });
         const log = [TOPIC, first, ...steps.map((step) => (step === null ? CLEAR_ELR : change(step)))];

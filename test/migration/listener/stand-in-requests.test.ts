@@ -1,5 +1,5 @@
 /** A stand-in on a manual clock. The test plays Kafka's leader. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { concatenated } from '../../../src/base/bytes.ts';
 import { ERROR_NUMBERS } from '../../../src/base/error.ts';
@@ -377,13 +377,13 @@ describe('the relay', () => {
     expectNothingNew(response(), 3);
   });
 
-  test('responds once to each request and keeps no connection, whatever happens meanwhile', () => {
+  test('responds once to each request and keeps no connection, whatever happens meanwhile', async () => {
     const anyStep = fc.oneof(
       fc.constantFrom('respond', 'fail', 'garbage'),
       fc.constantFrom(null, 2, 3),
       fc.integer({ min: 10, max: 300 }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(anyStep), (steps) => {
         [arrived, follower.leaderId] = [[], 2];
         const client = new Client();

@@ -24,9 +24,8 @@ export interface Served {
 export async function servedShadow(kafka: FakeKafka, yaml = '', host = '127.0.0.1'): Promise<Served> {
   const { config, ...addresses } = await configOf(yaml, host);
   const warnings: LogDetail[] = [];
-  const log: typeof SILENT.log = (level, event, detail = {}) => {
-    // That warning is about the Node that runs the tests.
-    if (level === 'warn' && event !== 'node-fault-reachable') warnings.push(detail);
+  const log: typeof SILENT.log = (level, _event, detail = {}) => {
+    if (level === 'warn') warnings.push(detail);
   };
   const served = await serveShadow(kafka, kafka, { ...config, nodeId: -1 }, { ...SILENT, log });
   onTestFinished(() => served.close());

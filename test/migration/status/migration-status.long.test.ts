@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { failure } from '../../../src/base/error.ts';
 import type { MigrationStatus } from '../../../src/migration/status/migration-description.ts';

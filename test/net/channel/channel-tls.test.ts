@@ -1,6 +1,6 @@
 /** The check of host names. The server's certificate names localhost, and clients connect to 127.0.0.1. */
 import { once } from 'node:events';
-import { createSecureServer, type Http2SecureServer } from 'node:http2';
+import { createSecureServer, type Http2SecureServer, type ServerHttp2Stream } from 'node:http2';
 import type { AddressInfo, Socket } from 'node:net';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { referenceToStore } from '../../../src/base/file-reference.ts';
@@ -18,7 +18,7 @@ beforeAll(async () => {
   const own = store('keytool-ec.p12');
   const { context } = readTlsFiles({ certificateFile: own, keyFile: own, keyPassword: null, caFile: null }, Date.now());
   server = createSecureServer({ ...context, allowHTTP1: true });
-  server.on('stream', (stream) =>
+  server.on('stream', (stream: ServerHttp2Stream) =>
     stream.respond(
       { 'content-type': 'application/grpc', 'grpc-status': 9, 'grpc-message': RESPONSE },
       { endStream: true },

@@ -1,5 +1,5 @@
 /** Random messages between controllers. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ERROR_NUMBERS, type ErrorCode, type Failure } from '../../../src/base/error.ts';
 import { type Epoch, epoch, type Offset, type OffsetAndEpoch, offset } from '../../../src/base/ids.ts';
 import { type Uuid, uuidFromBytes } from '../../../src/base/uuid.ts';

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, expect, test } from 'vitest';
 import { MAX_PEER_MESSAGE_BYTES } from '../../../src/net/channel/options.ts';
 import { type FrameKind, PeerFrames } from '../../../src/net/peer/peer-frames.ts';
@@ -48,7 +48,7 @@ test('delivers frames of any size whole and in order, however the bytes are spli
   await fc.assert(
     fc.asyncProperty(
       fc.array(frame, { maxLength: 6 }),
-      fc.infiniteStream(fc.integer({ min: 1, max: 9000 })),
+      fc.iterator(fc.integer({ min: 1, max: 9000 })),
       async (sent, cuts) => {
         const [near, middle] = await pair();
         const frames = new PeerFrames(near, { frame: () => {}, closed: () => {} });
@@ -59,8 +59,8 @@ test('delivers frames of any size whole and in order, however the bytes are spli
         const bytes = Buffer.concat(chunks);
         const [again, far] = await pair();
         const heard = hear(far);
-        for (let at = 0; at < bytes.length; ) {
-          const size = cuts.next().value;
+        for (let at = 0; at < bytes.length;) {
+          const size = cuts.next().value ?? bytes.length;
           await new Promise((done) => again.write(bytes.subarray(at, at + size), done));
           at += size;
         }

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { must } from '../../../src/base/assert.ts';
 import { QuorateError } from '../../../src/base/error.ts';
@@ -22,24 +22,24 @@ import { aRaftRequest, aRaftResponse, someBatches } from './arbitraries.ts';
 
 const number = fc.nat(2 ** 32 - 1);
 
-test('any request round-trips', () => {
-  fc.assert(
+test('any request round-trips', async () => {
+  await fc.assert(
     fc.property(aRaftRequest, (request) => {
       expect(decodeRaftRequest(encodeRaftRequest(request))).toEqual(request);
     }),
   );
 });
 
-test('any response round-trips', () => {
-  fc.assert(
+test('any response round-trips', async () => {
+  await fc.assert(
     fc.property(aRaftResponse, (response) => {
       expect(plain(decodeRaftResponse(encodeRaftResponse(response)))).toEqual(plain(response));
     }),
   );
 });
 
-test('a frame keeps its correlation id and message on the stream for its kind', () => {
-  fc.assert(
+test('a frame keeps its correlation id and message on the stream for its kind', async () => {
+  await fc.assert(
     fc.property(aRaftRequest, aRaftResponse, number, (request, response, correlationId) => {
       const requestFrame = encodeRequestFrame(correlationId, request);
       expect(decodeRequestFrame(raftStreamOf(request.kind), requestFrame)).toEqual({
@@ -71,8 +71,8 @@ test('rejects a request whose cluster id is too long', () => {
   expect(() => decodeRaftRequest(bytes)).toThrow(expect.objectContaining({ code: 'INVALID_REQUEST' }));
 });
 
-test('rejects a request on the wrong stream', () => {
-  fc.assert(
+test('rejects a request on the wrong stream', async () => {
+  await fc.assert(
     fc.property(aRaftRequest, (request) => {
       const other = raftStreamOf(request.kind) === 'fetch' ? 'epoch' : 'fetch';
       expect(() => decodeRequestFrame(other, encodeRequestFrame(1, request))).toThrow(/does not belong on the/);
@@ -108,8 +108,8 @@ test('rejects a fetch response whose batch has a flipped bit', () => {
   expect(() => decodeRaftResponse(bytes)).toThrow(expect.objectContaining({ code: 'MALFORMED_MESSAGE' }));
 });
 
-test('random bytes decode to a message or a typed error', () => {
-  fc.assert(
+test('random bytes decode to a message or a typed error', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 60 }), (bytes) => {
       for (const read of [decodeRaftRequest, decodeRaftResponse]) typedErrorOrValue(() => read(bytes));
     }),
@@ -117,8 +117,8 @@ test('random bytes decode to a message or a typed error', () => {
   );
 });
 
-test('an altered or truncated message decodes to a message or a typed error', () => {
-  fc.assert(
+test('an altered or truncated message decodes to a message or a typed error', async () => {
+  await fc.assert(
     fc.property(aRaftRequest, fc.nat(), fc.nat(255), fc.boolean(), (request, at, byte, cut) => {
       const bytes = new Uint8Array(encodeRaftRequest(request));
       if (cut) typedErrorOrValue(() => decodeRaftRequest(bytes.subarray(0, at % bytes.length)));

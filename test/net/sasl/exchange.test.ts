@@ -1,6 +1,6 @@
 /** Both sides of PLAIN and SCRAM: against the example of RFC 7677, and against each other. */
 import { pbkdf2Sync } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { must } from '../../../src/base/assert.ts';
 import type { SaslMechanism } from '../../../src/base/sasl.ts';

@@ -1,5 +1,5 @@
 /** Writes certificates with any content, also such as no tool would issue today. */
-import { createHash, generateKeyPairSync, type KeyPairKeyObjectResult, sign, X509Certificate } from 'node:crypto';
+import { createHash, generateKeyPairSync, type KeyObject, sign, X509Certificate } from 'node:crypto';
 import { isIP } from 'node:net';
 import { must } from '../../../src/base/assert.ts';
 import { loadForge } from '../../../src/net/tls/asn1.ts';
@@ -51,9 +51,14 @@ const NOW_MS = Date.now();
 /** In days from now. */
 const PERIODS = { current: [-400, 400], longer: [-1, 4000], past: [-800, -30], future: [30, 800] } as const;
 
+interface KeyPair {
+  readonly publicKey: KeyObject;
+  readonly privateKey: KeyObject;
+}
+
 export interface Holder {
   readonly name: Name;
-  readonly key: KeyPairKeyObjectResult;
+  readonly key: KeyPair;
 }
 
 export interface Content extends Holder {
@@ -77,11 +82,11 @@ export interface Content extends Holder {
   readonly keyBytes?: Buffer;
 }
 
-const keys = new Map<string, KeyPairKeyObjectResult>();
+const keys = new Map<string, KeyPair>();
 let serialNumber = 0x1000;
 
 /** RSA keys take long to make, so all set-ups share them. Within one, each `use` has another. */
-export function keyFor(type: KeyType, use: string): KeyPairKeyObjectResult {
+export function keyFor(type: KeyType, use: string): KeyPair {
   const key = keys.get(`${type} ${use}`) ?? KEY_TYPES[type]();
   keys.set(`${type} ${use}`, key);
   return key;

@@ -68,7 +68,7 @@ async function watching() {
     vi.useRealTimers();
     await closed;
   });
-  const turn = (): Promise<void> => new Promise(setImmediate);
+  const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
   const reply = async (changes: Partial<ReportNodeReply> = {}): Promise<void> => {
     if (controllers.isWaiting('a')) controllers.reply('a', { watched, intervalMs: 0, ...changes });
     await turn();

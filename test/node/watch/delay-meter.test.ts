@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { TICK_MS } from '../../../src/base/brokers/watch-times.ts';
 import { DelayMeter } from '../../../src/node/watch/delay-meter.ts';
@@ -24,8 +24,8 @@ function run(lengthsMs: readonly number[]): readonly { readonly during: Delay; r
   });
 }
 
-test('counts the wait in whole milliseconds, and adds half of the pause before a slow probe', () => {
-  fc.assert(
+test('counts the wait in whole milliseconds, and adds half of the pause before a slow probe', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.oneof(fast, slow)), (lengthsMs) => {
       run(lengthsMs).forEach(({ during, after }, index) => {
         const lengthMs = lengthsMs[index] ?? 0;
@@ -65,18 +65,18 @@ test('a further attempt does not restart the wait, and a reset ends it', () => {
   expect(meter.delay(2_000)).toEqual({ waitingMs: 0, slowForMs: 0 });
 });
 
-test('stalls of any length are no slowness if two fast probes lie between them', () => {
+test('stalls of any length are no slowness if two fast probes lie between them', async () => {
   const stall = fc.tuple(slow, fc.array(fast, { minLength: 2 })).map(([first, rest]) => [first, ...rest]);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(stall), (stalls) => {
       for (const { during, after } of run(stalls.flat())) expect([during.slowForMs, after.slowForMs]).toEqual([0, 0]);
     }),
   );
 });
 
-test('slowness grows as long as single fast probes lie between slow ones', () => {
+test('slowness grows as long as single fast probes lie between slow ones', async () => {
   const round = fc.tuple(fc.array(fast, { maxLength: 1 }), slow).map(([before, last]) => [...before, last]);
-  fc.assert(
+  await fc.assert(
     fc.property(slow, slow, fc.array(round), (first, second, rounds) => {
       const slowFor = run([first, second, ...rounds.flat()]).map(({ after }) => after.slowForMs);
       expect(slowFor[1]).toBeGreaterThan(SLOW_MS);
@@ -86,9 +86,9 @@ test('slowness grows as long as single fast probes lie between slow ones', () =>
   );
 });
 
-test('fast probes never make slowness grow, and four of them end it', () => {
+test('fast probes never make slowness grow, and four of them end it', async () => {
   const four = fc.array(fast, { minLength: 4, maxLength: 4 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.oneof(fast, slow), { minLength: 1 }), four, (before, after) => {
       const last = run([...before, ...after]).slice(-5);
       const slowFor = last.map((probe) => probe.after.slowForMs);
@@ -98,8 +98,8 @@ test('fast probes never make slowness grow, and four of them end it', () => {
   );
 });
 
-test('a pause of the process, however long, makes no probe slow', () => {
-  fc.assert(
+test('a pause of the process, however long, makes no probe slow', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: TICK_MS, max: 3_600_000 }), (pauseMs) => {
       let realMs = 5;
       const clock = new RunningClock(() => realMs);

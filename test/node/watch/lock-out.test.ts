@@ -35,7 +35,7 @@ class LockedNode {
 
   /** Without `orders`, no controller replies. Returns whether the clients are still locked out. */
   pass(ms: number, orders?: Partial<ReportNodeReply>): boolean {
-    for (const endMs = this.#nowMs + ms; this.#nowMs < endMs; ) {
+    for (const endMs = this.#nowMs + ms; this.#nowMs < endMs;) {
       this.#nowMs += STEP_MS;
       if (orders !== undefined) this.lockOut.noteReply({ ...REPLY, ...orders }, this.lockOut.id ?? undefined);
       this.lockOut.step(this.areDisksHung);

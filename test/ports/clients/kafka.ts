@@ -48,7 +48,7 @@ function request(draw: Draw, api: ApiName, id: number, port: number, breaks: num
 /** The complete frames at the start of `bytes`, without their sizes. */
 function framesIn(bytes: Buffer): readonly Buffer[] {
   const frames: Buffer[] = [];
-  for (let at = 0; at + 4 <= bytes.length; ) {
+  for (let at = 0; at + 4 <= bytes.length;) {
     const end = at + 4 + bytes.readUInt32BE(at);
     if (end > bytes.length) break;
     frames.push(bytes.subarray(at + 4, end));

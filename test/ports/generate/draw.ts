@@ -1,7 +1,7 @@
 /** The random choices of one case. All come from its seed, so that a case can be run again by itself. */
 import { createHash } from 'node:crypto';
-import fc from 'fast-check';
-import { must } from '../../../src/base/assert.ts';
+import * as fc from 'fast-check';
+import { xorshift128plus } from 'pure-rand/generator/xorshift128plus';
 
 const FRACTION_STEPS = 2 ** 30;
 const anyStep = (): fc.Arbitrary<number> => fc.nat(FRACTION_STEPS - 1);
@@ -12,8 +12,10 @@ export class Draw {
   /** `name` decides all choices. */
   constructor(name: string) {
     const seed = createHash('sha256').update(name).digest().readInt32BE();
-    const [generate] = fc.sample(fc.gen(), { seed, numRuns: 1, unbiased: true });
-    this.#generate = must(generate, 'one value was requested');
+    // These are the steps of `fc.sample` for one value without a bias. That function would return a promise.
+    const numbers = xorshift128plus(seed);
+    numbers.jump();
+    this.#generate = fc.gen().generate(new fc.Random(numbers), undefined).value;
   }
 
   from<T>(arbitrary: fc.Arbitrary<T>): T {

@@ -33,7 +33,7 @@ export function encodeFrame({ type, flags, stream, payload }: Http2Frame, length
 /** The complete frames at the start of `bytes`. */
 export function splitFrames(bytes: Buffer): readonly Http2Frame[] {
   const frames: Http2Frame[] = [];
-  for (let at = 0; at + HEAD_BYTES <= bytes.length; ) {
+  for (let at = 0; at + HEAD_BYTES <= bytes.length;) {
     const end = at + HEAD_BYTES + bytes.readUIntBE(at, 3);
     if (end > bytes.length) break;
     const head = { type: bytes.readUInt8(at + 3), flags: bytes.readUInt8(at + 4), stream: bytes.readUInt32BE(at + 5) };
@@ -103,7 +103,7 @@ export function brokenFrame(draw: Draw, frame: Http2Frame): Described {
 export function splitMessages(bytes: Buffer, form: 'grpc' | 'frames'): readonly { kind: number; content: Buffer }[] {
   const [kindAt, lengthAt] = form === 'grpc' ? [0, 1] : [4, 0];
   const messages: { kind: number; content: Buffer }[] = [];
-  for (let at = 0; at + 5 <= bytes.length; ) {
+  for (let at = 0; at + 5 <= bytes.length;) {
     const end = at + 5 + bytes.readUInt32BE(at + lengthAt);
     if (end > bytes.length) break;
     messages.push({ kind: bytes.readUInt8(at + kindAt), content: bytes.subarray(at + 5, end) });

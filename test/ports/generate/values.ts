@@ -1,5 +1,5 @@
 /** Usual and extreme values for the fields of any protocol. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Draw } from './draw.ts';
 
 export const LOOPBACK = '127.0.0.1';

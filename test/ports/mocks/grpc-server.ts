@@ -39,7 +39,7 @@ export async function serveGrpc(link: Link): Promise<void> {
       done();
     },
   });
-  const server = createServer().on('stream', (call, headers) => serveCall(call, headers, link));
+  const server = createServer().on('stream', (call: ServerHttp2Stream, headers) => serveCall(call, headers, link));
   // The client rejects a broken frame with an error of its own.
   server.on('sessionError', () => link.close()).emit('connection', stream);
   while (await wire.until(() => wire.bytes.length > 0)) stream.push(wire.take(wire.bytes.length));

@@ -1,5 +1,5 @@
 /** Voters whose messages or flushes take longer than the timeouts, as on an overloaded machine. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { must } from '../../../src/base/assert.ts';
 import { ElectionBackoff } from '../../../src/raft/elections/election-backoff.ts';
@@ -44,29 +44,29 @@ function expectKept(cluster: Cluster, slow: SlowCluster, leader: TestNode, recor
   expect(epochOf(cluster)).toBe(epoch);
 }
 
-function forSeeds(check: (cluster: Cluster) => void): void {
-  fc.assert(
+async function forSeeds(check: (cluster: Cluster) => void): Promise<void> {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 1_000 }), (seed) => check(started(seed).cluster)),
     { numRuns: 20 },
   );
 }
 
-test('elects a leader within a few epochs when votes take longer than the election timeout', () => {
-  forSeeds((cluster) => {
+test('elects a leader within a few epochs when votes take longer than the election timeout', async () => {
+  await forSeeds((cluster) => {
     elect(new SlowCluster(cluster, { messageMs: () => 70, flushMs: () => 150 }), 30_000);
     expect(epochOf(cluster)).toBeLessThanOrEqual(8);
   });
 });
 
-test('elects a leader and keeps it when every flush takes 5 to 9 s', () => {
-  forSeeds((cluster) => {
+test('elects a leader and keeps it when every flush takes 5 to 9 s', async () => {
+  await forSeeds((cluster) => {
     const slow = new SlowCluster(cluster, { ...FAST, flushMs: between(cluster, 5_000, 9_000) });
     expectKept(cluster, slow, elect(slow, 60_000), 2);
   });
 });
 
-test('elects a leader when one of two remaining voters has a slow disk', () => {
-  forSeeds((cluster) => {
+test('elects a leader when one of two remaining voters has a slow disk', async () => {
+  await forSeeds((cluster) => {
     const slow = new SlowCluster(cluster, FAST);
     cluster.crash(elect(slow, 2_000).id);
     slow.slowness = { ...FAST, flushMs: (node) => (node === cluster.running[0] ? 7_000 : 1) };
@@ -86,8 +86,8 @@ test('keeps its leader when all flushes become slow, and gives it up when they h
   expect(slow.run(45_000, () => slow.leader === undefined)).toBe(true);
 });
 
-test.each([300, 3_000])('elects a leader and keeps it when messages take up to %i ms', (longestMs) => {
-  forSeeds((cluster) => {
+test.each([300, 3_000])('elects a leader and keeps it when messages take up to %i ms', async (longestMs) => {
+  await forSeeds((cluster) => {
     const slow = new SlowCluster(cluster, { ...FAST, messageMs: between(cluster, longestMs / 3, longestMs) });
     expectKept(cluster, slow, elect(slow, 60 * longestMs), 20);
   });
@@ -136,8 +136,8 @@ test('detects three lost elections within a minute', () => {
   ]);
 });
 
-test.each([30, 60, 100])('a fail-over needs only one epoch if a round trip takes %i ms', (roundTripMs) => {
-  forSeeds((cluster) => {
+test.each([30, 60, 100])('a fail-over needs only one epoch if a round trip takes %i ms', async (roundTripMs) => {
+  await forSeeds((cluster) => {
     const slow = new SlowCluster(cluster, { messageMs: () => roundTripMs / 2, flushMs: () => 1 });
     const former = elect(slow, 10_000);
     slow.run(1_000);

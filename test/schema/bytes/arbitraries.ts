@@ -1,5 +1,5 @@
 /** Arbitrary records of every kind, derived from their declarations. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type Uuid, uuidFromBytes, ZERO_UUID } from '../../../src/base/uuid.ts';
 import type { MetadataRecord, PartitionChangesRecord, PartitionsRecord } from '../../../src/metadata/records.ts';
 import type { ReplicaKey, Voter } from '../../../src/raft/membership/voters.ts';

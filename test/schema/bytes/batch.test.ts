@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { QuorateError } from '../../../src/base/error.ts';
 import { type MetadataRecord, offsetSpan, totalOffsetSpan } from '../../../src/metadata/records.ts';
@@ -41,8 +41,8 @@ function concat(...pieces: readonly Uint8Array[]): Uint8Array {
 }
 
 describe('batches', () => {
-  it('any records round-trip through a sealed batch', () => {
-    fc.assert(
+  it('any records round-trip through a sealed batch', async () => {
+    await fc.assert(
       fc.property(
         fc.array(anyRecord, { minLength: 1, maxLength: 5 }),
         fc.maxSafeNat(),
@@ -127,16 +127,16 @@ describe('batches', () => {
     expect(() => decodeBatch(sealed([NO_OP], { offsetSpan: 2, payload }))).toThrow('header does not match');
   });
 
-  it('random bytes give a typed error', () => {
-    fc.assert(
+  it('random bytes give a typed error', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ minLength: 1, maxLength: 200 }), (bytes) => {
         expect(() => splitBatches(bytes)).toThrow(QuorateError);
       }),
     );
   });
 
-  it('a random payload with valid checksums gives a value or a typed error', () => {
-    fc.assert(
+  it('a random payload with valid checksums gives a value or a typed error', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ minLength: 1, maxLength: 60 }), fc.boolean(), (payload, control) => {
         const bytes = sealed([NO_OP], { payload, control });
         expect(bytes.length).toBe(BATCH_HEADER_BYTES + payload.length);
@@ -154,8 +154,8 @@ describe('batches', () => {
 });
 
 describe('expanding bulk records', () => {
-  it('expands bulk partitions to one equivalent record per offset', () => {
-    fc.assert(
+  it('expands bulk partitions to one equivalent record per offset', async () => {
+    await fc.assert(
       fc.property(partitions, (bulk) => {
         const singles = expandRecord(bulk);
         expect(singles).toHaveLength(offsetSpan(bulk));
@@ -182,8 +182,8 @@ describe('expanding bulk records', () => {
     );
   });
 
-  it('expands bulk changes to one record each, with null for unchanged fields', () => {
-    fc.assert(
+  it('expands bulk changes to one record each, with null for unchanged fields', async () => {
+    await fc.assert(
       fc.property(partitionChanges, (bulk) => {
         const singles = expandRecord(bulk);
         expect(singles).toHaveLength(bulk.partitions.length);
@@ -199,8 +199,8 @@ describe('expanding bulk records', () => {
     );
   });
 
-  it('gives every expanded record of a batch its own offset', () => {
-    fc.assert(
+  it('gives every expanded record of a batch its own offset', async () => {
+    await fc.assert(
       fc.property(fc.array(anyRecord, { minLength: 1, maxLength: 4 }), (records) => {
         const decoded = decodeBatch(sealed(records));
         if (decoded.kind !== 'records') throw new Error('not records');

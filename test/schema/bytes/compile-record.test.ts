@@ -1,5 +1,5 @@
 /** Records and messages share one notation, but each has its own codec. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { InvariantError } from '../../../src/base/assert.ts';
 import { ByteReader } from '../../../src/schema/bytes/byte-reader.ts';
@@ -16,8 +16,8 @@ const DECLARED = new Map(
 );
 
 describe('compileRecord', () => {
-  it('reads what the codec of messages writes for the same declaration, and the other way round', () => {
-    fc.assert(
+  it('reads what the codec of messages writes for the same declaration, and the other way round', async () => {
+    await fc.assert(
       fc.property(fc.oneof(singleRecord, controlRecord), ({ kind, ...content }) => {
         const declared = DECLARED.get(kind) as Message<unknown>;
         const codec = compileRecord(declared.proto);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import protobuf from 'protobufjs';
 import { describe, expect, it } from 'vitest';
 import { uuidFromBytes, uuidToBytes } from '../../../src/base/uuid.ts';
@@ -67,8 +67,8 @@ function innermost(type: ProtoType): ProtoType {
 }
 
 describe('compatibility of records.proto with protobufjs', () => {
-  it('a payload re-encoded by protobufjs gives the same records', () => {
-    fc.assert(
+  it('a payload re-encoded by protobufjs gives the same records', async () => {
+    await fc.assert(
       fc.property(fc.array(anyRecord, { minLength: 1, maxLength: 4 }), (records) => {
         const again = Records.encode(Records.decode(encodeRecords(records))).finish();
         expect(decodeRecords(Uint8Array.from(again))).toEqual(records);
@@ -77,8 +77,8 @@ describe('compatibility of records.proto with protobufjs', () => {
     );
   });
 
-  it('a control payload re-encoded by protobufjs gives the same bytes', () => {
-    fc.assert(
+  it('a control payload re-encoded by protobufjs gives the same bytes', async () => {
+    await fc.assert(
       fc.property(fc.array(controlRecord, { minLength: 1, maxLength: 4 }), (records) => {
         const payload = encodeControlRecords(records);
         expect(Uint8Array.from(Records.encode(Records.decode(payload)).finish())).toEqual(payload);
@@ -110,8 +110,8 @@ describe('compatibility of records.proto with protobufjs', () => {
     ]);
   });
 
-  it('decoding bulk partitions by the rules in the .proto file gives the same values', () => {
-    fc.assert(
+  it('decoding bulk partitions by the rules in the .proto file gives the same values', async () => {
+    await fc.assert(
       fc.property(partitions, (record) => {
         const [plain] = read(encodeRecords([record]));
         if (plain === undefined) throw new Error('no record');
@@ -134,8 +134,8 @@ describe('compatibility of records.proto with protobufjs', () => {
     );
   });
 
-  it('decoding bulk changes by the rules in the .proto file gives the same values', () => {
-    fc.assert(
+  it('decoding bulk changes by the rules in the .proto file gives the same values', async () => {
+    await fc.assert(
       fc.property(partitionChanges, (record) => {
         const [plain] = read(encodeRecords([record]));
         if (plain === undefined) throw new Error('no record');

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { QuorateError } from '../../../src/base/error.ts';
 import { uuidFromBytes } from '../../../src/base/uuid.ts';
@@ -21,8 +21,8 @@ function onlyTyped(attempt: () => unknown): void {
 }
 
 describe('the record codec', () => {
-  it('any list of metadata records round-trips', () => {
-    fc.assert(
+  it('any list of metadata records round-trips', async () => {
+    await fc.assert(
       fc.property(fc.array(anyRecord, { maxLength: 6 }), (records) => {
         expect(decodeRecords(encodeRecords(records))).toEqual(records);
       }),
@@ -30,16 +30,16 @@ describe('the record codec', () => {
     );
   });
 
-  it('any single metadata record round-trips', () => {
-    fc.assert(
+  it('any single metadata record round-trips', async () => {
+    await fc.assert(
       fc.property(anyRecord, (record) => {
         expect(decodeRecord(encodeRecord(record))).toEqual(record);
       }),
     );
   });
 
-  it('any list of control records round-trips', () => {
-    fc.assert(
+  it('any list of control records round-trips', async () => {
+    await fc.assert(
       fc.property(fc.array(controlRecord, { maxLength: 4 }), (records) => {
         expect(decodeControlRecords(encodeControlRecords(records))).toEqual(records);
       }),
@@ -64,8 +64,8 @@ describe('the record codec', () => {
     expect(() => encodeRecord(record)).toThrow(expect.objectContaining({ code: 'INVALID_REQUEST' }));
   });
 
-  it('random bytes give a value or a typed error', () => {
-    fc.assert(
+  it('random bytes give a value or a typed error', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 80 }), (bytes) => {
         onlyTyped(() => decodeRecords(bytes));
         onlyTyped(() => decodeControlRecords(bytes));
@@ -74,8 +74,8 @@ describe('the record codec', () => {
     );
   });
 
-  it('a payload with a few bytes changed, removed or added gives a value or a typed error', () => {
-    fc.assert(
+  it('a payload with a few bytes changed, removed or added gives a value or a typed error', async () => {
+    await fc.assert(
       fc.property(
         fc.array(anyRecord, { minLength: 1, maxLength: 3 }),
         fc.array(controlRecord, { minLength: 1, maxLength: 3 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { QuorateError } from '../../../src/base/error.ts';
 import type { MetadataRecord } from '../../../src/metadata/records.ts';
@@ -40,9 +40,9 @@ function concat(parts: readonly Uint8Array[]): Uint8Array {
 const SMALL = concat(pieces(HEAD, [[{ kind: 'NoOp' }], [{ kind: 'FeatureLevel', name: 'x', level: 2 }]]));
 
 describe('snapshot format', () => {
-  it('any content round-trips in chunks of any size', () => {
+  it('any content round-trips in chunks of any size', async () => {
     const batches = fc.array(fc.array(anyRecord, { minLength: 1, maxLength: 3 }), { maxLength: 4 });
-    fc.assert(
+    await fc.assert(
       fc.property(
         batches,
         fc.array(voter, { maxLength: 3 }),

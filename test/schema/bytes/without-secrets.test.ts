@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { HIDDEN } from '../../../src/base/secret-configs.ts';
 import { type MetadataRecord, totalOffsetSpan } from '../../../src/metadata/records.ts';
@@ -57,8 +57,8 @@ function withOthers(record: MetadataRecord): MetadataRecord {
 }
 
 describe('the redacted log for read-only clients', () => {
-  it('redacts secrets but keeps the records, their offsets and a valid checksum chain', () => {
-    fc.assert(
+  it('redacts secrets but keeps the records, their offsets and a valid checksum chain', async () => {
+    await fc.assert(
       fc.property(batches, (contents) => {
         const filter = new WithoutSecrets();
         const sent = logOf(contents).map((bytes) => filter.batch(bytes));
@@ -71,7 +71,7 @@ describe('the redacted log for read-only clients', () => {
     );
   });
 
-  it('logs that differ only in their secrets give identical bytes and checksums', () => {
+  it('logs that differ only in their secrets give identical bytes and checksums', async () => {
     const secret: MetadataRecord = {
       kind: 'Config',
       resourceType: 'BROKER',
@@ -79,7 +79,7 @@ describe('the redacted log for read-only clients', () => {
       name: 'ssl.key.password',
       value: 'x',
     };
-    fc.assert(
+    await fc.assert(
       fc.property(batches, (contents) => {
         const [one, other] = [new WithoutSecrets(), new WithoutSecrets()];
         const all = [[secret], ...contents];
@@ -89,8 +89,8 @@ describe('the redacted log for read-only clients', () => {
     );
   });
 
-  it('redacts a snapshot in chunks of any size and keeps it valid', () => {
-    fc.assert(
+  it('redacts a snapshot in chunks of any size and keeps it valid', async () => {
+    await fc.assert(
       fc.property(batches, fc.integer({ min: 1, max: 700 }), (contents, size) => {
         const [filter, decoder] = [new WithoutSecrets(), new SnapshotDecoder(4)];
         const bytes = snapshotOf(contents);

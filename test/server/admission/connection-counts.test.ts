@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ConnectionCounts, type Route } from '../../../src/server/admission/connection-counts.ts';
 import { type ConnectionLimits, NO_LIMIT, NO_LIMITS } from '../../../src/server/admission/connection-limits.ts';
@@ -23,11 +23,11 @@ function burst(counts: ConnectionCounts, nowMs: number, route = ROUTE): number {
   return Array.from({ length: 100 }, () => attempt(counts, route, nowMs)).filter((each) => each === 'counted').length;
 }
 
-test('decides as a count of the list of open connections would', () => {
+test('decides as a count of the list of open connections would', async () => {
   const limit = fc.constantFrom(0, 1, 2, 3, 5, NO_LIMIT);
   const route = fc.record({ address: fc.constantFrom('a', 'b', 'c'), listener: fc.constantFrom('A', 'B') });
   const steps = fc.array(fc.oneof(route, route, fc.nat(5)), { maxLength: 60, size: 'max' });
-  fc.assert(
+  await fc.assert(
     fc.property(limit, limit, limit, limit, steps, (byDefault, ofA, total, atA, drawn) => {
       const counts = countsWith({
         perAddress: { byDefault, byHost: new Map([['a', ofA]]) },
@@ -61,9 +61,9 @@ test('gives each address a burst of ten seconds of its rate, and another when th
   expect(counts.isExcluded('b')).toBe(true);
 });
 
-test('never lets an address have more than eleven seconds of its rate within ten seconds', () => {
+test('never lets an address have more than eleven seconds of its rate within ten seconds', async () => {
   const gaps = fc.array(fc.nat(3000), { maxLength: 40, size: 'max' });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 5 }), gaps, (rate, gapsMs) => {
       const counts = countsWith({ ratePerAddress: { byDefault: rate, byHost: new Map() } });
       const times: number[] = [];
@@ -77,8 +77,8 @@ test('never lets an address have more than eleven seconds of its rate within ten
   );
 });
 
-test('never refuses an address that connects steadily at nine tenths of its rate', () => {
-  fc.assert(
+test('never refuses an address that connects steadily at nine tenths of its rate', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 20 }), (rate) => {
       const counts = countsWith({ ratePerAddress: { byDefault: rate, byHost: new Map() } });
       const outcomes = Array.from({ length: 30 * rate }, (_, at) => attempt(counts, ROUTE, (at * 1000) / (0.9 * rate)));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   type ConnectionLimits,
@@ -32,9 +32,9 @@ function limitsOf(given: Given, before = NO_LIMITS): ConnectionLimits {
   return connectionLimits({ file: { values: file, ignored }, stored, quotas, listeners: ['A', 'B'] }, before);
 }
 
-test("takes the node's own config before the default of the cluster, and that before the file", () => {
+test("takes the node's own config before the default of the cluster, and that before the file", async () => {
   const value = fc.option(fc.integer({ min: 1, max: 100 }));
-  fc.assert(
+  await fc.assert(
     fc.property(value, value, value, (ofNode, ofCluster, inFile) => {
       const keys = [PER_IP, 'max.connections', 'listener.name.a.max.connection.creation.rate'];
       const all = (limit: number | null): Values =>

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isOfNodeProgram } from '../../../src/server/admission/node-program.ts';
 import { versionsRequest } from './clients.ts';
@@ -16,7 +16,7 @@ test("knows Quorate's own protocols, but not HTTP/1", () => {
   expect(starts.map((text) => isOfNodeProgram(Buffer.from(text)))).toEqual([true, true, true, false]);
 });
 
-test('takes a request that ends within its client id for that of a client', () => {
+test('takes a request that ends within its client id for that of a client', async () => {
   const request = versionsRequest('101');
-  fc.assert(fc.property(fc.nat(16), (length) => !isOfNodeProgram(request.subarray(0, length))));
+  await fc.assert(fc.property(fc.nat(16), (length) => !isOfNodeProgram(request.subarray(0, length))));
 });

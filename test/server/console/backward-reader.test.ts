@@ -28,7 +28,7 @@ test('reads every batch of a multi-segment log once, newest first', async () => 
   const { log, content } = filled(200);
   const reader = new BackwardReader(log);
   const found: string[] = [];
-  for (let end: number = log.endOffset; end > log.startOffset; ) {
+  for (let end: number = log.endOffset; end > log.startOffset;) {
     const batches = await reader.before(end);
     found.unshift(...batches.map(common));
     end = readBatchHeader(batches[0] as Uint8Array).baseOffset;

@@ -265,7 +265,7 @@ test('filters the log by topic and groups the records that were committed togeth
 test('paging through the log returns every record once', async () => {
   const all = await wholeLog('noOps=true&limit=1000');
   const found: number[] = [];
-  for (let before = all.endOffset; before > 0; ) {
+  for (let before = all.endOffset; before > 0;) {
     const page = await get<LogPage>(`/api/log?noOps=true&limit=2&before=${before}`);
     found.push(...page.records.map(({ offset }) => offset));
     expect(page.startOffset).toBeLessThan(before);

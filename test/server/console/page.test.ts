@@ -1,5 +1,5 @@
 /** What the console's page computes and displays, tested without a browser. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { epochsOf, stretchesOf, withWhatOthersKnow } from '../../../console/src/picture/election-lanes.ts';
 import { placeOf, rowsOf, spanOf, stepsOf } from '../../../console/src/picture/log-places.ts';
@@ -152,12 +152,12 @@ describe('text formatting', () => {
 });
 
 describe('charts', () => {
-  test('draws the log end on the right, and replicas further left the more they lag', () => {
+  test('draws the log end on the right, and replicas further left the more they lag', async () => {
     expect([placeOf(0, 1_000), placeOf(1_000, 1_000)]).toEqual([1, 0]);
     expect([spanOf([]), spanOf([3, 4_211])]).toEqual([1_000, 10_000]);
     expect(stepsOf(1_000)).toEqual([1_000, 100, 10, 1]);
     const lag = fc.integer({ min: 0, max: 10 ** 9 });
-    fc.assert(
+    await fc.assert(
       fc.property(lag, lag, (one, other) => {
         const span = spanOf([one, other]);
         const [left, right] = [placeOf(Math.max(one, other), span), placeOf(Math.min(one, other), span)];
@@ -166,9 +166,9 @@ describe('charts', () => {
     );
   });
 
-  test('places labels so that they do not overlap', () => {
+  test('places labels so that they do not overlap', async () => {
     const places = fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { maxLength: 12 });
-    fc.assert(
+    await fc.assert(
       fc.property(places, (all) => {
         const rows = rowsOf(all, 0.1);
         return all.every((place, i) =>

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../../src/base/random.ts';
 import { naturalOrder } from '../../../src/base/text/natural-order.ts';

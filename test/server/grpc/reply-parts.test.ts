@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { failure } from '../../../src/base/error.ts';
 import { allowedPart } from '../../../src/controller/access/allowed-part.ts';
@@ -21,9 +21,9 @@ function cut(reply: Reply, at: number): [Reply, Reply] {
   return [{ ...rest, ...part(0, at) } as Reply, { ...reply, ...part(at) } as Reply];
 }
 
-test('any response encoded in parts decodes like the same response in one piece', () => {
+test('any response encoded in parts decodes like the same response in one piece', async () => {
   const response = aResult.filter((result) => result.kind === 'reply' && isRead(result.reply));
-  fc.assert(
+  await fc.assert(
     fc.property(response, fc.nat(3), fc.nat(2 ** 32 - 1), fc.boolean(), (result, at, number, isAgain) => {
       if (result.kind !== 'reply') return;
       const [first, last] = cut(result.reply, at);

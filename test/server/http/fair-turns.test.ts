@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { type Claim, FairTurns } from '../../../src/server/http/fair-turns.ts';
 
 const OPEN = { destroyed: false };
-const settled = (): Promise<void> => new Promise(setImmediate);
+const settled = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 function turnsWith(maxPerOwner: number, max: number) {
   const turns = new FairTurns({ maxPerOwner, max });

@@ -1,7 +1,7 @@
 /**
  * Requests of every API with any content, and random bytes, at a real state machine. `QUORATE_FUZZ_RUNS` says how many.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { APIS, type ApiName } from '../../../src/net/kafka/wire/apis.ts';
 import { encodeRequest } from '../../../src/net/kafka/wire/frames.ts';
@@ -32,11 +32,11 @@ const cutOrChanged = fc
   });
 const noise = fc.uint8Array({ maxLength: 200 }).map((frame) => ({ what: `noise ${frame}`, frame }));
 
-test('any request gets a response or a closed connection, without harming the node or a broker', () => {
+test('any request gets a response or a closed connection, without harming the node or a broker', async () => {
   const cluster = new SmallCluster([1], []);
   const broker = new FollowingBroker(cluster);
   broker.catchUp();
-  const requests = fc.sample(fc.oneof({ weight: 4, arbitrary: request }, cutOrChanged, noise), RUNS);
+  const requests = await fc.sample(fc.oneof({ weight: 4, arbitrary: request }, cutOrChanged, noise), { numRuns: RUNS });
   const open: { readonly what: string; responses: number }[] = [];
   for (const { what, frame } of requests) {
     const connection = new TestConnection(cluster, 1);

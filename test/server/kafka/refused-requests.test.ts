@@ -1,6 +1,6 @@
 /** Requests that may not reach their handler: too large for their client's permissions, or without a principal. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, expect, test } from 'vitest';
 import { APIS, type ApiName, type RequestFields, type ResponseBody } from '../../../src/net/kafka/wire/apis.ts';
 import { decodeResponse, encodeRequest } from '../../../src/net/kafka/wire/frames.ts';
@@ -148,7 +148,7 @@ test('derives no key for a client that may not change passwords', async () => {
 test('lets a client without a principal reach only the handlers of the login, and gives it no success', async () => {
   for (const api of Object.keys(APIS) as ApiName[]) {
     const { request, versions } = APIS[api];
-    for (const fields of fc.sample(anyStruct(request, versions[1]), 3)) {
+    for (const fields of await fc.sample(anyStruct(request, versions[1]), { numRuns: 3 })) {
       const response = await ask(null, api, versions[1], fields as never);
       // A Fetch has its error in the partition, because a broker exits otherwise.
       if (!isOpen(api) && api !== 'Fetch') expect(JSON.stringify(response), api).not.toContain('"errorCode":0');

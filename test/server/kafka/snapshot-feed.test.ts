@@ -48,7 +48,7 @@ class Fixture {
   /** Like a broker, it stops when it has reached the size that the last response has named. */
   expectRest(position: number, maxBytes: number): void {
     const pieces: Uint8Array[] = [];
-    for (let at = position, size = Number.POSITIVE_INFINITY; at < size; ) {
+    for (let at = position, size = Number.POSITIVE_INFINITY; at < size;) {
       const { bytes, sizeBytes } = must(this.ask(at, maxBytes), 'the feed has responded');
       expect(bytes.length).toBeGreaterThan(0);
       expect(bytes.length).toBeLessThanOrEqual(maxBytes);

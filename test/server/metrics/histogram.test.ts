@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Histogram } from '../../../src/server/metrics/histogram.ts';
 import { RecentSamples } from '../../../src/server/metrics/recent-samples.ts';
@@ -7,8 +7,8 @@ import { RecentSamples } from '../../../src/server/metrics/recent-samples.ts';
 const time = fc.integer({ min: 0, max: 20_000_000 }).map((microseconds) => microseconds / 1000);
 const times = fc.array(time, { minLength: 1, maxLength: 200 });
 
-test('each bucket counts the samples up to its upper bound', () => {
-  fc.assert(
+test('each bucket counts the samples up to its upper bound', async () => {
+  await fc.assert(
     fc.property(times, (all) => {
       const histogram = new Histogram();
       for (const ms of all) histogram.observe(ms);
@@ -24,8 +24,8 @@ test('bucket bounds double from a quarter of a millisecond to eight seconds', ()
   expect(bounds).toEqual(Array.from({ length: 16 }, (_, i) => 0.00025 * 2 ** i));
 });
 
-test('quantiles since a mark are accurate to 10% and ignore earlier samples', () => {
-  fc.assert(
+test('quantiles since a mark are accurate to 10% and ignore earlier samples', async () => {
+  await fc.assert(
     fc.property(times, times, (before, after) => {
       const histogram = new Histogram();
       for (const ms of before) histogram.observe(ms);

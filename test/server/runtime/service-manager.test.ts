@@ -38,7 +38,7 @@ function listenForDatagrams(address: string): () => readonly string[] {
   const receive = libc.func('long recv(int, void *, size_t, int)');
   const messages: string[] = [];
   return () => {
-    for (const bytes = Buffer.alloc(256); ; ) {
+    for (const bytes = Buffer.alloc(256); ;) {
       const length = receive(socket, bytes, bytes.length, MSG_DONTWAIT);
       if (length < 0) return messages;
       messages.push(bytes.toString('utf8', 0, length));

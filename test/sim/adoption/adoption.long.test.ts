@@ -96,7 +96,7 @@ function pickSnapshotEnd(committedCount: number, random: SeededRandom): number {
 function playUntilAgreed(world: FormationWorld, ids: readonly number[], wanted: readonly string[]): void {
   const view = (id: number): string[] =>
     [...(world.node(id).driver?.inspect().state.topics.all() ?? [])].map(({ name }) => name).sort();
-  for (const endMs = world.timeline.nowMs + 5_000; world.violation === null && world.timeline.nowMs < endMs; )
+  for (const endMs = world.timeline.nowMs + 5_000; world.violation === null && world.timeline.nowMs < endMs;)
     world.timeline.step();
   expect(world.violation).toBeNull();
   const statuses = ids.map((id) => world.node(id).driver?.status());

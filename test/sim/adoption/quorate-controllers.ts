@@ -123,7 +123,7 @@ export class QuorateControllers implements Controllers {
 
   #playUntil(what: string, isDone: () => boolean): void {
     const world = this.#world;
-    for (const endMs = world.timeline.nowMs + TIMEOUT_MS; !isDone(); ) {
+    for (const endMs = world.timeline.nowMs + TIMEOUT_MS; !isDone();) {
       if (world.timeline.step() === null || world.timeline.nowMs > endMs) throw new Error(`timeout for ${what}`);
       if (world.violation !== null) throw world.violation;
     }

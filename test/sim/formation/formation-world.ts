@@ -86,7 +86,7 @@ export class FormationWorld extends SmallWorld {
     const [, file] = logs[0] ?? [];
     if (file === undefined || logs.length > 1) return new Uint8Array(0);
     const bytes = file.volatile.read(0, file.volatile.size);
-    for (let end = 0; ; ) {
+    for (let end = 0; ;) {
       const header = tryReadBatchHeader(bytes, end);
       if (typeof header === 'string') return bytes.subarray(0, end);
       end += header.length;

@@ -1,7 +1,7 @@
 /**
  * Standard histories from the literature, valid and invalid ones, and comparisons with the definition by brute force.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isLinearizable } from './brute-force.ts';
 import { check } from './check.ts';
@@ -118,7 +118,7 @@ test('decides quickly on many concurrent writes and reads', () => {
   expect(check(registerModel, history).kind).not.toBe('undecided');
 });
 
-test('agrees with a brute-force search on small histories', () => {
+test('agrees with a brute-force search on small histories', async () => {
   const value = fc.integer({ min: 0, max: 2 });
   const input: fc.Arbitrary<readonly [RegisterInput, RegisterOutput]> = fc.oneof(
     value.map((seen) => [{ kind: 'read' }, { value: seen }] as const),
@@ -132,7 +132,7 @@ test('agrees with a brute-force search on small histories', () => {
       return isLost && asked.kind !== 'read' ? lost(op) : op;
     });
   const verdicts = { good: 0, bad: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(operation, { maxLength: 6 }), (history) => {
       const expected = isLinearizable(registerModel, history);
       verdicts[expected ? 'good' : 'bad']++;

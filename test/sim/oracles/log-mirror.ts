@@ -89,7 +89,7 @@ export class LogMirror {
     for (const [path, file] of names.files()) {
       if (!SEGMENT.test(path)) continue;
       const bytes = file.volatile.read(0, file.volatile.size);
-      for (let at = 0; at < bytes.length; ) {
+      for (let at = 0; at < bytes.length;) {
         const header = tryReadBatchHeader(bytes, at);
         if (typeof header === 'string' || at + header.length > bytes.length || !bodyIsIntact(bytes, at, header)) break;
         if (header.endOffset > logEndOffset) return;
@@ -162,7 +162,7 @@ export class LogMirror {
   }
 
   #written(path: string, position: number, bytes: Uint8Array): void {
-    for (let at = 0; at < bytes.length; ) {
+    for (let at = 0; at < bytes.length;) {
       const header = tryReadBatchHeader(bytes, at);
       // Anything other than batches (a marker, zeros) is not part of the log.
       if (typeof header === 'string') return;

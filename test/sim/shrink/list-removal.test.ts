@@ -1,12 +1,12 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { minimize } from './list-removal.ts';
 
-test('keeps only the items that a failure needs, in order', () => {
+test('keeps only the items that a failure needs, in order', async () => {
   const problem = fc
     .uniqueArray(fc.nat(60), { maxLength: 30 })
     .chain((items) => fc.record({ items: fc.constant(items), needed: fc.subarray(items) }));
-  fc.assert(
+  await fc.assert(
     fc.property(problem, ({ items, needed }) => {
       const left = minimize(items, (some) => needed.every((item) => some.includes(item)));
       expect(left).toEqual(needed);
@@ -14,9 +14,9 @@ test('keeps only the items that a failure needs, in order', () => {
   );
 });
 
-test('the minimized list still fails, and passes without any one of its items', () => {
+test('the minimized list still fails, and passes without any one of its items', async () => {
   const items = fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 20 });
-  fc.assert(
+  await fc.assert(
     fc.property(items, (numbers) => {
       const sum = numbers.reduce((a, b) => a + b, 0);
       const fails = (some: readonly number[]): boolean => some.reduce((a, b) => a + b, 0) * 2 >= sum;

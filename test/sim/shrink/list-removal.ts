@@ -31,7 +31,7 @@ export function* removals<T>(
 export function minimize<T>(items: readonly T[], stillFails: (items: readonly T[]) => boolean): readonly T[] {
   let left = items;
   let from: Removal | null = null;
-  for (let searching = true; searching; ) {
+  for (let searching = true; searching;) {
     searching = false;
     for (const smaller of removals(left, from)) {
       if (!stillFails(smaller.left)) continue;

@@ -1,14 +1,13 @@
 /**
- * Makes a failing scenario smaller. First whole faults, operations, nodes and settings are removed (by fast-check, with
- * {@link ScenarioArbitrary}), then single messages and crash points are singled out.
+ * Makes a failing scenario smaller. First whole faults, operations, nodes and settings are removed ({@link descend}),
+ * then single messages and crash points are singled out.
  */
-import fc from 'fast-check';
 import type { Violation } from '../oracles/oracle.ts';
 import { type RunOptions, type RunOutcome, run } from '../run.ts';
 import type { Scenario } from '../scenario.ts';
 import { refine } from './refine.ts';
 import { SameFailure } from './same-failure.ts';
-import { ScenarioArbitrary } from './scenario-arbitrary.ts';
+import { descend } from './scenario-tree.ts';
 
 export interface Shrunk {
   readonly scenario: Scenario;
@@ -33,17 +32,14 @@ export function shrinkScenario(
   const failure = new SameFailure(original, original.violation, requests);
   let best = scenario;
   let outcome: RunOutcome = original;
-  const details = fc.check(
-    fc.property(new ScenarioArbitrary(scenario.profile), (smaller) => {
-      const failed = failure.of(smaller);
-      if (failed === null) return true;
-      best = smaller;
-      outcome = failed;
-      return false;
-    }),
-    { examples: [[scenario]], numRuns: 1, interruptAfterTimeLimit: withinMs * FIRST_STAGE },
-  );
-  const path = details.counterexamplePath ?? '';
+  const fails = (smaller: Scenario): boolean => {
+    const failed = failure.of(smaller);
+    if (failed === null) return false;
+    best = smaller;
+    outcome = failed;
+    return true;
+  };
+  const path = descend(scenario, fails, () => performance.now() > startedAt + withinMs * FIRST_STAGE);
   const refined = refine(best, outcome, failure, startedAt + withinMs);
   const { violation } = refined.outcome;
   if (violation === null) throw new Error('a failure that was kept is no failure');

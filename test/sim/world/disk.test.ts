@@ -1,5 +1,5 @@
 /** The disk's crash model: flushed data always survives, and any part of the rest may survive. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../../src/base/random.ts';
 import type { DiskOp } from '../../../src/engine/storage/disk.ts';
@@ -52,8 +52,8 @@ test.each(CRASH_MODES)('a lost file name does not come back after a power loss (
   expect(contents(disk, 'a')).toBe('old');
 });
 
-test('flushed data survives a crash at any moment', () => {
-  fc.assert(
+test('flushed data survives a crash at any moment', async () => {
+  await fc.assert(
     fc.property(fc.nat(), mode, fc.nat(120), fc.array(fc.integer({ min: 1, max: 2000 })), (seed, how, steps, sizes) => {
       const { timeline, disk, process, port } = world(seed);
       port.runSync([{ kind: 'preallocate', path: 'log', from: 0, to: 4096 }, flush('log'), FLUSH_ROOT]);
@@ -80,8 +80,8 @@ test('flushed data survives a crash at any moment', () => {
   );
 });
 
-test('after a crash, each unflushed byte has its old or its new value', () => {
-  fc.assert(
+test('after a crash, each unflushed byte has its old or its new value', async () => {
+  await fc.assert(
     fc.property(
       fc.nat(),
       mode,
@@ -110,8 +110,8 @@ test('a crash may lose a flushed file whose directory was not flushed', () => {
   expect(contents(disk, 'f')).toBeNull();
 });
 
-test('a crash leaves the whole old or new file if the new one was flushed before the rename', () => {
-  fc.assert(
+test('a crash leaves the whole old or new file if the new one was flushed before the rename', async () => {
+  await fc.assert(
     fc.property(fc.nat(), mode, (seed, how) => {
       const { disk, port } = world(seed);
       port.runSync([write('state', 'old'), flush('state'), FLUSH_ROOT]);
@@ -133,8 +133,8 @@ test('a crash may lose the content of a file that was renamed without a flush', 
   expect(contents(disk, 'state')).toBe('');
 });
 
-test('if a crash loses a truncation, nothing written after it survives', () => {
-  fc.assert(
+test('if a crash loses a truncation, nothing written after it survives', async () => {
+  await fc.assert(
     fc.property(fc.nat(), mode, (seed, how) => {
       const { disk, port } = world(seed);
       port.runSync([write('f', 'oldold'), flush('f'), FLUSH_ROOT]);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { EventHeap, type SimEvent } from './event-heap.ts';
 import { Timeline } from './timeline.ts';
@@ -19,9 +19,9 @@ function event(timeMs: number, sequence: number): SimEvent {
 }
 
 describe('event heap', () => {
-  test('pops events in sorted order for any mix of pushes and pops', () => {
+  test('pops events in sorted order for any mix of pushes and pops', async () => {
     const action = fc.oneof(fc.nat(20), fc.constant('pop' as const));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(action, { maxLength: 200 }), (actions) => {
         const heap = new EventHeap();
         let naive: SimEvent[] = [];

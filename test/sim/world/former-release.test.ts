@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   decodeRaftRequest,
@@ -9,8 +9,8 @@ import {
 import { aRaftRequest, aRaftResponse } from '../../net/peer/arbitraries.ts';
 import { withoutNewFields, withUnknownFields } from './former-release.ts';
 
-test('skips the fields of a later release in any message, inside and outside its body', () => {
-  fc.assert(
+test('skips the fields of a later release in any message, inside and outside its body', async () => {
+  await fc.assert(
     fc.property(aRaftRequest, aRaftResponse, (request, response) => {
       const asked = encodeRaftRequest(request);
       expect(withUnknownFields(asked).length).toBeGreaterThan(asked.length + 40);
@@ -21,8 +21,8 @@ test('skips the fields of a later release in any message, inside and outside its
   );
 });
 
-test('an older release sends no incarnation id, join flag or state hashes', () => {
-  fc.assert(
+test('an older release sends no incarnation id, join flag or state hashes', async () => {
+  await fc.assert(
     fc.property(aRaftRequest, (request) => {
       const reported = withoutNewFields(request);
       expect(reported).toMatchObject({ kind: request.kind, incarnationId: null, epoch: request.epoch });

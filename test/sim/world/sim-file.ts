@@ -173,7 +173,7 @@ function tear(image: ByteImage, change: Exclude<Change, { kind: 'resize' }>, ran
     put(from, from + random.nextInt(to - from));
     return;
   }
-  for (let at = from; at < to; ) {
+  for (let at = from; at < to;) {
     const next = Math.min(to, at - (at % SECTOR) + SECTOR);
     if (chance(random, 0.5)) put(at, next);
     at = next;

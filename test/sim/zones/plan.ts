@@ -197,7 +197,7 @@ function drawHidden(kind: HiddenFault, incident: readonly Fault[], site: Site, r
 
 function flapping(fault: Fault, random: Random): readonly Fault[] {
   const faults: Fault[] = [];
-  for (let { atMs } = fault; atMs < fault.atMs + FLAPPING_MS; ) {
+  for (let { atMs } = fault; atMs < fault.atMs + FLAPPING_MS;) {
     const durationMs = between(random, 500, 8_000);
     faults.push({ ...fault, atMs, durationMs });
     atMs += durationMs + between(random, 500, 15_000);

@@ -1,5 +1,11 @@
 import { expect, test } from 'vitest';
-import { missingReturnTypes, moduleMocks, strayGrpcClients, unfinishedWork } from '../../../tools/tidy/code-rules.mjs';
+import {
+  ignoredProperties,
+  missingReturnTypes,
+  moduleMocks,
+  strayGrpcClients,
+  unfinishedWork,
+} from '../../../tools/tidy/code-rules.mjs';
 import { parseSource } from '../../../tools/tidy/source.mjs';
 
 test.each([
@@ -35,4 +41,9 @@ test.each(['// TODO: later', '/* FIXME */', '// @ts-expect-error', '// @ts-noche
 
 test('accepts a test that is skipped on a condition', () => {
   expect(unfinishedWork(parseSource('test/a.ts', "test.skipIf(isRoot)('a', () => {});"))).toEqual([]);
+});
+
+test('finds a property test whose result nobody awaits', () => {
+  expect(ignoredProperties(parseSource('test/a.ts', 'fc.assert(property);'))).toHaveLength(1);
+  expect(ignoredProperties(parseSource('test/a.ts', 'await fc.assert(property);'))).toEqual([]);
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { importCircles } from '../../../tools/tidy/import-circles.mjs';
 import { parseSource, type Source } from '../../../tools/tidy/source.mjs';
@@ -52,9 +52,9 @@ test('fails on a file that cannot be parsed', () => {
   expect(() => parseSource('src/a.ts', 'import {')).toThrow('cannot parse src/a.ts');
 });
 
-test('finds the same circles as a search for files that reach each other', () => {
+test('finds the same circles as a search for files that reach each other', async () => {
   const graphs = fc.array(fc.array(fc.nat(7), { maxLength: 3 }), { minLength: 8, maxLength: 8 });
-  fc.assert(
+  await fc.assert(
     fc.property(graphs, (graph) => {
       const reachable = graph.map((targets) => {
         const seen = new Set(targets);

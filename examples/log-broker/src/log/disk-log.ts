@@ -158,7 +158,7 @@ export class DiskLog implements ReplicaLog {
   /** Appends whole, checked entries. */
   #write(bytes: Buffer): void {
     this.#guard(() => {
-      for (let written = 0; written < bytes.length; )
+      for (let written = 0; written < bytes.length;)
         written += writeSync(this.#fd, bytes, written, bytes.length - written, this.#sizeBytes + written);
     });
     for (let at = 0; at < bytes.length; at += sizeAt(bytes, at)) {

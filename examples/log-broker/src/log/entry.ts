@@ -82,7 +82,7 @@ export function sizeAt(bytes: Buffer, at: number): number {
 export function decodeEntries(block: Uint8Array): Entry[] {
   const bytes = Buffer.from(block.buffer, block.byteOffset, block.byteLength);
   const entries: Entry[] = [];
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const head = headAt(bytes, at);
     if (head === null) throw new LogError('CORRUPT', `a block of entries is damaged at byte ${at}`);
     const keyLength = bytes.readUInt32BE(at + 28);

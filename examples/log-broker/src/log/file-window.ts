@@ -29,7 +29,7 @@ export class FileWindow {
 /** Reads exactly the given number of bytes from a position. */
 export function readFully(fd: number, position: number, count: number): Buffer {
   const bytes = Buffer.allocUnsafe(count);
-  for (let got = 0; got < count; ) {
+  for (let got = 0; got < count;) {
     const n = readSync(fd, bytes, got, count - got, position + got);
     if (n === 0) throw new Error(`the file ended at ${position + got}, before ${position + count}`);
     got += n;

@@ -50,7 +50,7 @@ export class Matcher {
   findAll(): readonly Match[] {
     const matches: Match[] = [];
     this.#spans = [];
-    for (let start = 0; start <= this.#text.length; ) {
+    for (let start = 0; start <= this.#text.length;) {
       const end = this.#firstEnd(this.#root, start);
       if (end === null) {
         start += this.#widthAt(start);

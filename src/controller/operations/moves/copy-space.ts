@@ -22,8 +22,7 @@ import type { DiskStatus } from './disk-reports.ts';
 
 /** Why a move does not start. `queued`: it may soon. `blocked`: a broker does not report. `full`: it does not fit. */
 export type SpaceObstacle =
-  | { readonly kind: 'queued' }
-  | { readonly kind: 'blocked' | 'full'; readonly reason: string };
+  { readonly kind: 'queued' } | { readonly kind: 'blocked' | 'full'; readonly reason: string };
 
 interface Account {
   readonly space: BrokerSpace;

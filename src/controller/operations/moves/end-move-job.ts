@@ -56,7 +56,7 @@ function* findReplicasLeft(decision: Decision, job: MoveJob): Generator<null, Re
   let count = 0;
   let scanned = 0;
   for (const brokerId of job.brokerIds) {
-    for (let row = 0; row < partitions.rowEnd; ) {
+    for (let row = 0; row < partitions.rowEnd;) {
       const { found, nextRow } = partitions.scanReplicas(brokerId, row, maxScanRowsPerStep - scanned, rows);
       count += found;
       for (const each of rows.subarray(0, found)) {

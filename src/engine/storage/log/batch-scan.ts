@@ -79,7 +79,7 @@ export function* intactHeaders(
   file: ChunkedFile,
   position: number,
 ): Generator<{ readonly position: number; readonly header: BatchHeader }> {
-  for (let at = position; at + BATCH_HEADER_BYTES <= file.size; ) {
+  for (let at = position; at + BATCH_HEADER_BYTES <= file.size;) {
     const bytes = file.chunkAt(at);
     const starts = bytes.length - BATCH_HEADER_BYTES + 1;
     if (starts < 1) return;

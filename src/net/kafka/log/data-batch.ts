@@ -47,7 +47,7 @@ export function readDataBatch(bytes: Uint8Array, at = 0): DataBatch | null {
 /** The records of a whole batch that is not compressed. */
 export function recordsOf(batch: Uint8Array): readonly DataRecord[] {
   const records: DataRecord[] = [];
-  for (const reader = new WireReader(batch, HEADER_BYTES); reader.left > 0; ) {
+  for (const reader = new WireReader(batch, HEADER_BYTES); reader.left > 0;) {
     const record = new WireReader(reader.data(reader.varint()));
     const nullable = (): Uint8Array | null => {
       const length = record.varint();

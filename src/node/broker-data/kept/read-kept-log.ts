@@ -150,7 +150,7 @@ export function* batchesForwards({ path }: Segment): Generator<{ batch: DataBatc
     const { size } = fstatSync(fd);
     const chunk = Buffer.alloc(CHUNK_BYTES);
     let [chunkStart, bytes] = [0, chunk.subarray(0, 0)];
-    for (let position = 0; position + HEADER_BYTES <= size; ) {
+    for (let position = 0; position + HEADER_BYTES <= size;) {
       if (position + HEADER_BYTES > chunkStart + bytes.length)
         [chunkStart, bytes] = [position, chunk.subarray(0, readSync(fd, chunk, 0, chunk.length, position))];
       const batch = readDataBatch(bytes, position - chunkStart);

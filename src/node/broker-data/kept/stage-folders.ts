@@ -178,7 +178,7 @@ class StagedFolder {
     const [from, to] = [openToRead(path), openSync(target, 'wx')];
     try {
       const chunk = Buffer.allocUnsafe(COPY_BYTES);
-      for (let done = 0; done < length; ) {
+      for (let done = 0; done < length;) {
         const count = readSync(from, chunk, 0, Math.min(chunk.length, length - done), position + done);
         if (count === 0) throw stateError(`${path} has become shorter`);
         writeFileSync(to, chunk.subarray(0, count));

@@ -134,7 +134,7 @@ function usedEntries(index: number, logSize: number): number {
 function batchesBetween({ segment, fd, size }: OpenSegment, start: number, end: number): PlacedBatch[] {
   const batches: PlacedBatch[] = [];
   let [position, chunkStart, bytes] = [start, start, chunk.subarray(0, 0)];
-  for (let reads = 0; position + HEADER_BYTES <= end; ) {
+  for (let reads = 0; position + HEADER_BYTES <= end;) {
     if (position + HEADER_BYTES > chunkStart + bytes.length) {
       if (reads++ === MAX_READS_PER_STEP) throw unreadable(segment, position, 'its index is far behind');
       [chunkStart, bytes] = [position, chunk.subarray(0, readSync(fd, chunk, 0, chunk.length, position))];

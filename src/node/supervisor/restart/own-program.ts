@@ -5,11 +5,9 @@
 import { execFile } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
-import { getSystemErrorName } from 'node:util';
-import { messageOf, QuorateError } from '../../../base/error.ts';
+import { must } from '../../../base/assert.ts';
 import type { Environment } from '../../../config/environment/placeholders.ts';
 import type { StartCheck } from '../../../schema/commands/node-run.ts';
-import { loadKoffi } from '../../../server/runtime/native/koffi.ts';
 import { finishStandardStreams } from '../../../server/runtime/standard-stream.ts';
 import { hideSecrets } from '../description/hide-secrets.ts';
 import type { Comparison } from './comparison/compare-setups.ts';
@@ -19,7 +17,6 @@ import { throughDirectory } from './start-directory.ts';
 /** The check may have to fetch Kafka. */
 const CHECK_TIMEOUT_MS = 300_000;
 const CHILDREN = { timeoutMs: 3_000, pollMs: 20 };
-const F_SETFD = 2;
 
 export type CheckOutput = Omit<StartCheck, 'checkId' | 'maxMetadataVersion'>;
 
@@ -29,14 +26,11 @@ interface EndedCheck {
   readonly failure: string | null;
 }
 
-type Execve = (file: string, args: readonly string[], env: Environment) => void;
-
 export class OwnProgram {
   /** As it was named, so a link is followed again each time. */
   readonly path: string;
   readonly directory: string;
   readonly #command: readonly string[];
-  #execve: Execve | undefined = (process as { execve?: Execve }).execve;
 
   /** Takes the program with its arguments, and the directory in which it was started. */
   constructor([program = '', ...args]: readonly string[], directory: string) {
@@ -49,13 +43,8 @@ export class OwnProgram {
 
   /** Lets the installed release check the node. */
   check(env: Environment, request: CheckRequest): Promise<CheckOutput> {
-    try {
-      this.#execve ??= execveOfKoffi();
-    } catch (thrown) {
-      const what = `Node ${process.version} needs the package koffi to replace its process`;
-      const [why] = messageOf(thrown).split('\n', 1);
-      return Promise.resolve({ problem: `${what} (${why}): install Node 24, and restart this node by hand once` });
-    }
+    if (process.execve === undefined)
+      return Promise.resolve({ problem: 'a process cannot replace itself on this system: restart this node by hand' });
     const [file = '', ...args] = this.#command;
     const options = {
       env: { ...env, ...PROTOCOL },
@@ -89,7 +78,7 @@ export class OwnProgram {
     const nohup = env.QUORATE_SIGHUP === 'ignored' ? ['/bin/sh', '-c', 'trap "" HUP; exec "$@"', 'sh'] : [];
     const command = [...nohup, ...this.#command];
     process.chdir(this.directory);
-    (this.#execve ?? execveOfKoffi())(command[0] ?? '', command, env);
+    must(process.execve, 'the check has found execve')(command[0] ?? '', command, env);
   }
 }
 
@@ -119,18 +108,4 @@ async function untilChildless(): Promise<void> {
     if (existsSync(list) && readFileSync(list, 'utf8') === '') return;
     await pause(CHILDREN.pollMs);
   }
-}
-
-/** Node has its own from 22.15 on. */
-function execveOfKoffi(): Execve {
-  const koffi = loadKoffi();
-  const fcntl = koffi.load(null).func('int fcntl(int, int, ...)');
-  const execve = koffi.load(null).func('int execve(const char *, const char **, const char **)');
-  return (file, args, env) => {
-    // Node has marked the standard streams to be closed.
-    for (const fd of [0, 1, 2]) fcntl(fd, F_SETFD, 'int', 0);
-    execve(file, [...args, null], [...Object.entries(env).map(([name, value]) => `${name}=${value}`), null]);
-    const code = getSystemErrorName(-koffi.errno());
-    throw new QuorateError('UNKNOWN_SERVER_ERROR', `${file} cannot be run (${code}): install it, and start the node`);
-  };
 }

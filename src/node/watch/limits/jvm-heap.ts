@@ -22,7 +22,7 @@ export function jvmHeapOf(file: Buffer): readonly LimitUse[] {
 function countersOf(file: Buffer): ReadonlyMap<string, Buffer> {
   const counters = new Map<string, Buffer>();
   if (file.length < FILE.end || file.toString('hex', 0, SIGNATURE.length / 2) !== SIGNATURE) return counters;
-  for (let at = file.readUInt32LE(FILE.firstCounter); at + COUNTER.end <= file.length; ) {
+  for (let at = file.readUInt32LE(FILE.firstCounter); at + COUNTER.end <= file.length;) {
     const counter = file.subarray(at, at + file.readUInt32LE(at + COUNTER.length));
     if (counter.length < COUNTER.end) break;
     const part = (offset: number): Buffer => counter.subarray(counter.readUInt32LE(offset));

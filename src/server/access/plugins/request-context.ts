@@ -34,9 +34,7 @@ export interface Action {
 
 /** Kafka's requests, and Quorate's commands and gRPC methods. */
 export type RequestName =
-  | ApiName
-  | Command['kind']
-  | keyof (typeof ADMIN_SERVICE & typeof BROKER_SERVICE & typeof RAFT_SERVICE);
+  ApiName | Command['kind'] | keyof (typeof ADMIN_SERVICE & typeof BROKER_SERVICE & typeof RAFT_SERVICE);
 
 /** The requests that Kafka does not have under the same name. */
 type OwnRequest = Exclude<RequestName, ApiName>;

@@ -58,7 +58,7 @@ export class KeptCluster {
 
   pass(ms: number): void {
     const { world } = this;
-    for (const endMs = world.nowMs + ms; world.nowMs < endMs; ) {
+    for (const endMs = world.nowMs + ms; world.nowMs < endMs;) {
       world.nowMs += TURN_MS;
       for (const node of this.nodes.filter((each) => !this.#down.has(each))) {
         world.run(heartbeat(world, node.id));

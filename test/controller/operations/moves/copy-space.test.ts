@@ -1,5 +1,5 @@
 /** Move jobs and healing on brokers that report their disks. The reserve is 10 GiB. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { ControllerOptions } from '../../../../src/controller/options.ts';
 import { GIB } from '../../../fixtures/disks.ts';
@@ -33,7 +33,7 @@ describe('a move job', () => {
     );
   });
 
-  test('never uses the reserve and skips nothing that fits, through late reports and fail-overs', () => {
+  test('never uses the reserve and skips nothing that fits, through late reports and fail-overs', async () => {
     const scenario = fc.record({
       sizes: fc.array(fc.integer({ min: 1, max: 12 }), { minLength: 1, maxLength: 8 }),
       free: fc.integer({ min: 10, max: 50 }),
@@ -42,7 +42,7 @@ describe('a move job', () => {
       reportSteps: fc.integer({ min: 0, max: 15 }),
       failOvers: fc.array(fc.integer({ min: 1, max: 30 }), { maxLength: 3 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(scenario, ({ sizes, free, maxMovesPerBroker, gibPerStep, reportSteps, failOvers }) => {
         const cluster = Object.assign(moving(sizes, free, { maxMovesPerBroker }), { gibPerStep, reportSteps });
         for (const steps of failOvers) {

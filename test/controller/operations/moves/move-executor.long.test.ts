@@ -1,5 +1,5 @@
 /** The invariants of `move-executor.ts`, under random faults, fail-overs and changes by others. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../../../src/base/random.ts';
 import { ELR_FEATURE } from '../../../../src/metadata/features.ts';
@@ -148,7 +148,7 @@ function expectCleanEnd({ world, configsBefore }: Run): void {
   expect(jobsNewestFirst(world.state)).toMatchObject([{ activeMoves: [], earlierRates: [] }]);
 }
 
-test('a job makes all its moves and restores the throttles, whenever the controller is replaced', () => {
+test('a job makes all its moves and restores the throttles, whenever the controller is replaced', async () => {
   const property = fc.property(fc.nat(), (seed) => {
     const run = new Run(seed);
     for (let step = 0; step < 60; step++) run.step();
@@ -159,10 +159,10 @@ test('a job makes all its moves and restores the throttles, whenever the control
     for (const { topic: name, partition, to } of run.moves)
       expect(partitionsNamed(run.world, name)[partition]?.replicas).toEqual(to);
   });
-  fc.assert(property, { numRuns: 10 });
+  await fc.assert(property, { numRuns: 10 });
 });
 
-test('a job ends without throttles and keeps replicas in sync, whatever brokers and other clients do', () => {
+test('a job ends without throttles and keeps replicas in sync, whatever brokers and other clients do', async () => {
   const property = fc.property(fc.nat(), (seed) => {
     const run = new Run(seed);
     for (let step = 0; step < 100; step++) {
@@ -173,5 +173,5 @@ test('a job ends without throttles and keeps replicas in sync, whatever brokers 
     const [job] = jobsNewestFirst(run.world.state);
     if (job?.state !== 'CANCELLED') expect((job?.completedMoves ?? 0) + (job?.skippedMoves ?? 0)).toBe(10);
   });
-  fc.assert(property, { numRuns: 50 });
+  await fc.assert(property, { numRuns: 50 });
 });

@@ -1,5 +1,5 @@
 /** Jobs, healing and the return of leaderships beside another tool that moves replicas. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { jobsNewestFirst, runningJob } from '../../../../src/metadata/moves/move-tables.ts';
 import { LEADER_RATE } from '../../../../src/metadata/moves/throttles.ts';
@@ -135,7 +135,7 @@ test('leaderships return by the order that the mover has set', () => {
   expect(leaders()).toEqual([2, 1]);
 });
 
-test("a job keeps the mover's reassignments and throttles in any order of events, and no throttle is left", () => {
+test("a job keeps the mover's reassignments and throttles in any order of events, and no throttle is left", async () => {
   const pair = fc.shuffledSubarray([...BROKERS], { minLength: 2, maxLength: 2 });
   const pairs = fc.array(pair, { minLength: 3, maxLength: 3 });
   const kind = fc.constantFrom('round', 'round', 'round', 'batch', 'batch', 'copy', 'cancel batch', 'cancel job');
@@ -189,7 +189,7 @@ test("a job keeps the mover's reassignments and throttles in any order of events
     check();
     expect([runningJob(world.state), mover.tryFinish(), describeState(world.state).configs]).toEqual([null, true, {}]);
   });
-  fc.assert(property, { numRuns: 60 });
+  await fc.assert(property, { numRuns: 60 });
 });
 
 test.each([

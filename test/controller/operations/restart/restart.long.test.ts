@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { withoutHidden } from '../../../../src/controller/access/hidden-topics.ts';
 import { MAX_ERROR_MS } from '../../../../src/controller/operations/restart/node-proof.ts';
@@ -20,7 +20,7 @@ function started(): RestartWorld {
   return nodes;
 }
 
-test('stops each node once, without leaderships and while all are in sync, through fail-overs and delays', () => {
+test('stops each node once, without leaderships and while all are in sync, through fail-overs and delays', async () => {
   const event = fc.record({
     seconds: fc.nat(12),
     failsOver: fc.boolean(),
@@ -38,7 +38,7 @@ test('stops each node once, without leaderships and while all are in sync, throu
     expect(nodes.stops).toEqual([1, 3, 4, 2].map((id) => ({ id, leads: 0, lagging: [], wasAllowed: true })));
     expect([nodes.job?.state, demoted(nodes)]).toEqual(['COMPLETED', []]);
   });
-  fc.assert(property, { numRuns: 25 });
+  await fc.assert(property, { numRuns: 25 });
 });
 
 test('restarts the nodes of a rack together, and gives the leaderships back', () => {

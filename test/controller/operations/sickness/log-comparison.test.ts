@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ONE_UUID } from '../../../../src/base/uuid.ts';
 import { type Leadership, LogComparison } from '../../../../src/controller/operations/sickness/log-comparison.ts';
@@ -35,10 +35,10 @@ function compared(leader: readonly Batch[] = [], follower: readonly Batch[] = []
   return comparison;
 }
 
-test('finds no tail exactly if the follower has every batch without a producer id, and otherwise all that it lacks', () => {
+test('finds no tail exactly if the follower has every batch without a producer id, and otherwise all that it lacks', async () => {
   const batches = (epoch: number): fc.Arbitrary<Batch[]> =>
     fc.array(fc.record({ epoch: fc.constant(epoch), hasProducerId: fc.boolean() }), { maxLength: 4 });
-  fc.assert(
+  await fc.assert(
     fc.property(batches(3), batches(4), batches(3), fc.option(fc.nat(8), { freq: 2 }), (old, own, stale, copied) => {
       const leader = [...old, ...own];
       const follower = copied === null ? [...old, ...stale] : leader.slice(0, copied);

@@ -139,7 +139,7 @@ export class ReportingNodes {
   }
 
   pass(ms: number, afterStep: () => void = () => {}): void {
-    for (const endMs = this.world.nowMs + ms; this.world.nowMs < endMs; ) {
+    for (const endMs = this.world.nowMs + ms; this.world.nowMs < endMs;) {
       this.world.nowMs += STEP_MS;
       for (const id of this.ids) this.#act(id);
       while (this.world.controller.nextDeadlineMs() <= this.world.nowMs) this.world.tick();

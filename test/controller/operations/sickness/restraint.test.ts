@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { watchedBy } from '../../../../src/controller/operations/sickness/watch-plan.ts';
 import type { ReportNodeReply } from '../../../../src/schema/commands/commands.ts';
@@ -214,7 +214,7 @@ test.each([[[]], [[1, 2, 3]]])('lets a leader drop its slow followers while node
   expect([nodes.layout[0], nodes.sick]).toEqual(['1: 1', []]);
 });
 
-test('under any faults that leave brokers working, keeps partitions online and most brokers in service', () => {
+test('under any faults that leave brokers working, keeps partitions online and most brokers in service', async () => {
   const ids = [1, 2, 3, 4, 5, 6];
   const node = fc.constantFrom(...ids);
   const fault = fc.oneof(
@@ -225,7 +225,7 @@ test('under any faults that leave brokers working, keeps partitions online and m
     maxLength: 5,
   });
   const lists = fc.array(fc.shuffledSubarray(ids, { minLength: 1, maxLength: 4 }), { minLength: 1, maxLength: 6 });
-  fc.assert(
+  await fc.assert(
     fc.property(lists, steps, (replicas, faults) => {
       const nodes = new ReportingNodes(replicas, {}, ids.length);
       const check = (): void => {

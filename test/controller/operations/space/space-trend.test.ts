@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SpaceTrend } from '../../../../src/controller/operations/space/space-trend.ts';
 import { GIB } from '../../../fixtures/disks.ts';
@@ -33,8 +33,8 @@ test('looks far ahead only after it has watched for long', () => {
   expect(hours.at(-1)).toBeCloseTo(216);
 });
 
-test('gives no estimate for a saw-tooth once it has seen a tooth', () => {
-  fc.assert(
+test('gives no estimate for a saw-tooth once it has seen a tooth', async () => {
+  await fc.assert(
     fc.property(fc.double({ min: 1.5, max: 600, noNaN: true }), fc.nat(600), (period, phase) => {
       const hours = estimates(1500, (minute) => 30 - (20 * ((minute + phase) % period)) / period);
       expect(given(hours.slice(Math.ceil(period) + 1))).toEqual([]);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { QuorateError } from '../../../../src/base/error.ts';
 import { SeededRandom } from '../../../../src/base/random.ts';
@@ -129,8 +129,8 @@ it('after a crash with torn writes at any operation, recovers everything reporte
   }
 });
 
-it('after repeated crashes and truncations, the log is a prefix that includes all durable batches', () => {
-  fc.assert(
+it('after repeated crashes and truncations, the log is a prefix that includes all durable batches', async () => {
+  await fc.assert(
     fc.property(fc.maxSafeNat(), (seed) => lifeOf(seed)),
     { numRuns: 150 },
   );

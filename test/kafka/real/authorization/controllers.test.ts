@@ -202,7 +202,7 @@ describe.skipIf(kafkaProblem() !== null)('a Java authorizer', () => {
     const heartbeat = await registerBroker(address);
     expect(await heartbeat(address)).toMatchObject({ isFenced: false });
     setRules(1_500);
-    for (const endMs = Date.now() + 8_000; Date.now() < endMs; ) await heartbeat(address, 700);
+    for (const endMs = Date.now() + 8_000; Date.now() < endMs;) await heartbeat(address, 700);
     expect(cluster.log(1)).not.toContain('"broker-fenced"');
   });
 

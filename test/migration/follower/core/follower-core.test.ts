@@ -1,5 +1,5 @@
 /** A stand-in among Kafka voters that do anything that Raft allows, in any order, and with power losses. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { must } from '../../../../src/base/assert.ts';
 import { ERROR_NUMBERS } from '../../../../src/base/error.ts';
@@ -213,12 +213,12 @@ function epochsOf(batches: readonly CheckedBatch[]): Epochs {
   return batches.map(({ epoch }) => epoch);
 }
 
-it('acknowledges only flushed records, votes once in an epoch, commits only what is committed, and catches up', () => {
+it('acknowledges only flushed records, votes once in an epoch, commits only what is committed, and catches up', async () => {
   const run = (seed: number): void => {
     const quorum = new Quorum(seed);
     for (let step = 0; step < 300; step++) quorum.actAtRandom();
     quorum.heal();
     expect(quorum.committed).toEqual(quorum.leaderLog);
   };
-  fc.assert(fc.property(fc.nat(), run), { numRuns: 30 });
+  await fc.assert(fc.property(fc.nat(), run), { numRuns: 30 });
 });

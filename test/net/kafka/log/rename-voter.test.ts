@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { concatenated } from '../../../../src/base/bytes.ts';
 import { renameVoter } from '../../../../src/net/kafka/log/rename-voter.ts';
@@ -7,7 +7,7 @@ import { topicBatch, votersBatch } from './voter-batches.ts';
 
 const ALIAS = 2_147_483_646;
 
-test('gives the bytes that the batches would have with the other id, and leaves the original alone', () => {
+test('gives the bytes that the batches would have with the other id, and leaves the original alone', async () => {
   const anyBatch = fc.oneof(fc.string(), fc.uniqueArray(fc.integer({ min: 0, max: 5 }), { minLength: 1 }));
   const logOf = (batches: readonly (string | number[])[], id: number): Uint8Array =>
     concatenated(
@@ -15,7 +15,7 @@ test('gives the bytes that the batches would have with the other id, and leaves 
         typeof batch === 'string' ? topicBatch(batch) : votersBatch(batch.map((each) => (each === 1 ? id : each))),
       ),
     );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(anyBatch, { maxLength: 5 }), (batches) => {
       // A Buffer, because its slices share their memory.
       const original = Buffer.from(logOf(batches, 1));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { expandRecord } from '../../../../src/metadata/expand-record.ts';
 import { metadataRecordOf } from '../../../../src/net/kafka/log/convert-records.ts';
@@ -21,8 +21,8 @@ function converted(stored: Uint8Array, pieceBytes: number): DecodedKafkaBatch[] 
   return readBatches(Buffer.concat(out));
 }
 
-it('converts a snapshot in chunks of any size to a header, the same records and a footer', () => {
-  fc.assert(
+it('converts a snapshot in chunks of any size to a header, the same records and a footer', async () => {
+  await fc.assert(
     fc.property(
       fc.array(fc.array(partitions, { minLength: 1, maxLength: 3 }), { maxLength: 3 }),
       fc.array(voter, { maxLength: 3 }),

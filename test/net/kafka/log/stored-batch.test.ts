@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { ZERO_UUID } from '../../../../src/base/uuid.ts';
 import { expandRecord } from '../../../../src/metadata/expand-record.ts';
@@ -53,28 +53,31 @@ function asKafkaHasIt(record: SingleRecord, metadataVersion: number): SingleReco
 const REGISTRATION = registerRecord({ incarnationId: ZERO_UUID, brokerEpoch: 2 });
 const CHANGE = registrationChange({ brokerEpoch: 2 });
 
-it.each([21, 25, 33])('converts any records at metadata.version %i and keeps their offsets', (metadataVersion) => {
-  fc.assert(
-    fc.property(fc.array(anyRecord, { minLength: 1, maxLength: 4 }), (records) => {
-      const converted = convertWholeBatch(sealedRecords(records, metadataVersion));
-      const singles = records.flatMap(expandRecord);
-      const baseOffset = BASE_OFFSET;
-      expect(converted).toMatchObject({
-        baseOffset,
-        endOffset: baseOffset + singles.length,
-        epoch: EPOCH,
-        leftOut: [],
-      });
-      const [batch, ...others] = readBatches(converted.bytes);
-      if (batch === undefined || batch.control) throw new Error('no records');
-      expect(others).toEqual([]);
-      expect(batch).toMatchObject({ baseOffset, epoch: EPOCH, appendTimeMs: APPEND_TIME_MS });
-      expect(batch.records.map(metadataRecordOf)).toEqual(
-        singles.map((record) => asKafkaHasIt(record, metadataVersion)),
-      );
-    }),
-  );
-});
+it.each([21, 25, 33])(
+  'converts any records at metadata.version %i and keeps their offsets',
+  async (metadataVersion) => {
+    await fc.assert(
+      fc.property(fc.array(anyRecord, { minLength: 1, maxLength: 4 }), (records) => {
+        const converted = convertWholeBatch(sealedRecords(records, metadataVersion));
+        const singles = records.flatMap(expandRecord);
+        const baseOffset = BASE_OFFSET;
+        expect(converted).toMatchObject({
+          baseOffset,
+          endOffset: baseOffset + singles.length,
+          epoch: EPOCH,
+          leftOut: [],
+        });
+        const [batch, ...others] = readBatches(converted.bytes);
+        if (batch === undefined || batch.control) throw new Error('no records');
+        expect(others).toEqual([]);
+        expect(batch).toMatchObject({ baseOffset, epoch: EPOCH, appendTimeMs: APPEND_TIME_MS });
+        expect(batch.records.map(metadataRecordOf)).toEqual(
+          singles.map((record) => asKafkaHasIt(record, metadataVersion)),
+        );
+      }),
+    );
+  },
+);
 
 it('uses no record version newer than the metadata.version allows', () => {
   const versionsAt = (metadataVersion: number): unknown => {
@@ -94,8 +97,8 @@ it('uses no record version newer than the metadata.version allows', () => {
   ]);
 });
 
-it('converts any control records to a control batch', () => {
-  fc.assert(
+it('converts any control records to a control batch', async () => {
+  await fc.assert(
     fc.property(fc.array(controlRecord, { minLength: 1, maxLength: 3 }), (records) => {
       const [batch] = readBatches(convertWholeBatch(sealedControl(records)).bytes);
       if (batch?.control !== true) throw new Error('no control records');

@@ -1,5 +1,5 @@
 /** Random contents for any message, made from its description. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type Uuid, uuidFromBytes } from '../../../../src/base/uuid.ts';
 import { attributesOf, type FieldSchema, type ScalarName, type Schema } from '../../../../src/net/kafka/wire/schema.ts';
 import { MAX_INT64 } from '../../../../src/net/kafka/wire/writer.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ONE_UUID } from '../../../../src/base/uuid.ts';
 import { APIS, type ApiName, type RequestFields, type ResponseFields } from '../../../../src/net/kafka/wire/apis.ts';
@@ -52,8 +52,8 @@ function thrownBy(attempt: () => unknown): WireError {
 }
 
 describe('requests', () => {
-  it('any request round-trips in every version', () => {
-    fc.assert(
+  it('any request round-trips in every version', async () => {
+    await fc.assert(
       fc.property(anyRequest, fc.integer(), anyClientId, ({ api, version, body }, correlationId, clientId) => {
         const bytes = encodeRequest(api, version, correlationId, clientId, body as unknown as RequestFields<ApiName>);
         const request = decodeRequest(bytes);
@@ -111,8 +111,8 @@ describe('requests', () => {
     expect(unknown).toMatchObject({ code: 'UNSUPPORTED_VERSION', header: { apiKey: 999, correlationId: 9 } });
   });
 
-  it('truncated, altered or random bytes give a message or a typed error', () => {
-    fc.assert(
+  it('truncated, altered or random bytes give a message or a typed error', async () => {
+    await fc.assert(
       fc.property(anyRequest, fc.nat(), fc.nat(), fc.nat(255), ({ api, version, body }, cut, at, byte) => {
         const bytes = encodeRequest(api, version, 1, null, body as unknown as RequestFields<ApiName>);
         const short = bytes.subarray(0, cut % bytes.length);
@@ -122,7 +122,7 @@ describe('requests', () => {
       }),
       { numRuns: 500 },
     );
-    fc.assert(fc.property(fc.uint8Array(), (bytes) => onlyTyped(() => decodeRequest(bytes))));
+    await fc.assert(fc.property(fc.uint8Array(), (bytes) => onlyTyped(() => decodeRequest(bytes))));
   });
 
   it('rejects a request with hundreds of thousands of empty names', () => {
@@ -142,8 +142,8 @@ describe('requests', () => {
 });
 
 describe('responses', () => {
-  it('any response round-trips in every version', () => {
-    fc.assert(
+  it('any response round-trips in every version', async () => {
+    await fc.assert(
       fc.property(anyResponse, fc.integer(), ({ api, version, body }, correlationId) => {
         const bytes = encodeResponse(api, version, correlationId, body as unknown as ResponseFields<ApiName>);
         const response = decodeResponse(api, version, bytes);

@@ -2,7 +2,7 @@ import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { appendFileSync, mkdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { ONE_UUID, TWO_UUID } from '../../../../src/base/uuid.ts';
 import { LogEndReader } from '../../../../src/node/broker-data/logs/log-ends.ts';
@@ -40,13 +40,13 @@ function hang(hung: string): string {
   return pipe;
 }
 
-test('finds the last complete batch, and the last one without a producer id, across a roll', () => {
+test('finds the last complete batch, and the last one without a producer id, across a roll', async () => {
   const cases = fc.record({
     ...{ older: fc.integer({ min: 1, max: 60 }), newer: fc.nat(60), plainAt: fc.nat(130) },
     ...{ bytes: fc.integer({ min: 100, max: 6_000 }), written: fc.nat(99), zeros: fc.constantFrom(0, 20_000) },
     index: fc.constantFrom('right', 'missing', 'stale'),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(cases, ({ older, newer, plainAt, bytes, written, zeros, index }) => {
       rmSync(folder, { recursive: true, force: true });
       const ids = idempotent(older + newer).map((id, at) => (at === plainAt ? NO_PRODUCER : id));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import type { NodeConfig } from '../../../../src/config/config.ts';
 import { parseConfig } from '../../../../src/config/load-config.ts';
@@ -40,24 +40,21 @@ test("no planted secret reaches a node's part of the archive, even if the broker
     expect(shown).toContain('WARN harmless');
     for (const { secret } of [key, variable]) expect(shown).not.toContain(secret);
   });
-  await fc.assert(
-    property.afterEach(() => void vi.unstubAllEnvs()),
-    RUNS,
-  );
+  await fc.assert(property, { ...RUNS, plugins: [fc.afterEach(() => void vi.unstubAllEnvs())] });
 });
 
-test("no planted secret in a controller's file reaches DescribeConfigs", () => {
+test("no planted secret in a controller's file reaches DescribeConfigs", async () => {
   const property = fc.property(secretInKey, (key) => {
     expect(JSON.stringify(ownConfigs(configWith(key)))).not.toContain(key.secret);
   });
-  fc.assert(property, RUNS);
+  await fc.assert(property, RUNS);
 });
 
 test.each([
   ['BROKER', ''],
   ['BROKER', '1'],
   ['TOPIC', 't'],
-] as const)('no planted secret of the resource %s "%s" reaches DescribeConfigs', (resourceType, resourceName) => {
+] as const)('no planted secret of the resource %s "%s" reaches DescribeConfigs', async (resourceType, resourceName) => {
   const world = activeWorld();
   startKafkaBroker(world, 1, 25);
   createTopics(world, [topic('t')]);
@@ -70,5 +67,5 @@ test.each([
     expect(reply).toMatchObject({ resources: [{ result: { configs: [{ name, isSensitive: true }] } }] });
     expect(JSON.stringify(reply)).not.toContain(secret);
   });
-  fc.assert(property);
+  await fc.assert(property);
 });

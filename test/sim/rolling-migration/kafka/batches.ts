@@ -20,7 +20,7 @@ const PREFIX_BYTES = 12;
 export function validBatches(bytes: Uint8Array): Batch[] {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   const batches: Batch[] = [];
-  for (let at = 0; at + PREFIX_BYTES <= bytes.length; ) {
+  for (let at = 0; at + PREFIX_BYTES <= bytes.length;) {
     const batch = decoded(bytes.subarray(at, at + PREFIX_BYTES + Math.max(0, view.getInt32(at + 8))));
     if (batch === null) break;
     batches.push(batch);

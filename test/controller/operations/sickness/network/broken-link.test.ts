@@ -1,5 +1,5 @@
 /** What becomes of each partition at a broken link. Broker 1 is the end that is blamed. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { cureSteps } from '../../../../../src/controller/operations/sickness/sick-changes.ts';
 import { TRANSACTIONS_TOPIC } from '../../../../../src/metadata/partitions/transaction-log.ts';
@@ -141,7 +141,7 @@ describe('for any placement, ISR, minimum and failures', () => {
     }),
   );
 
-  test('a partition changes only if that makes it take acks=all, and its new leader has reached the old one', () => {
+  test('a partition changes only if that makes it take acks=all, and its new leader has reached the old one', async () => {
     let moves = 0;
     const property = fc.property(anyCase, ({ replicas, isr, minimum, failures, topic }) => {
       const scene = new SickScene([], { size: IDS.length, minInsyncReplicas: minimum });
@@ -162,7 +162,7 @@ describe('for any placement, ISR, minimum and failures', () => {
       expect(partitions.leaderEpochOf(0)).toBe(1);
       if (partitions.leaderOf(0) !== oldLeader) moves++;
     });
-    fc.assert(property, { numRuns: 1_000 });
+    await fc.assert(property, { numRuns: 1_000 });
     expect(moves).toBeGreaterThan(0);
   });
 });

@@ -45,7 +45,7 @@ const TASKS: readonly Task[] = [
 export function runController(state: MetadataState, seed: number): void {
   const random = new SeededRandom(seed);
   const controller = new ActiveController(state, random);
-  for (const left = [...TASKS]; left.length > 0; ) left.splice(random.nextInt(left.length), 1)[0]?.(controller);
+  for (const left = [...TASKS]; left.length > 0;) left.splice(random.nextInt(left.length), 1)[0]?.(controller);
 }
 
 /** Throws if a partition stays without a leader although Kafka would elect the broker that returns. */

@@ -31,7 +31,7 @@ export class LeaderClient {
 
   /** Waits until a controller leads. */
   static async find(controllers: Controllers): Promise<LeaderClient> {
-    for (const deadline = performance.now() + TIMEOUT_MS; performance.now() < deadline; ) {
+    for (const deadline = performance.now() + TIMEOUT_MS; performance.now() < deadline;) {
       controllers.checkRunning();
       for (const id of VOTER_IDS) {
         const client = await unlessDisconnected(LeaderClient.#connect(controllers.addressOf(id)));

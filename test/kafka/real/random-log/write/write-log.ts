@@ -99,7 +99,7 @@ class Run implements Scene {
   /** Sends some requests at once. They may contradict each other, as those of several clients do. */
   async #sendRound(): Promise<void> {
     const sent: Promise<void>[] = [];
-    for (const size = this.dice.between(1, 1.5 * CONNECTIONS); sent.length < size; ) {
+    for (const size = this.dice.between(1, 1.5 * CONNECTIONS); sent.length < size;) {
       const [name, kind] = this.dice.pick(this.#lots);
       const response = kind.send(this);
       if (response !== undefined) sent.push(this.#count(name, response));
