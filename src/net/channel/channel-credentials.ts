@@ -3,6 +3,7 @@ import type { Socket } from 'node:net';
 import { CallCredentials, ChannelCredentials, credentials } from '@grpc/grpc-js';
 import { authenticateOn } from '../sasl/authenticate-socket.ts';
 import { type ChannelTls, connectFailureOf, hostOf } from './channel-tls.ts';
+import { readAtOnce } from './read-at-once.ts';
 
 /** For a channel to `address` (`host:port`). */
 export function channelCredentials(tls: ChannelTls, address: string): ChannelCredentials {
@@ -34,7 +35,7 @@ class OwnCredentials extends ChannelCredentials {
         const { hasTls, user } = this.#tls;
         const socket = await this.#tls.secure(plain, this.#host, 'h2');
         if (user !== null) await authenticateOn(socket, user, this.#host).catch(throwAsGrpcError);
-        return { socket, secure: hasTls };
+        return { socket: readAtOnce(socket), secure: hasTls };
       },
       waitForReady: () => Promise.resolve(),
       getCallCredentials: () => CallCredentials.createEmpty(),

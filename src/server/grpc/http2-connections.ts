@@ -20,6 +20,7 @@ import { must } from '../../base/assert.ts';
 import type { ServiceForClients } from '../../engine/driver/ports.ts';
 import type { Account } from '../../net/budget/connection-budget.ts';
 import { PacedSocket } from '../../net/budget/paced-socket.ts';
+import { readAtOnce } from '../../net/channel/read-at-once.ts';
 import type { Caller } from '../access/caller.ts';
 import { MessageMeter, meterStream } from './metered-streams.ts';
 import type { UnaryConnection } from './unary-connection.ts';
@@ -88,7 +89,7 @@ export class Http2Connections {
     };
     this.#http2.once('session', serve);
     try {
-      this.#injector.injectConnection(isPaced ? new PacedSocket(socket) : socket);
+      this.#injector.injectConnection(isPaced ? new PacedSocket(socket) : readAtOnce(socket));
     } finally {
       // If no session has begun, the next client must not get this one's identity.
       this.#http2.off('session', serve);
