@@ -55,7 +55,7 @@ test('a right in a restored snapshot stays revoked, and its user can still see w
   writeFileSync(ofAlice, readFileSync(cluster.config, 'utf8').replace(login, login.replaceAll('root', 'alice')));
   await expectRestartToGiveNothingBack(controllers, async () => {
     const health = await run(['cluster', 'health', '-c', ofAlice]);
-    expect(health.stdout).toMatch(/no leader.*1 of the 3 controllers known here answers/);
+    expect(health.stdout, health.stderr).toMatch(/no leader.*1 of the 3 controllers known here answers/);
   });
 });
 

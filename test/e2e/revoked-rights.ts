@@ -71,6 +71,17 @@ export async function expectAdviceToRetry(address: string): Promise<void> {
   await expect(read).rejects.toThrow(/has not caught up since its start/);
 }
 
+/** A follower that has started again believes in its former leader for a moment. */
+function untilWithoutLeader(address: string): Promise<void> {
+  const alice = connectAs('alice', [address]);
+  const knowsNoLeader = (): Promise<boolean> =>
+    alice.describeAcls(OF_ALICE, { consistency: 'local' }).then(
+      () => false,
+      ({ message }: QuorateError) => message.includes('it knows no leader'),
+    );
+  return until(knowsNoLeader, 'the controller to know no leader');
+}
+
 /**
  * The right of alice is in the snapshot of controller 1, and was revoked after it. All controllers stop, and she keeps
  * trying while they start one by one. `whileAlone` runs while controller 1 knows no leader.
@@ -90,6 +101,7 @@ export async function expectRestartToGiveNothingBack(
       () => 'it was applied',
       (thrown: QuorateError) => thrown.code,
     );
+  await untilWithoutLeader(address(1));
   await whileAlone();
   start(2);
   expect([await change, await stream, [...users]]).toEqual([DENIED, DENIED, []]);

@@ -5,7 +5,7 @@
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { connect } from 'node:tls';
+import { checkServerIdentity, connect } from 'node:tls';
 import { Client, credentials } from '@grpc/grpc-js';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { BROKER_SERVICE } from '../../src/net/channel/service-definitions.ts';
@@ -70,7 +70,11 @@ async function recordsOfUsers(): Promise<{ records: readonly Buffer[] }> {
 /** The frames of the stream, up to the last record. */
 function followed(name: string, unfolded: boolean): Promise<Buffer> {
   const { ca, cert, key } = keys(name);
-  const client = new Client(cluster.bootstrap[0] ?? '', credentials.createSsl(ca, key, cert));
+  // grpc-js would send the address as the server's name, which Node refuses.
+  const secured = credentials.createSsl(ca, key, cert, {
+    checkServerIdentity: (_name, certificate) => checkServerIdentity('127.0.0.1', certificate),
+  });
+  const client = new Client(cluster.bootstrap[0] ?? '', secured, { 'grpc.ssl_target_name_override': 'localhost' });
   const { path, requestSerialize, responseDeserialize } = BROKER_SERVICE.Follow;
   const asked = asBuffer(followRequest.encode({ position: null, followerName: 'test', unfolded }));
   const stream = client.makeServerStreamRequest(path, requestSerialize, responseDeserialize, asked);

@@ -30,6 +30,8 @@ export type Census = ReadonlyMap<string, readonly number[]>;
 const CONTAINER = /^(Object|Array|Map|Set|Queue|\{.*)$/;
 /** V8 makes these as it compiles. */
 const COMPILED = ['code', 'object shape'];
+/** This table keeps no string alive, but a snapshot does not mark its edges as weak. */
+const STRING_TABLE = '(Internalized strings)';
 
 /** `caches`: the classes whose content is left out. */
 export function censusOf(snapshot: string, caches: readonly string[]): Census {
@@ -39,7 +41,7 @@ export function censusOf(snapshot: string, caches: readonly string[]): Census {
   const owners = new Map([[0, 'the root']]);
   for (const [index, owner] of owners) {
     const { id, type, name, children } = must(nodes[index], 'an edge leads to a node');
-    if (COMPILED.includes(type) || (type === 'object' && caches.includes(name))) continue;
+    if (COMPILED.includes(type) || name === STRING_TABLE || (type === 'object' && caches.includes(name))) continue;
     const isString = type.endsWith('string');
     const isObject = type === 'object' && !name.startsWith('system ');
     // V8's own roots have the names in all code that has run.
