@@ -52,13 +52,12 @@ function verifyPeer(socket: TLSSocket, context: TlsContext, peer: 'client' | 'se
   if (raw === null) return NO_CERTIFICATE;
   const trust = context.javaTrust === undefined ? null : javaTrustIn(context.javaTrust);
   const entry = trust?.entryWith(fingerprintOf(raw));
-  if (entry === undefined && !socket.authorized)
-    return verificationText(
-      String(socket.authorizationError),
-      certificateFromDer(raw),
-      authoritiesIn(context, []),
-      peer,
-    );
+  if (!socket.authorized) {
+    // Parsing also empties OpenSSL's queue of errors. A failed check of a signature would end the next read otherwise.
+    const certificate = certificateFromDer(raw);
+    if (entry === undefined)
+      return verificationText(String(socket.authorizationError), certificate, authoritiesIn(context, []), peer);
+  }
   const unreadable = formProblem(raw);
   if (unreadable !== null) return `its certificate ${unreadable}`;
   CHAIN_OF_SOCKET.set(socket, [raw]);
