@@ -15,12 +15,15 @@ export const KAFKA_SMOKE = [
 
 /**
  * Among these controllers are lists of addresses, and further listeners with their own mapping rules or with the login
- * of an example. The step needs the compiled tests, and no cluster.
+ * of an example. Seed 1336 has a trusted certificate with a wrong signature in its chain.
+ * The step needs the compiled tests, and no cluster.
  * @type {import('./run-steps.mjs').Step}
  */
 export const TLS_SETUPS = [
   'Kafka: TLS set-ups',
-  `${program('kafka/tls-setups/main')} --setups 100 && ${program('kafka/tls-setups/main')} --controllers 20 --seed 56`,
+  ['--setups 100', '--setups 1 --seed 1336', '--controllers 20 --seed 56']
+    .map((options) => `${program('kafka/tls-setups/main')} ${options}`)
+    .join(' && '),
 ];
 
 /**

@@ -4,10 +4,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stalePages } from './docs.mjs';
 import {
-  ignoredProperties,
   missingReturnTypes,
   moduleMocks,
   strayGrpcClients,
+  unawaitedProperties,
   unfinishedWork,
 } from './tidy/code-rules.mjs';
 import { commandLineInSimulator, workInCommandLine } from './tidy/command-line.mjs';
@@ -38,7 +38,7 @@ const SOURCE_RULES = [
   strayGrpcClients,
   strayIdentities,
   moduleMocks,
-  ignoredProperties,
+  unawaitedProperties,
   unfinishedWork,
   longFile,
   wideComments,

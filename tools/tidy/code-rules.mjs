@@ -27,7 +27,7 @@ export function moduleMocks(source) {
 }
 
 /** fast-check reports a failed property by a promise. @param {Source} source */
-export function ignoredProperties(source) {
+export function unawaitedProperties(source) {
   return findInCode(source, /(?<!\bawait )\bfc\.assert\(/g, () => 'await fc.assert, or this test cannot fail');
 }
 

@@ -1,8 +1,8 @@
 import type { Socket } from 'node:net';
 
 /**
- * Prepares a socket that may have unread bytes for Node's HTTP/2 library. That library reads them chunk by chunk, and
- * ends the process if one chunk has ended the session and another follows. So it gets them all as one chunk.
+ * Makes `read()` return all unread bytes in one chunk. Node's HTTP/2 library reads a new socket chunk by chunk. If one
+ * chunk is invalid and another follows, it throws an exception that no handler can catch, and the process ends.
  */
 export function readAtOnce(socket: Socket): Socket {
   const read = socket.read.bind(socket);

@@ -36,19 +36,24 @@ function* smaller({ scenario, cursor: { pass: first, from, changed } }: TreeNode
   }
 }
 
-/** Goes to the first child that `fails`, again and again, until there is none or `isLate`. Returns the path. */
-export function descend(scenario: Scenario, fails: (smaller: Scenario) => boolean, isLate: () => boolean): string {
-  const steps = [ROOT];
-  let children = smaller({ scenario, cursor: START });
-  for (let step = 0; !isLate(); step++) {
-    const { done, value: child } = children.next();
-    if (done) break;
-    if (!fails(child.scenario)) continue;
-    steps.push(step);
-    children = smaller(child);
-    step = -1;
-  }
-  return steps.join(':');
+/** Moves to the first smaller scenario that still fails, until there is none or the time is up. Returns the path. */
+export function descend(scenario: Scenario, fails: (smaller: Scenario) => boolean, isTimeUp: () => boolean): string {
+  const path = [ROOT];
+  const firstFailingChild = (parent: TreeNode): TreeNode | null => {
+    let number = 0;
+    for (const child of smaller(parent)) {
+      if (isTimeUp()) break;
+      if (fails(child.scenario)) {
+        path.push(number);
+        return child;
+      }
+      number++;
+    }
+    return null;
+  };
+  let at: TreeNode | null = { scenario, cursor: START };
+  while (at !== null) at = firstFailingChild(at);
+  return path.join(':');
 }
 
 /** The scenario at the end of a path; '' is the scenario itself. */

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import {
-  ignoredProperties,
   missingReturnTypes,
   moduleMocks,
   strayGrpcClients,
+  unawaitedProperties,
   unfinishedWork,
 } from '../../../tools/tidy/code-rules.mjs';
 import { parseSource } from '../../../tools/tidy/source.mjs';
@@ -44,6 +44,6 @@ test('accepts a test that is skipped on a condition', () => {
 });
 
 test('finds a property test whose result nobody awaits', () => {
-  expect(ignoredProperties(parseSource('test/a.ts', 'fc.assert(property);'))).toHaveLength(1);
-  expect(ignoredProperties(parseSource('test/a.ts', 'await fc.assert(property);'))).toEqual([]);
+  expect(unawaitedProperties(parseSource('test/a.ts', 'fc.assert(property);'))).toHaveLength(1);
+  expect(unawaitedProperties(parseSource('test/a.ts', 'await fc.assert(property);'))).toEqual([]);
 });
