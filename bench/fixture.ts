@@ -133,35 +133,6 @@ export function processorMs(pids: readonly (number | undefined)[]): number {
   return 10 * ticks.reduce((sum, each) => sum + each, 0);
 }
 
-/** The figures that a controller logged at the last SIGUSR2, or when it stopped. */
-export interface ProcessFigures {
-  readonly maxStallMs: number;
-  readonly rssBytes: number;
-  readonly cpuUserMs: number;
-  readonly cpuSystemMs: number;
-}
-
-/** Requests the controllers' figures since the last request. */
-export async function diagnose(cluster: Cluster, ids: readonly number[] = cluster.ids): Promise<ProcessFigures[]> {
-  const all = (id: number): ProcessFigures[] => eventsOf(cluster, id, 'diagnostics');
-  const before = ids.map((id) => all(id).length);
-  for (const id of ids) cluster.signal(id, 'SIGUSR2');
-  const deadline = performance.now() + 10_000;
-  while (ids.some((id, index) => all(id).length <= (before[index] ?? 0))) {
-    if (performance.now() > deadline) throw new Error('a controller did not write its diagnostics');
-    await new Promise((resolve) => setTimeout(resolve, 20));
-  }
-  return ids.map((id) => all(id).at(-1) as ProcessFigures);
-}
-
-/** The events with this name in a controller's log. */
-export function eventsOf<T>(cluster: Cluster, id: number, event: string): T[] {
-  return readFileSync(cluster.logFile(id), 'utf8')
-    .split('\n')
-    .filter((line) => line.includes(`"event":"${event}"`))
-    .map((line) => JSON.parse(line) as T);
-}
-
 function uuid(): Uuid {
   return randomUuid(random);
 }

@@ -7,6 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { QuorateError } from '../src/base/error.ts';
 import type { AdminClient } from '../src/client/admin-client.ts';
 import type { Cluster } from '../test/e2e/cluster.ts';
+import { diagnose } from '../test/e2e/diagnostics.ts';
 import { access } from './access.ts';
 import { acls } from './acls.ts';
 import { attached } from './attached.ts';
@@ -15,7 +16,6 @@ import { deletions } from './deletions.ts';
 import {
   BENCH_YAML,
   createTopic,
-  diagnose,
   firstResponse,
   heartbeat,
   inFlight,

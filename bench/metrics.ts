@@ -1,9 +1,11 @@
 /** Measures how long a scrape of a large cluster takes, and what it costs a controller. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { AdminClient } from '../src/client/admin-client.ts';
 import type { Cluster } from '../test/e2e/cluster.ts';
+import { diagnose } from '../test/e2e/diagnostics.ts';
 import { until } from '../test/e2e/until.ts';
-import { createTopic, diagnose, registerPaperBrokers } from './fixture.ts';
+import { createTopic, registerPaperBrokers } from './fixture.ts';
 import { ms, quantile } from './table.ts';
 
 const BROKERS = 1000;

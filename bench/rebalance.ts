@@ -1,16 +1,11 @@
 /** Measures the operations on replicas in a large cluster. */
+
 import { setTimeout as pause } from 'node:timers/promises';
 import type { AdminClient } from '../src/client/admin-client.ts';
 import type { Cluster } from '../test/e2e/cluster.ts';
+import { diagnose } from '../test/e2e/diagnostics.ts';
 import { isAlive, Program } from '../test/e2e/program.ts';
-import {
-  createTopic,
-  diagnose,
-  heartbeat,
-  registerPaperBroker,
-  registerPaperBrokers,
-  residentBytes,
-} from './fixture.ts';
+import { createTopic, heartbeat, registerPaperBroker, registerPaperBrokers, residentBytes } from './fixture.ts';
 import { mib, ms, quantile } from './table.ts';
 
 const BROKERS = 100;

@@ -2,18 +2,12 @@
  * Measures snapshots of a large cluster: taking them under load, sending one to an empty controller, and starting from
  * one.
  */
+
 import type { AdminClient } from '../src/client/admin-client.ts';
 import type { Cluster } from '../test/e2e/cluster.ts';
+import { diagnose, eventsOf } from '../test/e2e/diagnostics.ts';
 import { until } from '../test/e2e/until.ts';
-import {
-  BENCH_YAML,
-  createTopic,
-  diagnose,
-  eventsOf,
-  firstResponse,
-  registerPaperBrokers,
-  residentBytes,
-} from './fixture.ts';
+import { BENCH_YAML, createTopic, firstResponse, registerPaperBrokers, residentBytes } from './fixture.ts';
 import { ms } from './table.ts';
 
 const TOPICS = 10;

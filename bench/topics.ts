@@ -1,4 +1,5 @@
 /** Measures a very large number of topics: requests about all of them, and the restart after a crash. */
+
 import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isFailure, QuorateError } from '../src/base/error.ts';
@@ -6,7 +7,8 @@ import { ZERO_UUID } from '../src/base/uuid.ts';
 import type { AdminClient } from '../src/client/admin-client.ts';
 import { encodeRequest } from '../src/net/kafka/wire/frames.ts';
 import type { Cluster } from '../test/e2e/cluster.ts';
-import { diagnose, firstResponse, inFlight, registerPaperBrokers, residentBytes, topic } from './fixture.ts';
+import { diagnose } from '../test/e2e/diagnostics.ts';
+import { firstResponse, inFlight, registerPaperBrokers, residentBytes, topic } from './fixture.ts';
 import { ms, perSecond } from './table.ts';
 
 const TOPICS = 100_000;

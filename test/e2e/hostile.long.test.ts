@@ -1,18 +1,21 @@
+import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
 import { Client, type ClientReadableStream, credentials, type ServiceError, status } from '@grpc/grpc-js';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { SeededRandom } from '../../src/base/random.ts';
 import type { AdminClient } from '../../src/client/admin-client.ts';
+import { resolveGrpcLimits } from '../../src/net/channel/options.ts';
 import {
   ADMIN_SERVICE,
   BROKER_SERVICE,
   type BytesMethod,
   RAFT_SERVICE,
 } from '../../src/net/channel/service-definitions.ts';
-import { followRequest } from '../../src/schema/follow-messages.ts';
+import { decodeFollowFrame, followRequest } from '../../src/schema/follow-messages.ts';
 import { TEST_SEED } from '../seed.ts';
 import type { Cluster } from './cluster.ts';
+import { DIAGNOSE_WITHOUT_GARBAGE, diagnoseOne } from './diagnostics.ts';
 import { createTopic } from './paper-broker.ts';
 import { startCluster } from './start-cluster.ts';
 import { pause, until } from './until.ts';
@@ -30,7 +33,7 @@ const sockets: Socket[] = [];
 const clients: Client[] = [];
 
 beforeEach(async () => {
-  const { running, ...rest } = await startCluster({ controllers: 1, brokers: 3 });
+  const { running, ...rest } = await startCluster({ controllers: 1, brokers: 3, nodeFlags: DIAGNOSE_WITHOUT_GARBAGE });
   cluster = running;
   admin = rest.admin;
 });
@@ -67,9 +70,18 @@ function goOn(prefix: string): () => Promise<number> {
   };
 }
 
-function memoryOf(id: number): number {
+function residentBytesOf(id: number): number {
   const kib = /^VmRSS:\s+(\d+) kB$/m.exec(readFileSync(`/proc/${cluster.pid(id)}/status`, 'utf8'))?.[1];
   return Number(kib) * 1024;
+}
+
+/**
+ * The objects and buffers that a controller still uses. After much work, half of its resident memory can be garbage,
+ * depending on the release of Node and on the time of the last collection.
+ */
+async function keptBytesOf(id: number): Promise<number> {
+  const { heapUsedBytes, arrayBuffersBytes } = await diagnoseOne(cluster, id);
+  return heapUsedBytes + arrayBuffersBytes;
 }
 
 /** Sends a request and returns the error; null: it succeeded. */
@@ -123,34 +135,53 @@ test('responds to random messages on every method, and keeps serving other clien
 test('rejects a request of 100 MB with RESOURCE_EXHAUSTED and limited memory use', async () => {
   const client = rawClient({ 'grpc.max_send_message_length': -1 });
   const finish = goOn('t');
-  const beforeBytes = memoryOf(1);
+  const beforeBytes = residentBytesOf(1);
   const refusal = await refusalOf(client, ADMIN_SERVICE.CreateTopics, Buffer.alloc(100 * MIB, 1));
   expect(refusal?.code).toBe(status.RESOURCE_EXHAUSTED);
   expect(await finish()).toBeLessThan(TIMEOUT_MS);
-  expect(memoryOf(1) - beforeBytes).toBeLessThan(80 * MIB);
+  expect(residentBytesOf(1) - beforeBytes).toBeLessThan(80 * MIB);
 });
 
-test('limits its memory use while 300,000 partitions are created and followers never read', async () => {
+/** Follows the log as single records, on a connection of its own. */
+async function follow(followerName: string): Promise<ClientReadableStream<Buffer>> {
   const same = (bytes: Buffer): Buffer => bytes;
-  const streams: ClientReadableStream<Buffer>[] = [];
-  for (let i = 0; i < 20; i++) {
-    // Each has its own connection. For all 20 of them, the expanded records would need 400 MB.
-    const client = rawClient({ 'grpc.use_local_subchannel_pool': 1 });
-    const request = followRequest.encode({ position: null, followerName: `deaf-${i}`, unfolded: true });
-    streams.push(client.makeServerStreamRequest(BROKER_SERVICE.Follow.path, same, same, Buffer.from(request)));
+  const client = rawClient({ 'grpc.use_local_subchannel_pool': 1 });
+  const request = Buffer.from(followRequest.encode({ position: null, followerName, unfolded: true }));
+  const stream = client.makeServerStreamRequest(BROKER_SERVICE.Follow.path, same, same, request);
+  // Its cancellation is reported as an error.
+  stream.on('error', () => undefined);
+  onTestFinished(() => stream.cancel());
+  await once(stream, 'metadata');
+  // Before the first read, grpc-js takes all that arrives. After it, it takes only a few frames ahead.
+  stream.read(0);
+  return stream;
+}
+
+async function readPartitions(stream: ClientReadableStream<Buffer>, wanted: number): Promise<void> {
+  let count = 0;
+  for await (const frame of stream) {
+    const event = decodeFollowFrame(frame);
+    if (event.kind === 'records') count += event.records.filter(({ record }) => record.kind === 'Partition').length;
+    if (count >= wanted) return;
   }
-  for (const stream of streams) stream.on('error', () => undefined);
-  await Promise.all(streams.map((stream) => new Promise((resolve) => stream.once('metadata', resolve))));
+  throw new Error(`the stream has ended after ${count} partitions`);
+}
+
+test('limits its memory use while 300,000 partitions are created and followers never read', async () => {
+  const deafFollowers = 20;
+  await Promise.all(Array.from({ length: deafFollowers }, (_, i) => follow(`deaf-${i}`)));
+  const reader = await follow('reader');
+  const beforeBytes = await keptBytesOf(1);
   const finish = goOn('t');
-  const beforeBytes = memoryOf(1);
   for (let i = 0; i < 6; i++) await createTopic(admin, `large-${i}`, 50_000, 3);
-  await pause(1_000);
-  const grownBytes = memoryOf(1) - beforeBytes;
+  // The streams take turns. So without a limit, the controller would by then have expanded as much for each of them.
+  await readPartitions(reader, 300_000);
   const longestMs = await finish();
+  const grownBytes = (await keptBytesOf(1)) - beforeBytes;
   console.log(
-    `20 deaf followers: memory grew by ${Math.round(grownBytes / MIB)} MiB, longest command ${Math.round(longestMs)} ms`,
+    `deaf followers: memory grew by ${Math.round(grownBytes / MIB)} MiB, longest command ${Math.round(longestMs)} ms`,
   );
-  expect(grownBytes).toBeLessThan(200 * MIB);
+  // The partitions, their log and the small topics need about half of the 50 MiB.
+  expect(grownBytes).toBeLessThan(deafFollowers * resolveGrpcLimits().maxPendingBytes + 50 * MIB);
   expect(longestMs).toBeLessThan(TIMEOUT_MS);
-  for (const stream of streams) stream.cancel();
 });

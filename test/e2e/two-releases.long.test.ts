@@ -1,6 +1,5 @@
 /** Controllers of the last release and of the working tree in one cluster, during an upgrade and on the way back. */
 import { execFile } from 'node:child_process';
-import { readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { isFailure, QuorateError } from '../../src/base/error.ts';
@@ -8,6 +7,7 @@ import type { AdminClient } from '../../src/client/admin-client.ts';
 import { heartbeatCommand } from '../fixtures/records.ts';
 import { scratchForAllTests } from '../fixtures/scratch.ts';
 import { type Cluster, STEADY_LEADER } from './cluster.ts';
+import { eventsOf } from './diagnostics.ts';
 import { buildLastRelease } from './last-release.ts';
 import { createTopic } from './paper-broker.ts';
 import { QUORATE } from './program.ts';
@@ -158,13 +158,6 @@ function offsetHashedByAll(cluster: Cluster, after: number): number | undefined 
 
 /** The hashes that a controller has logged, by offset. */
 function hashesOf(cluster: Cluster, id: number): ReadonlyMap<number, string> {
-  const logged: { offset: number; hash: string }[] = eventsOf(cluster, id, 'state-hash-taken').map((line) =>
-    JSON.parse(line),
-  );
+  const logged = eventsOf<{ offset: number; hash: string }>(cluster, id, 'state-hash-taken');
   return new Map(logged.map(({ offset, hash }) => [offset, hash]));
-}
-
-function eventsOf(cluster: Cluster, id: number, event: string): readonly string[] {
-  const lines = readFileSync(cluster.logFile(id), 'utf8').split('\n');
-  return lines.filter((line) => line.includes(`"event":"${event}"`));
 }
