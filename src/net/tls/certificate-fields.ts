@@ -74,7 +74,7 @@ export function allowsUsage({ extensions }: CertificateFields, usage: KeyUsage):
   return value === undefined || ((elements(value)[0]?.content[1] ?? 0) & KEY_USAGES[usage]) !== 0;
 }
 
-/** Node's getter `keyUsage` has the same list, but ends Node 20 and 22 if an entry is very long. */
+/** Node's getter `keyUsage` has the same list, but is not safe for a peer's certificate (`peer-certificate.ts`). */
 export function allowsPurpose({ extensions }: CertificateFields, purpose: keyof typeof PURPOSES): boolean {
   const value = extensions.get(EXTENSIONS.extendedKeyUsage);
   return value === undefined || membersOf(value).some(({ content }) => hex(content) === PURPOSES[purpose]);

@@ -1,8 +1,8 @@
 /**
  * Reads the certificates of a peer that may be anybody. Node's `getPeerCertificate` is never safe for that, even after
- * a verification: it decodes every field, which ends Node 20 and 22 for a very long key usage, and Node 24.16 for a key
- * on a rare curve. For the same reason, extensions and keys are read from the bytes (`certificate-fields.ts`), and
- * Node's getters only print names, dates and serial numbers.
+ * a verification: it decodes every field, and several releases of Node have crashed at an unusual one, such as a very
+ * long key usage or a key on a rare curve. For the same reason, extensions and keys are read from the bytes
+ * (`certificate-fields.ts`), and Node's getters only print names, dates and serial numbers.
  */
 import type { X509Certificate } from 'node:crypto';
 import type { TLSSocket } from 'node:tls';

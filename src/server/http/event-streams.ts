@@ -44,7 +44,7 @@ export class EventStreams {
     return this.#open.use();
   }
 
-  /** Call this when a connection has closed. Node 20 does not close the responses that wait there (invariant 3). */
+  /** Call this when a connection has closed. Node does not close the responses that wait there (invariant 3). */
   endAllOf(socket: Socket): void {
     for (const stream of this.#open) if (stream.socket === socket) stream.end();
   }

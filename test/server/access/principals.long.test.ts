@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import type { Principal } from '../../../src/controller/access/client.ts';
-// Loaded before the first `toLegacyObject`: else Node 20 leaves this process without `createSecureContext`.
+// Loaded before the first `toLegacyObject`: else Node leaves this process without `createSecureContext`.
 import 'node:tls';
 import type { PeerCertificate } from 'node:tls';
 import { beforeAll, describe, expect, test } from 'vitest';
