@@ -1,7 +1,8 @@
-/** Makes base images without a registry: Debian by debootstrap, Node from conda-forge, and Kafka from Maven. */
+/** Makes base images without a registry: Debian by debootstrap, the Node that runs this, and Kafka from Maven. */
 import { copyFileSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { KAFKA_VERSION, kafkaClassPath, log4jClassPath } from '../../src/jvm/kafka-release.ts';
+import { runCommand } from '../machines/command.ts';
 import { BASES, type Bases, build, show } from './images.ts';
 import { CACHE, tryPodman } from './podman.ts';
 
@@ -30,8 +31,12 @@ function makeDebian(): void {
   show(['bash', '-o', 'pipefail', '-c', script, root, OWN.DEBIAN_IMAGE, path]);
 }
 
+/** As in Node's own image, `node` is one file. The image for Strimzi copies only that file. */
 function makeNode(): void {
-  part('node', (dir) => show(['micromamba', 'create', '-y', '-p', dir, '-c', 'conda-forge', 'nodejs=26']));
+  part('node', (dir) => {
+    show(['npm', 'install', '--global', `--prefix=${dir}`, `npm@${runCommand(['npm', '--version']).trim()}`]);
+    copyFileSync(process.execPath, join(dir, 'bin', 'node'));
+  });
   // npm in the image must trust the same proxy as npm on the host.
   const { NODE_EXTRA_CA_CERTS } = process.env;
   const certificates = join(PARTS, 'certificates.pem');

@@ -37,7 +37,7 @@ async function main(): Promise<number> {
 }
 
 function hostProblem(): string | null {
-  const programs = ['podman', 'runc', ...(values.pull ? [] : ['debootstrap', 'micromamba'])];
+  const programs = ['podman', 'runc', ...(values.pull ? [] : ['debootstrap'])];
   const missing = programs.filter((program) => !isOnPath(program));
   if (missing.length > 0) return `these programs are not on the PATH: ${missing.join(', ')}`;
   return machinesProblem() ?? (values.pull ? null : mavenProblem());
