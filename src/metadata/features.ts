@@ -34,7 +34,7 @@ export const QUORATE_VERSION = 'quorate.version';
 export const NEWEST_QUORATE_VERSION: number = 4;
 
 /** The newest level that the previous release can read. Only adjacent releases run together. */
-export const PREVIOUS_QUORATE_VERSION: number = 3;
+export const PREVIOUS_QUORATE_VERSION: number = 4;
 
 /** The level of quorate.version that introduced move jobs and decommissioned brokers. */
 export const MOVE_JOBS = 1;

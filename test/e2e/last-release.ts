@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { isDeepStrictEqual, promisify } from 'node:util';
 import { messageOf } from '../../src/base/error.ts';
 
-const LAST_RELEASE = '23196ffe9c1ddc0f1d77fd070840a45735b2425b';
+const LAST_RELEASE = '9f537ec5c1d54678e732d94eb0c5c49eba1f10b5';
 /** The benchmarks of access checks and of kept topics compare with the release before those. */
 export const RELEASE_0_5_0 = '5ea5c5b2e3a333e80356549912ee81e754a78579';
 /** The last release that takes a partition's leader away. A test upgrades from it at such a moment. */
