@@ -10,3 +10,11 @@ lint:
 breaking:
   use:
     - FILE
+    - FIELD_NO_DELETE_UNLESS_NUMBER_RESERVED
+    - ENUM_VALUE_NO_DELETE_UNLESS_NUMBER_RESERVED
+  # A release may remove what test/golden-data/removed-names.txt lists. Another test checks that.
+  except:
+    - FIELD_NO_DELETE
+    - ENUM_VALUE_NO_DELETE
+    - MESSAGE_NO_DELETE
+    - ENUM_NO_DELETE

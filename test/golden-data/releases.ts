@@ -13,6 +13,18 @@ export function releasesWith(file: string): string[] {
   return readdirSync(GOLDEN_DATA).filter((release) => existsSync(join(GOLDEN_DATA, release, file)));
 }
 
-export function recordedNames(release: string, file: 'surface.txt' | 'anchors.txt' | 'responses.txt'): NameLists {
-  return parseLists(readFileSync(join(GOLDEN_DATA, release, file), 'utf8'));
+export const NAME_FILES = ['surface.txt', 'anchors.txt', 'responses.txt'] as const;
+
+/** The names of the last release. The package keeps that version until the next release is made. */
+export function releasedNames(file: (typeof NAME_FILES)[number]): NameLists {
+  return parseLists(readFileSync(join(GOLDEN_DATA, PRESENT, file), 'utf8'));
+}
+
+/** The names that the next release removes on purpose, in the form that `missingNames` returns. */
+export const REMOVED_NAMES: readonly string[] = readFileSync(join(GOLDEN_DATA, 'removed-names.txt'), 'utf8')
+  .split('\n')
+  .filter((line) => line !== '');
+
+export function isUnlisted(missingName: string): boolean {
+  return !REMOVED_NAMES.includes(missingName);
 }

@@ -1,27 +1,28 @@
 /** The program runs on the directory of each release, which has a move job that has not ended. */
 import { join } from 'node:path';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { isFailure } from '../../src/base/error.ts';
 import type { Cluster } from '../e2e/cluster.ts';
 import { finishMoveJob } from '../e2e/paper-broker.ts';
 import { missingNames } from './name-lists.ts';
-import { GOLDEN_DATA, recordedNames, releasesWith } from './releases.ts';
+import { GOLDEN_DATA, isUnlisted, PRESENT, releasedNames, releasesWith } from './releases.ts';
 import { hasField, responseFields, startOnCopy } from './responses.ts';
 
-describe.each(releasesWith('responses.txt'))('a controller on the directory of %s', (release) => {
-  async function start(): Promise<Cluster> {
-    const cluster = await startOnCopy(join(GOLDEN_DATA, release, 'node-1'));
-    onTestFinished(() => cluster.destroy());
-    return cluster;
-  }
+async function startOn(release: string): Promise<Cluster> {
+  const cluster = await startOnCopy(join(GOLDEN_DATA, release, 'node-1'));
+  onTestFinished(() => cluster.destroy());
+  return cluster;
+}
 
-  test('returns every field of JSON that the release returned', async () => {
-    const fields = await responseFields(await start());
-    expect(missingNames(recordedNames(release, 'responses.txt'), fields, hasField)).toEqual([]);
-  });
+test('returns every field of JSON that the last release returned', async () => {
+  const fields = await responseFields(await startOn(PRESENT));
+  expect(missingNames(releasedNames('responses.txt'), fields, hasField).filter(isUnlisted)).toEqual([]);
+});
 
-  test('completes the job, removes its throttles, and keeps the brokers decommissioned', async () => {
-    const admin = (await start()).admin();
+test.each(releasesWith('responses.txt'))(
+  'completes the job of %s, removes its throttles, and keeps the brokers decommissioned',
+  async (release) => {
+    const admin = (await startOn(release)).admin();
     const throttles = async (): Promise<readonly string[]> => {
       const brokers = ['1001', '1002', '1003', '1004'];
       const described = await admin.describeConfigs(
@@ -42,5 +43,5 @@ describe.each(releasesWith('responses.txt'))('a controller on the directory of %
     const { topics } = await admin.describeTopics();
     const replicas = topics.flatMap((topic) => (isFailure(topic) ? [] : topic.partitions.flatMap((p) => p.replicas)));
     expect(new Set(replicas)).toEqual(new Set([1001, 1002, 1003]));
-  });
-});
+  },
+);

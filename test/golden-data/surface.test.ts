@@ -1,19 +1,23 @@
-/** A released name stays. To rename a command, a flag, a route or an export, keep the old name as an alias. */
+/** A name of the last release stays, unless `removed-names.txt` lists it. */
 import { expect, test } from 'vitest';
 import { formatLists, missingNames, parseLists } from './name-lists.ts';
-import { recordedNames, releasesWith } from './releases.ts';
+import { isUnlisted, NAME_FILES, REMOVED_NAMES, releasedNames } from './releases.ts';
 import { anchors, presentSurface, printedAnchors } from './surface.ts';
 
 const present = await presentSurface();
 
-test.each(releasesWith('surface.txt'))('has every command, flag, route, export and file of %s', (release) => {
-  // Up to 0.7.0, this file also listed all headings of the manual.
-  const recorded = [...recordedNames(release, 'surface.txt')].filter(([subject]) => !subject.startsWith('anchors '));
-  expect(missingNames(new Map(recorded), present)).toEqual([]);
+test('has every command, flag, route, export and file of the last release', () => {
+  expect(missingNames(releasedNames('surface.txt'), present).filter(isUnlisted)).toEqual([]);
 });
 
-test.each(releasesWith('anchors.txt'))('has every heading of the manual that %s prints a link to', (release) => {
-  expect(missingNames(recordedNames(release, 'anchors.txt'), anchors())).toEqual([]);
+test('has every heading of the manual that the last release prints a link to', () => {
+  expect(missingNames(releasedNames('anchors.txt'), anchors()).filter(isUnlisted)).toEqual([]);
+});
+
+test('lists only names of the last release as removed', () => {
+  const subjects = NAME_FILES.flatMap((file) => [...releasedNames(file)]);
+  const released = subjects.flatMap(([subject, names]) => [subject, ...names.map((name) => `${subject}: ${name}`)]);
+  expect(REMOVED_NAMES.filter((name) => !released.includes(name))).toEqual([]);
 });
 
 test('has every heading that this release prints a link to', () => {

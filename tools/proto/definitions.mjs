@@ -26,6 +26,7 @@ import { literalOf } from './notation.mjs';
  * @property {Readonly<Record<string, string>>} types By the derived name.
  * @property {Readonly<Record<string, Readonly<Record<number, Partial<Member>>>>>} members By message or enum, and
  * number.
+ * @property {Readonly<Record<string, readonly number[]>>} [reserved] The numbers of removed fields.
  */
 
 export class Definitions {
@@ -72,6 +73,11 @@ export class Definitions {
     if (definition.members.some(({ number }) => number === member.number))
       throw new Error(`${name} cannot have the field ${member.number}, which its ${member.name} uses`);
     this.all.set(name, merged(definition, { ...definition, members: [member] }));
+  }
+
+  /** @param {string} name */
+  reservedIn(name) {
+    return this.#names.reserved?.[name] ?? [];
   }
 
   /** @param {string} name */

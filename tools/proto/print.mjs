@@ -64,6 +64,8 @@ export class Printer {
       const inner = cases.map((each) => this.#member(each, definition, `${indent}  `));
       return cases[0] === member ? `${indent}oneof ${member.oneof} {\n${inner.join('')}${indent}}\n` : '';
     });
+    const reserved = this.#definitions.reservedIn(definition.name);
+    if (reserved.length > 0) lines.push(`${indent}reserved ${reserved.join(', ')};\n`);
     return lines.join('');
   }
 

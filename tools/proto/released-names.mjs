@@ -206,4 +206,6 @@ export const RELEASED_NAMES = {
     TopicConfig: { 2: { label: 'optional' } },
     TopicDescription: { 4: { type: 'TopicConfig' } },
   },
+  // The numbers of removed fields, by the name of their message. Entries stay for good.
+  reserved: {},
 };
