@@ -77,6 +77,11 @@ export class RowMinimums {
     return minIsrOf(this.#ofTopicAt(row), this.#defaults);
   }
 
+  /** The lowest minimum that this broker may apply as the leader. */
+  lowestAt(row: number, leaderId: number): number {
+    return this.#ofTopicAt(row) ?? this.#defaults.byBroker.get(leaderId) ?? 1;
+  }
+
   /** How many replicas must be in sync under the present leader. */
   neededAt(row: number): number {
     const { partitions, brokers } = this.#state;

@@ -13,6 +13,8 @@ export interface Dependents {
   readonly needing: Partitions;
   /** It is in their ISR or ELR, so it is known to have all their messages. */
   readonly complete: Partitions;
+  /** Without it, they would acknowledge acks=all on one replica. */
+  readonly lastButOne: Partitions;
   /** Another replica could lead them, but their topics are lossless. */
   readonly lossless: Partitions;
   /** It leads them, and no replica in sync is on a well broker. */
@@ -37,6 +39,7 @@ export function noDependents(wasFenced: boolean, leads: number): Dependents {
   return {
     needing: noPartitions(),
     complete: noPartitions(),
+    lastButOne: noPartitions(),
     lossless: noPartitions(),
     withoutSuccessor: noPartitions(),
     curable: noPartitions(),

@@ -28,6 +28,7 @@ export function nextStep(decision: Decision, sick: SickCase, found: Dependents):
   if (isResetStillToCome(decision, sick)) return 'wait';
   if (!wouldActingHelp(sick, found)) return 'rest';
   if (sick.finding.symptom === 'LINK_BROKEN') return found.curable.count > 0 ? 'cure' : 'rest';
+  if (found.lastButOne.count > 0) return 'rest';
   const preparation = nextPreparation(decision, sick, found);
   if (preparation !== null) return preparation;
   if (shouldFence(sick, found)) return 'fence';

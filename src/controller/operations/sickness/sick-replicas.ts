@@ -46,6 +46,14 @@ export class SickReplicas {
     return this.#wellReplicasAt(row).length >= this.neededAt(row);
   }
 
+  /** Whether the partition would acknowledge acks=all on one replica without this broker. */
+  wouldLeaveOneReplica(row: number): boolean {
+    const { partitions } = this.#decision.state;
+    const [other, ...further] = this.#isrWithoutIt(row);
+    if (other === undefined || further.length > 0 || !partitions.isInIsr(row, this.#sick.brokerId)) return false;
+    return this.#minimums.lowestAt(row, other) <= 1;
+  }
+
   /** The brokers that could lead instead of this one, the best first. */
   successorsAt(row: number): readonly number[] {
     // A broker that an operator has demoted still leads better than a sick one.

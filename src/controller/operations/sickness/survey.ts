@@ -32,6 +32,7 @@ export function* survey(decision: Decision, sick: SickCase): Survey {
       if (link.cureAt(row) !== null) addPartition(found.curable, name);
       return;
     }
+    if (replicas.wouldLeaveOneReplica(row)) addPartition(found.lastButOne, name);
     const leadership = replicas.leadershipAt(row);
     if (leadership === null) {
       if (partitions.leaderOf(row) !== sick.brokerId) return;
