@@ -21,6 +21,8 @@ x-environment: &environment
   QUORATE_CLUSTER_ID: ${QUORATE_CLUSTER_ID:?make one with "quorate storage random-uuid" and keep it in .env beside this file}
   QUORATE_CONTROLLERS: 1@controller-1:9093,2@controller-2:9093,3@controller-3:9093
   QUORATE_CONTROLLERS_HTTP: ':9190'
+  # Docker forwards the console's port from another address. It is published only on 127.0.0.1.
+  QUORATE_CONSOLE_ALLOW_ANONYMOUS: 'true'
   QUORATE_DEFAULTS_REPLICATION_FACTOR: 3
   QUORATE_DEFAULTS_MIN_INSYNC_REPLICAS: 2
 

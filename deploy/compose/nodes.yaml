@@ -35,6 +35,8 @@ x-environment: &environment
   KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR: 3
   KAFKA_TRANSACTION_STATE_LOG_MIN_ISR: 2
   QUORATE_HTTP_LISTENER: ':9190'
+  # Docker forwards the console's port from another address. It is published only on 127.0.0.1.
+  QUORATE_CONSOLE_ALLOW_ANONYMOUS: 'true'
 
 services:
   node-1:

@@ -46,7 +46,7 @@ export interface Sections {
   /** Sizes of the metadata log, when to take snapshots, and the level of the process's log lines. */
   readonly log: Values<'log'> & { readonly level: LogLevel };
   readonly metrics: MetricsConfig;
-  readonly console: {
+  readonly console: Values<'console'> & {
     /** Further names under which the console is opened. One that begins with `*.` stands for all below that domain. */
     readonly hostNames: readonly string[];
   };

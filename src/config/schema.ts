@@ -258,6 +258,7 @@ function clusterFile(kind: FileKind) {
     log: optionalSection({ ...declared('log'), level: oneOf(LOG_LEVELS).default('info') }),
     metrics: optionalSection({ compat: oneOf(METRICS_COMPAT).default('none') }),
     console: optionalSection({
+      ...declared('console'),
       hostNames: z.array(text(HOSTS_ALLOWED).regex(HOST_PATTERN, HOSTS_ALLOWED), HOSTS_ALLOWED).default([]),
     }),
     security: optionalSection({

@@ -361,8 +361,25 @@ const log = {
   }),
 };
 
+const webConsole = {
+  allowAnonymous: trueOrFalse(false, {
+    what: 'Other machines may use the console without a login. Otherwise they get only metrics and probes.',
+  }),
+};
+
 /** By section of cluster.yaml, and by name. */
-export const SETTINGS = { defaults, timers, limits, policies, healing, sickBrokers, backup, groups, log };
+export const SETTINGS = {
+  defaults,
+  timers,
+  limits,
+  policies,
+  healing,
+  sickBrokers,
+  backup,
+  groups,
+  log,
+  console: webConsole,
+};
 export type SectionName = keyof typeof SETTINGS;
 
 /** The values of the settings in a section. */

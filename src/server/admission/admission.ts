@@ -142,8 +142,7 @@ export class Admission {
   }
 
   #isFromController({ socket, address }: Pick<Connection, 'socket' | 'address'>): boolean {
-    if (this.#current.isOfController(address) || LOOPBACK.includes(address)) return true;
-    return socket.localAddress !== undefined && address === canonicalAddress(socket.localAddress);
+    return this.#current.isOfController(address) || isFromThisMachine(socket, address);
   }
 
   /** Invariant 2. */
@@ -242,4 +241,9 @@ export class Admission {
 
 function addressOf({ remoteAddress = 'unknown' }: Socket): string {
   return canonicalAddress(remoteAddress);
+}
+
+export function isFromThisMachine(socket: Socket, address: string = addressOf(socket)): boolean {
+  if (LOOPBACK.includes(address)) return true;
+  return socket.localAddress !== undefined && address === canonicalAddress(socket.localAddress);
 }

@@ -96,7 +96,7 @@ export class HttpListener {
 
   /**
    * Serves the connection of an HTTP client. `caller` null: clients need not authenticate, and everybody may do
-   * everything. `login` null: there are no passwords. `consoleRefusal` says why the client's address may use only
+   * everything. `login` null: there are no passwords. `consoleRefusal` says why the client may use only
    * probes and metrics; null: it may use the console too.
    */
   take(
@@ -194,25 +194,27 @@ export class HttpListener {
   async #serveInTurn(route: Route, request: IncomingMessage, target: Target): Promise<HttpResponse | CheckedEvents> {
     const { socket } = request;
     const { senders, consoleRefusal } = this.#clientOf(socket);
-    const excluded = isOfApi(route) && route.isProbe !== true ? consoleRefusal() : null;
-    if (excluded !== null) return refusal('CLUSTER_AUTHORIZATION_FAILED', excluded, 403);
-    if (route.role === null) return this.#serve(route, request, target, senders.connected);
+    const excluded = isOfApi(route) ? consoleRefusal() : null;
+    if (excluded !== null && route.isProbe !== true) return refusal('CLUSTER_AUTHORIZATION_FAILED', excluded, 403);
+    if (route.role === null) return this.#serve(route, request, target, senders.connected, excluded);
     const sender = await senders.senderOf(request.headers.authorization);
     const turns = isOfApi(route) ? this.#apiRequests : this.#scrapes;
     const endTurn = await turns.take({ owner: sender.owner, socket }); // invariant 6
     try {
       // The password may have changed during the wait.
-      return await this.#serve(route, request, target, await sender.renew());
+      return await this.#serve(route, request, target, await sender.renew(), excluded);
     } finally {
       endTurn();
     }
   }
 
+  /** `excluded`: why the client gets only the status of this probe; null: it may get the whole response. */
   async #serve(
     route: Route,
     request: IncomingMessage,
     target: Target,
     sender: Sender,
+    excluded: string | null,
   ): Promise<HttpResponse | CheckedEvents> {
     const { node } = this.#options;
     const { senders } = this.#clientOf(request.socket);
@@ -226,7 +228,8 @@ export class HttpListener {
     const login = await loginAtBrokers(sender.login, route);
     const origin = { principal: caller?.name ?? null, login, address: clientOf(request.socket) };
     const result = await runRoute(route, { ...target, body: body.json, ...origin }, caller, node);
-    if (!('events' in result)) return foreign === null ? result : json({ message: foreign }, result.status);
+    const withheld = excluded ?? foreign;
+    if (!('events' in result)) return withheld === null ? result : json({ message: withheld }, result.status);
     let reader = sender;
     const isAllowed = async (): Promise<boolean> => {
       reader = await reader.renew();

@@ -25,7 +25,7 @@ import type { TlsSource } from '../../net/tls/tls-source.ts';
 import { Authorizer } from '../access/authorizer.ts';
 import { AccessPlugins } from '../access/plugins/access-plugins.ts';
 import type { AuthorizedState } from '../access/plugins/java-authorizer.ts';
-import { Admission } from '../admission/admission.ts';
+import { Admission, isFromThisMachine } from '../admission/admission.ts';
 import type { LimitMetadata } from '../admission/current-limits.ts';
 import type { GrpcServer } from '../grpc/server.ts';
 import type { HttpListener } from '../http/http-listener.ts';
@@ -78,6 +78,11 @@ const EITHER_WANTED =
 const PASSWORD_WANTED =
   'Use a user and a password. The controllers accept the mechanisms of sasl.enabled.mechanisms in their ' +
   'server.properties, or of sasl under security.listeners in a cluster.yaml';
+
+const CONSOLE_NEEDS_LOGIN =
+  "without a login, other machines get only metrics and probes. Open the console on the controller's machine or " +
+  'through a tunnel, or require certificates or passwords on the controller listener. To give the console to ' +
+  'everybody who reaches this port, set quorate.console.allowAnonymous=true';
 
 export class ControllerPorts {
   readonly budget: ConnectionBudget;
@@ -250,7 +255,10 @@ export class ControllerPorts {
     };
   }
 
-  /** Takes browsers, Prometheus and probes, with the protection of the first port. */
+  /**
+   * Takes browsers, Prometheus and probes, with the protection of the first port. That port may be safe only because
+   * it is on the loopback, so a client on another machine gets the console only with a login.
+   */
   #httpHandler(metadata: NodeMetadata, admission: Admission): ConnectionHandler {
     const authorizer = this.authorizerOf(this.first, metadata);
     const login = loginOptionsOf(
@@ -263,12 +271,15 @@ export class ControllerPorts {
     );
     const failures = new RefusalLog((peer, message) => this.#log('warn', 'authentication-failed', { peer, message }));
     const logins = new Logins();
+    const requiresLogin = this.first.mutual || this.first.hasPasswords;
     return ({ socket, identity }) => {
       const { peer } = identity;
       const failed = (message: string): void => failures.note(socket.remoteAddress ?? '', peer, message, message);
       const check: Login | null = login && ((name, password) => logins.login(login(identity), name, password, failed));
+      const isUnknown = !requiresLogin && identity.certificate === null && !isFromThisMachine(socket);
+      const isShutOut = isUnknown && !this.#config.console.allowAnonymous;
       this.#current.servers.http.take(socket, authorizer?.callerOf(identity) ?? null, check, () =>
-        admission.consoleRefusal(socket),
+        isShutOut ? CONSOLE_NEEDS_LOGIN : admission.consoleRefusal(socket),
       );
     };
   }

@@ -1,9 +1,10 @@
-/** A whole controller whose Kafka file or metadata limits connections. */
+/** A whole controller whose Kafka file or metadata limits connections, or who may use its console. */
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { get, type IncomingMessage } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { SeededRandom } from '../../../src/base/random.ts';
 import { randomUuid } from '../../../src/base/uuid.ts';
@@ -53,13 +54,54 @@ async function limitedController(values: Record<string, string>) {
   return { port, httpPort, warnings: loaded.warnings, restart };
 }
 
-async function statusOf(localAddress: string, port: number, path: string): Promise<number | undefined> {
-  const [response] = (await once(get({ host: OWN, port, path, localAddress, agent: false }), 'response')) as [
-    IncomingMessage,
-  ];
-  response.resume();
-  return response.statusCode;
+async function responseTo(localAddress: string, port: number, path: string, auth?: string) {
+  const request = get({ host: OWN, port, path, localAddress, agent: false, auth });
+  const [response] = (await once(request, 'response')) as [IncomingMessage];
+  return { status: response.statusCode, body: await text(response) };
 }
+
+async function statusOf(localAddress: string, port: number, path: string): Promise<number | undefined> {
+  return (await responseTo(localAddress, port, path)).status;
+}
+
+const PLAIN_MODULE = 'org.apache.kafka.common.security.plain.PlainLoginModule required';
+const WITH_PASSWORDS = {
+  'listener.security.protocol.map': 'CONTROLLER:SASL_PLAINTEXT',
+  'sasl.enabled.mechanisms': 'PLAIN',
+  'sasl.mechanism.controller.protocol': 'PLAIN',
+  'listener.name.controller.plain.sasl.jaas.config': `${PLAIN_MODULE} username="a" password="b" user_a="b";`,
+};
+
+describe.runIf(HAS_ADDRESSES)('the HTTP port, for another machine', () => {
+  const ANONYMOUS_SUPER_USER = {
+    'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
+    'super.users': 'User:ANONYMOUS',
+  };
+  const REFUSAL = expect.stringContaining('quorate.console.allowAnonymous=true');
+
+  test.each([
+    ['without ACLs', {}],
+    ['with ACLs that allow everything', ANONYMOUS_SUPER_USER],
+  ])('has only metrics and probes without a login, %s', async (_what, values) => {
+    const { httpPort } = await limitedController(values);
+    for (const path of ['/livez', '/metrics']) expect(await statusOf(OTHER, httpPort, path)).toBe(200);
+    expect(await responseTo(OTHER, httpPort, '/api/topics')).toEqual({ status: 403, body: REFUSAL });
+    const status = await statusOf(OWN, httpPort, '/api/ok-to-stop');
+    expect(await responseTo(OTHER, httpPort, '/api/ok-to-stop')).toEqual({ status, body: REFUSAL });
+    expect(await statusOf(OWN, httpPort, '/api/topics')).toBe(200);
+  });
+
+  test('has the console if a setting allows that', async () => {
+    const { httpPort } = await limitedController({ 'quorate.console.allowAnonymous': 'true' });
+    expect(await statusOf(OTHER, httpPort, '/api/topics')).toBe(200);
+  });
+
+  test('asks for a password, and has the console with it', async () => {
+    const { httpPort } = await limitedController(WITH_PASSWORDS);
+    expect(await statusOf(OTHER, httpPort, '/api/topics')).toBe(401);
+    expect(await responseTo(OTHER, httpPort, '/api/topics', 'a:b')).toMatchObject({ status: 200 });
+  });
+});
 
 describe.runIf(HAS_ADDRESSES)('a controller with limits for connections', () => {
   test('obeys a stored list after a restart, and lets a command on its machine remove it', async () => {
@@ -83,7 +125,7 @@ describe.runIf(HAS_ADDRESSES)('a controller with limits for connections', () => 
   });
 
   test('serves an excluded address probes and metrics, but not the console', async () => {
-    const { httpPort } = await limitedController(ONLY_THIRD);
+    const { httpPort } = await limitedController({ ...ONLY_THIRD, 'quorate.console.allowAnonymous': 'true' });
     const statuses = (from: string) =>
       Promise.all(['/livez', '/metrics', '/api/topics'].map((path) => statusOf(from, httpPort, path)));
     expect(await statuses(OTHER)).toEqual([200, 200, 403]);
@@ -91,12 +133,8 @@ describe.runIf(HAS_ADDRESSES)('a controller with limits for connections', () => 
   });
 
   test("limits the messages of a login by its listener's size, but not those of a node", async () => {
-    const module = 'org.apache.kafka.common.security.plain.PlainLoginModule required';
     const { port, warnings } = await limitedController({
-      'listener.security.protocol.map': 'CONTROLLER:SASL_PLAINTEXT',
-      'sasl.enabled.mechanisms': 'PLAIN',
-      'sasl.mechanism.controller.protocol': 'PLAIN',
-      'listener.name.controller.plain.sasl.jaas.config': `${module} username="a" password="b" user_a="b";`,
+      ...WITH_PASSWORDS,
       'sasl.server.max.receive.size': '1000',
       'listener.name.controller.sasl.server.max.receive.size': '200',
     });
