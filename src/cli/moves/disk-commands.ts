@@ -11,6 +11,7 @@ import {
   prepareEmptying,
   readDisks,
 } from '../../client/moves/empty-disk.ts';
+import { findMetadataDirectory } from '../../client/moves/metadata-directory.ts';
 import { CORDONED_LOG_DIRS } from '../../metadata/configs.ts';
 import { splitPartitionName } from '../../metadata/moves/move-tables.ts';
 import { freeText } from '../../schema/disk-space-text.ts';
@@ -43,9 +44,10 @@ export const EMPTY_DISK_COMMAND = command(
 );
 
 async function showDisks({ io, print }: CliContext, options: OptionsOf<typeof DISKS>, id: number): Promise<void> {
-  const report = await withAdmin(io, options, (admin) =>
-    readDisks({ admin, disksOf: diskRequests(io, admin, options) }, id),
-  );
+  const { report, metadataDirectory } = await withAdmin(io, options, async (admin) => ({
+    report: await readDisks({ admin, disksOf: diskRequests(io, admin, options) }, id),
+    metadataDirectory: await findMetadataDirectory(io, admin, options, id),
+  }));
   const { directories, hasFailedDirectory = false } = report;
   const replicas = [...report.replicas]
     .sort(([a, one], [b, other]) => other.bytes - one.bytes || (a < b ? -1 : 1))
@@ -55,7 +57,7 @@ async function showDisks({ io, print }: CliContext, options: OptionsOf<typeof DI
       directory: directories[directory]?.path ?? null,
       movingTo: directories[report.futures?.get(name)?.directory ?? -1]?.path ?? null,
     }));
-  print({ id, directories, hasFailedDirectory, replicas }, () => [
+  print({ id, directories, hasFailedDirectory, metadataDirectory, replicas }, () => [
     ...textTable(directories, {
       Directory: ({ path }) => path,
       Replicas: (directory) => directory.replicas,
@@ -66,6 +68,7 @@ async function showDisks({ io, print }: CliContext, options: OptionsOf<typeof DI
       }),
     }),
     ...(hasFailedDirectory ? [`Another directory has failed. See: quorate brokers explain ${id}`] : []),
+    metadataText(metadataDirectory),
     '',
     ...textTable(replicas, {
       Partition: ({ topic, partition }) => `${topic}-${partition}`,
@@ -86,11 +89,12 @@ function emptyDisk(
     const sources = { admin, disksOf: diskRequests(io, admin, options) };
     const emptying = await prepareEmptying(sources, brokerId, paths, options.throttle ?? 0);
     const { prepared, cordon } = emptying;
+    const removal = removalLines(emptying, await findMetadataDirectory(io, admin, options, brokerId));
     const plan = { ...prepared.plan, notes: [...cordonNotes(emptying), ...prepared.plan.notes] };
     const beforeStart = (): Promise<void> => cordonDirectories(admin, emptying, false);
     if (prepared.command !== null) {
       const job = { ...prepared, command: prepared.command, plan };
-      const afterCompletion = (): Promise<readonly string[]> => resultLines(context, sources, emptying);
+      const afterCompletion = (): Promise<readonly string[]> => resultLines(context, sources, emptying, removal);
       await runPreparedJob(context, admin, options, job, { beforeStart, afterCompletion });
       return;
     }
@@ -102,7 +106,7 @@ function emptyDisk(
     }
     print({ dryRun, plan, jobId: null, job: null }, () => [
       ...(dryRun ? plan.notes.map((note) => `note: ${note}`) : []),
-      ...removalLines(emptying),
+      ...removal,
     ]);
   });
 }
@@ -118,22 +122,41 @@ function cordonNotes(emptying: Emptying): readonly string[] {
 }
 
 /** A replica may have been created after the plan was made. */
-async function resultLines(context: CliContext, sources: DiskSources, emptying: Emptying): Promise<readonly string[]> {
+async function resultLines(
+  context: CliContext,
+  sources: DiskSources,
+  emptying: Emptying,
+  removal: readonly string[],
+): Promise<readonly string[]> {
   const { brokerId, paths } = emptying;
   const { directories } = await readDisks(sources, brokerId);
   const left = directories.reduce((sum, { path, replicas }) => sum + (paths.includes(path) ? replicas : 0), 0);
-  if (left === 0) return removalLines(emptying);
+  if (left === 0) return removal;
   context.exitWith(EXIT_CODES.unhealthy);
   return [`Broker ${brokerId} still has ${counted(left, 'replica')} in ${paths.join(', ')}. Run the command again.`];
 }
 
-function removalLines(emptying: Emptying): readonly string[] {
+function metadataText(directory: string | null): string {
+  return directory === null
+    ? "The broker does not say where the node's metadata is. It is in the directory that has any folder __cluster_metadata-*."
+    : `The node's metadata is in ${directory}.`;
+}
+
+function metadataStep({ paths }: Emptying, directory: string | null): string {
+  const how = 'see docs/directories.md#move-the-metadata-to-another-disk';
+  return directory !== null && paths.includes(directory)
+    ? `Move the node's metadata, which is still in ${directory}, to another disk: ${how}`
+    : `${metadataText(directory)} If that is on the same disk, move the metadata: ${how}`;
+}
+
+function removalLines(emptying: Emptying, metadataDirectory: string | null): readonly string[] {
   const { brokerId, cordon } = emptying;
   const paths = emptying.paths.join(', ');
   const steps = [
     `Stop broker ${brokerId}.`,
     ...(cordon === null ? [] : [`Lift the cordon: ${uncordonCommand(emptying)}`]),
-    `Take ${paths} out of log.dirs. If it has a folder __cluster_metadata-0, move the metadata first: see docs/disks.md#remove-a-disk`,
+    metadataStep(emptying, metadataDirectory),
+    `Take ${paths} out of log.dirs.`,
     'Start the broker.',
   ];
   return [

@@ -23,10 +23,14 @@ function clusterWith(...others: readonly TestDisk[]) {
   cluster.gibPerStep = 1;
   let pauses = 0;
   const announced: DirectoryOrder[] = [];
+  /** What broker 1 says about its own file. Empty: it does not respond to that request. */
+  const file = new Map<string, string | null>();
   const ask = async ({ brokers }: BrokerLogin, query: string, args: readonly DirectoryOrder[]): Promise<unknown> => {
     const asked = cluster.brokers.filter(({ brokerId }) => brokers.some(({ id }) => id === brokerId));
     if (query === 'diskReports') return asked.map((broker) => broker.report());
     if (query === 'replicaSizes') return args.map(() => null);
+    if (query === 'configs' && file.size > 0)
+      return [{ brokerId: 1, resources: [[...file].map(([name, value]) => ({ name, value }))] }];
     if (query !== 'orderDirectories') return [];
     announced.push(...args);
     return asked[0]?.report(args);
@@ -40,7 +44,7 @@ function clusterWith(...others: readonly TestDisk[]) {
         cluster.pass(1_000);
       },
     });
-  return { cluster, quorate, announced };
+  return { cluster, quorate, announced, file };
 }
 
 test('brokers disks lists the largest replicas first, with their directories', async () => {
@@ -49,6 +53,29 @@ test('brokers disks lists the largest replicas first, with their directories', a
   const { out } = await quorate('brokers disks 1');
   expect(out).toMatch(/^\/a +4 +93.0 GiB +7.0 GiB \(7%\)$/m);
   expect(out).toMatch(/t-1 +30.0 GiB +\/a\nt-2 +25.0 GiB +\/a -> \/b\nt-0 /);
+});
+
+describe('the disk with the metadata', () => {
+  test.for([
+    ['the first of log.dirs', null, '/b/,/a,/c'],
+    ['metadata.log.dir', '/b', '/a,/b,/c'],
+    ["the directory around the broker's copy on a combined node", '/b/__cluster_metadata-3', '/a,/b,/c'],
+  ] as const)('is %s', async ([_what, metadataDir, logDirs]) => {
+    const { quorate, file } = clusterWith();
+    file.set('metadata.log.dir', metadataDir).set('log.dirs', logDirs);
+    expect((await quorate('brokers disks 1')).out).toContain("The node's metadata is in /b.");
+    expect(JSON.parse((await quorate('brokers disks 1 --json')).out)).toMatchObject({ metadataDirectory: '/b' });
+    expect((await quorate('brokers empty-disk 1 /b --yes')).out).toMatch(
+      /2\. Move the node's metadata, which is still in \/b, to another disk.*\n +3\. Take \/b out of log.dirs/,
+    );
+    expect((await quorate('brokers empty-disk 1 /c --yes')).out).toContain("The node's metadata is in /b. If that is");
+  });
+
+  test('can be any if the broker does not say, so the steps name the folders of all kinds of node', async () => {
+    const { quorate } = clusterWith();
+    expect((await quorate('brokers disks 1')).out).toContain("The broker does not say where the node's metadata is");
+    expect((await quorate('brokers empty-disk 1 /b --yes')).out).toContain('any folder __cluster_metadata-*');
+  });
 });
 
 describe('the advice for a nearly full disk', () => {

@@ -180,6 +180,7 @@ test.skipIf(kafkaProblem() !== null).for(['3.9.2', KAFKA_VERSION])(
 
     const steps = await operator.run(`brokers empty-disk 101 ${removed} --yes`);
     expect(steps).toContain(`Broker 101 has no replicas in ${removed}.`);
+    expect(steps).toContain(`The node's metadata is in ${first}.`);
     await cluster.kill('broker-101', 'SIGTERM');
     const uncordon = /Lift the cordon: quorate (.*)/.exec(steps)?.[1];
     expect(uncordon !== undefined).toBe(hasCordons);
