@@ -19,7 +19,7 @@ export interface FeatureUpdatePorts {
   readonly admin: Admin;
   readonly io: BrokerClientAccess;
   readonly options: BrokerQueryOptions;
-  /** Takes a warning about brokers that cannot be asked. */
+  /** Takes a warning about brokers that cannot be asked, while others can. */
   warn(text: string): void;
 }
 
@@ -35,7 +35,8 @@ export function mayTurnOnElr({ updates }: UpdateFeaturesCommand): boolean {
 
 /**
  * Updates the features. If that turns on eligible leader replicas, it returns the minimum that all brokers get: the
- * `requested` one, or else the one that they use. Throws INVALID_UPDATE_VERSION if they use different ones.
+ * `requested` one, or else the one that they use. Throws INVALID_UPDATE_VERSION if they use different ones, or if
+ * no broker's value is known.
  */
 export async function updateFeatures(
   ports: FeatureUpdatePorts,
@@ -58,23 +59,16 @@ async function isElrOn(admin: Admin): Promise<boolean> {
   const { features } = await admin.execute({ kind: 'DescribeFeatures' });
   return features.some(({ name, level }) => name === ELR_FEATURE && level > 0);
 }
-/** null: the controllers do not show their value. */
-async function findCommonMinimum(ports: FeatureUpdatePorts): Promise<CommonMinimum | null> {
+
+async function findCommonMinimum(ports: FeatureUpdatePorts): Promise<CommonMinimum> {
   const { admin, io, options } = ports;
-  const warn = (brokers: string, replacement: string, reason: string): void =>
-    ports.warn(`${MIN_INSYNC_REPLICAS} of ${brokers} is not known, and is replaced by ${replacement}: ${reason}`);
   const resources = [{ ...ALL_BROKERS, names: [MIN_INSYNC_REPLICAS] }];
   const result = (await admin.execute({ kind: 'DescribeConfigs', resources })).resources[0]?.result;
-  if (result === undefined || isFailure(result)) {
-    warn('the brokers', "the controllers' value", result?.message ?? 'the controllers did not describe it');
-    return null;
-  }
+  if (result === undefined || isFailure(result))
+    throw unknownMinimum(result?.message ?? 'the controllers did not describe it');
   const ofControllers = wholeNumberOf(result.configs[0]?.value ?? '1');
   const brokers = await kafkaBrokers(admin, options);
-  if (typeof brokers === 'string') {
-    warn('the brokers', String(ofControllers), brokers);
-    return { value: ofControllers, mustBeSet: false };
-  }
+  if (typeof brokers === 'string') throw unknownMinimum(brokers);
   const values = await requestMinimums(io, admin, options, brokers);
   const known = brokersByValue(values.filter(([, value]) => typeof value === 'number'));
   if (known.size > 1) {
@@ -84,10 +78,20 @@ async function findCommonMinimum(ports: FeatureUpdatePorts): Promise<CommonMinim
       `${ELR_FEATURE} needs the same ${MIN_INSYNC_REPLICAS} on all brokers, but it is ${each}. Choose one with --min-insync-replicas`,
     );
   }
+  const unknown = [...brokersByValue(values.filter(([, each]) => typeof each === 'string'))];
+  if (known.size === 0 && unknown.length > 0)
+    throw unknownMinimum(unknown.map(([reason, ids]) => `${brokersText(ids)}: ${reason}`).join('; '));
   const value = Number([...known.keys()][0] ?? ofControllers);
-  for (const [reason, ids] of brokersByValue(values.filter(([, each]) => typeof each === 'string')))
-    warn(brokersText(ids), String(value), String(reason));
+  for (const [reason, ids] of unknown)
+    ports.warn(`${MIN_INSYNC_REPLICAS} of ${brokersText(ids)} is not known, and is replaced by ${value}: ${reason}`);
   return { value, mustBeSet: value !== ofControllers };
+}
+
+function unknownMinimum(reason: string): QuorateError {
+  return new QuorateError(
+    'INVALID_UPDATE_VERSION',
+    `${ELR_FEATURE} replaces the ${MIN_INSYNC_REPLICAS} of all brokers, but the value that they use is not known (${reason}). Give it with --min-insync-replicas`,
+  );
 }
 
 /** Sets the cluster-wide value. No broker's file can conflict with it, so the brokers need not run. */

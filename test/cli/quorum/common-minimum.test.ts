@@ -56,13 +56,13 @@ describe.each([
     expect(cluster.logins).toEqual([]);
   });
 
-  test("warns and uses the controllers' value if no broker can be asked", async () => {
+  test('fails, changes nothing and asks for the value if no broker can be asked', async () => {
     const cluster = clusterWith(2, 2, 2);
     cluster.failure = new QuorateError('UNREACHABLE', 'connection refused');
     const { exitCode, err } = await cluster.run(line);
-    expect(exitCode).toBe(0);
-    expect(withoutLoss(err)).toMatch(/^warning: .*brokers 1, 2, 3.*replaced by 1: connection refused\n$/);
-    expect(stored(cluster)).toEqual(upgradedWith('1'));
+    expect(exitCode).toBe(1);
+    expect(err).toMatch(/brokers 1, 2, 3: connection refused.*--min-insync-replicas/);
+    expect(stored(cluster)).toEqual(UNCHANGED);
   });
 
   test('warns about a fenced broker and keeps the value of the others', async () => {
@@ -77,6 +77,14 @@ describe.each([
 test('keeps a cluster-wide value that the brokers have not applied yet', async () => {
   const cluster = clusterWith(1, 2, 1);
   changeSettings(cluster.world, { resourceType: 'BROKER', resourceName: '' }, { [NAME]: '3' });
+  await cluster.run(UPGRADE);
+  expect(stored(cluster)).toEqual({ level: 1, minimum: '3' });
+});
+
+test('needs no response from the brokers if there is a cluster-wide value', async () => {
+  const cluster = clusterWith(1, 2, 1);
+  changeSettings(cluster.world, { resourceType: 'BROKER', resourceName: '' }, { [NAME]: '3' });
+  cluster.failure = new QuorateError('UNREACHABLE', 'connection refused');
   await cluster.run(UPGRADE);
   expect(stored(cluster)).toEqual({ level: 1, minimum: '3' });
 });
