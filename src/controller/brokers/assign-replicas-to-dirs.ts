@@ -1,7 +1,7 @@
 import { type Failure, failure, isFailure } from '../../base/error.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
-import { isDirectoryOnline } from '../../metadata/partitions/directory-table.ts';
+import { DIRECTORY_LOST, isDirectoryOnline } from '../../metadata/partitions/directory-table.ts';
 import type { AssignReplicasToDirsCommand, AssignReplicasToDirsReply } from '../../schema/commands/commands.ts';
 import { BatchBuilder } from '../batch-builder.ts';
 import { electionFor, rulesFor } from '../configs/replication-rules.ts';
@@ -23,9 +23,24 @@ const PARTITIONS_PER_STEP = 2000;
 export function assignReplicasToDirs(decision: Decision, command: AssignReplicasToDirsCommand): Outcome {
   const broker = findSender(decision.state, command);
   if (isFailure(broker)) return failed(broker);
+  const foreign = command.directories.find(({ directoryId }) => !isOwnDirectory(decision, broker, directoryId));
+  if (foreign !== undefined) {
+    const what = `broker ${broker.brokerId} has not registered the directory ${foreign.directoryId}`;
+    return failed(failure('INVALID_REQUEST', `${what}; does a second broker run with this node.id?`));
+  }
   const directories: AssignedDirectory[] = [];
   const steps = assignments(decision, broker, command, directories);
   return unit(`directories of broker ${broker.brokerId}`, steps, () => ({ kind: 'AssignReplicasToDirs', directories }));
+}
+
+/**
+ * Kafka's broker takes the epoch of this request from the metadata, and may send it before it has registered. So the
+ * epoch also fits a second process with the same id, whose directories would all count as offline. The real broker
+ * repeats a refused request, so it only waits for its registration, or for its first heartbeat to this controller.
+ */
+function isOwnDirectory({ sessions }: Decision, { brokerId, logDirs }: BrokerRegistration, directory: Uuid): boolean {
+  if (directory === DIRECTORY_LOST || isDirectoryOnline(logDirs, directory)) return true;
+  return sessions.get(brokerId)?.offlineLogDirs.includes(directory) === true;
 }
 
 function* assignments(

@@ -29,6 +29,7 @@ export function brokerHeartbeat(decision: Decision, command: BrokerHeartbeatComm
   decision.crashes.noteHeartbeat(command.brokerId, decision.now.monotonicMs);
   session.metadataEndOffset = Math.max(session.metadataEndOffset, command.metadataEndOffset);
   session.wantFence = command.wantFence;
+  session.offlineLogDirs = command.offlineLogDirs;
   decision.sickness.noteHeartbeat(broker, decision.now.monotonicMs);
 
   const registered = new Set(command.offlineLogDirs.length === 0 ? [] : broker.logDirs);

@@ -6,6 +6,7 @@
  * 1. The map is in the order of contact times, oldest first.
  * 2. A session does not say whether its broker is registered or fenced; the metadata does.
  */
+import type { Uuid } from '../../base/uuid.ts';
 import { totalOffsetSpan } from '../../metadata/records.ts';
 import type { Now, Outcome, TickOutcome } from '../outcome.ts';
 import type { CrashCause } from './crash-detector.ts';
@@ -35,6 +36,8 @@ export interface BrokerSession {
   metadataEndOffset: number;
   /** The broker asks to stay fenced. */
   wantFence: boolean;
+  /** The failed directories that its last heartbeat named. Its registration no longer has them. */
+  offlineLogDirs: readonly Uuid[];
   /** Its last heartbeat reported all its log directories as offline. */
   lacksDirectory: boolean;
   /**
@@ -192,6 +195,7 @@ function newSession(nowMs: number): BrokerSession {
     heard: false,
     metadataEndOffset: 0,
     wantFence: false,
+    offlineLogDirs: [],
     lacksDirectory: false,
     ended: false,
     startingSinceMs: null,

@@ -124,7 +124,7 @@ export interface AssignReplicasToDirsCommand {
   readonly brokerId: number;
   readonly brokerEpoch: number;
   readonly directories: readonly {
-    /** One of the registered log directories. */
+    /** One of the registered log directories, or one that the broker's heartbeats report as offline. */
     readonly directoryId: Uuid;
     readonly topics: readonly {
       readonly topicId: Uuid;

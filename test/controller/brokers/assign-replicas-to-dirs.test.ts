@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 import type { Uuid } from '../../../src/base/uuid.ts';
 import { assignReplicasToDirs } from '../../../src/controller/brokers/assign-replicas-to-dirs.ts';
+import { brokerHeartbeat } from '../../../src/controller/brokers/broker-heartbeat.ts';
 import type { Outcome } from '../../../src/controller/outcome.ts';
 import { DIRECTORY_LOST } from '../../../src/metadata/partitions/directory-table.ts';
-import { named } from '../requests.ts';
+import { heartbeat, named } from '../requests.ts';
 import { BareTerm } from './bare-term.ts';
 
 /** Broker 2 assigns these partitions of the topic t. */
@@ -37,4 +38,32 @@ test('renews the leader epoch for a lost follower only if enough replicas stay i
     { isr: [1, 3], leaderEpoch: 1 },
     { isr: [1], leaderEpoch: 0 },
   ]);
+});
+
+test('refuses a second process with the id and the epoch of a broker, because it names another directory', () => {
+  const term = new BareTerm();
+  term.create('t', [{ replicas: [2, 1], isr: [2, 1], leader: 2 }]);
+  const before = term.partitionsOf('t');
+  expect(term.perform(assign(term, named('disk of another machine'), [0]))).toMatchObject({ code: 'INVALID_REQUEST' });
+  expect(term.partitionsOf('t')).toEqual(before);
+});
+
+test('accepts a directory that failed under an earlier controller, once a heartbeat has named it', () => {
+  const term = new BareTerm();
+  const failed = named('failed disk of 2');
+  term.create('t', [{ replicas: [2, 1], isr: [2, 1], leader: 2 }]);
+  expect(assign(term, failed, [0]).kind).toBe('failed');
+  term.perform(brokerHeartbeat(term.decision, heartbeat(term, 2, { offlineLogDirs: [failed] })));
+  term.perform(assign(term, failed, [0]));
+  expect(term.partitionsOf('t')).toMatchObject([{ isr: [1], leader: 1 }]);
+});
+
+test('accepts the new disk of a restarted broker once it has registered', () => {
+  const term = new BareTerm();
+  const disk = named('new disk of 2');
+  term.create('t', [{ replicas: [2] }]);
+  expect(assign(term, disk, [0]).kind).toBe('failed');
+  term.register(2, [disk]);
+  term.perform(assign(term, disk, [0]));
+  expect(term.partitionsOf('t')).toMatchObject([{ directories: [disk] }]);
 });

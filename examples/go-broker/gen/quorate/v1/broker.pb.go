@@ -1985,7 +1985,7 @@ func (x *AlterPartitionResponse_Altered) GetPartitionEpoch() int32 {
 
 type AssignReplicasToDirsRequest_Directory struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// One of the registered log directories.
+	// One of the registered log directories, or one that the broker's heartbeats report as offline.
 	DirectoryId   []byte                               `protobuf:"bytes,1,opt,name=directory_id,json=directoryId,proto3" json:"directory_id,omitempty"`
 	Topics        []*AssignReplicasToDirsRequest_Topic `protobuf:"bytes,2,rep,name=topics,proto3" json:"topics,omitempty"`
 	unknownFields protoimpl.UnknownFields
