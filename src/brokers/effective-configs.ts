@@ -57,12 +57,13 @@ export function effectiveConfigs(
  * log.retention.hours.
  */
 function withTrueSource(reported: ConfigDescription, stored: ConfigDescription): ConfigDescription {
+  const byDefault = stored.synonyms.find(({ source }) => source === 'DEFAULT_CONFIG') ?? stored;
   const isFromFile =
     reported.source === 'DEFAULT_CONFIG' &&
-    stored.source === 'DEFAULT_CONFIG' &&
+    !isDynamic(stored) &&
     reported.synonyms.length === 0 &&
     reported.value !== null &&
-    reported.value !== stored.value;
+    reported.value !== byDefault.value;
   return isFromFile ? { ...reported, source: 'STATIC_BROKER_CONFIG' } : reported;
 }
 

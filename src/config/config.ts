@@ -71,6 +71,8 @@ export interface Config extends Sections {
   readonly overrides?: readonly string[];
   /** Only for a Kafka file. It replaces no placeholder, so it starts no provider. */
   readonly hasKafkaKey?: (key: string) => boolean;
+  /** Only for a Kafka file: the value of a key; null: it is not set, or only Java can read it. */
+  readonly kafkaValue?: (key: string) => string | null;
   /** Only for a Kafka file. */
   readonly unobeyedSettings?: UnobeyedSettings;
   /** Left out: the file names none. They are read late, so that a wrong placeholder does not prevent a start. */
@@ -313,6 +315,8 @@ export interface NodeConfig extends Sections {
   readonly overrides?: readonly string[];
   /** Only for a Kafka file. It replaces no placeholder, so it starts no provider. */
   readonly hasKafkaKey?: (key: string) => boolean;
+  /** Only for a Kafka file: the value of a key; null: it is not set, or only Java can read it. */
+  readonly kafkaValue?: (key: string) => string | null;
   /** Only for a Kafka file. */
   readonly unobeyedSettings?: UnobeyedSettings;
   /** Left out: the file names none. They are read late, so that a wrong placeholder does not prevent a start. */

@@ -147,6 +147,7 @@ function finishKafka(input: KafkaInput, host: HostEnvironment): LoadedConfig {
     ...((topic || configs) && { policyClasses: { ...(topic && { topic }), ...(configs && { configs }) } }),
     ...(connectionLimits && { connectionLimits }),
     hasKafkaKey: (key: string) => file.isSet(key),
+    kafkaValue: (key: string) => (file.canRead(key) ? file.value(key) : null),
     withStoredStores: (listener: StoredListener) => withStoredStores(file, workingDirectoryOf(host), listener),
     kafkaOriginals: () => withBothIds(file.originals()),
   };

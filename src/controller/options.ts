@@ -46,6 +46,8 @@ const DEFAULTS = {
   minInsyncReplicas: 1,
   /** Whether topics without a value may elect a leader that lacks records [unclean.leader.election.enable]. */
   uncleanLeaderElection: false,
+  /** The other defaults for topics in this controller's file, by the name of the broker's config. */
+  topicDefaults: new Map() as ReadonlyMap<string, string>,
   /** Whether topics can be deleted [delete.topic.enable]. */
   deleteTopicEnable: true,
   /** Whether topics of Kafka's brokers may use tiered storage [remote.log.storage.system.enable]. */

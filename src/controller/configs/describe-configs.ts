@@ -124,14 +124,16 @@ function topicConfigs(context: Context, topic: string, names: Names): ConfigDesc
   });
 }
 
-/** The value in this controller's configuration, for configs that the controller itself uses; null: Kafka's default. */
+/** The default for a topic's config in this controller's configuration; null: Kafka's default. */
 function ownFile({ options }: Context, name: string): string | null {
   const values: Readonly<Record<string, string>> = {
     [MIN_INSYNC_REPLICAS]: String(options.minInsyncReplicas),
     [UNCLEAN_LEADER_ELECTION]: String(options.uncleanLeaderElection),
   };
-  const value = values[name] ?? null;
-  return value === TOPIC_CONFIGS.get(name)?.defaultValue ? null : value;
+  const { brokerConfig = null, defaultValue } = TOPIC_CONFIGS.get(name) ?? {};
+  const value = values[name];
+  if (value !== undefined) return value === defaultValue ? null : value;
+  return brokerConfig === null ? null : (options.topicDefaults.get(brokerConfig) ?? null);
 }
 
 function brokerConfigs(context: Context, brokerId: string): ConfigDescription[] {
@@ -152,7 +154,7 @@ function brokerConfigs(context: Context, brokerId: string): ConfigDescription[] 
     describedWithoutSecrets(name, typeOfBrokerConfig(name), [
       { name, value: own.get(name) ?? null, source: 'DYNAMIC_BROKER_CONFIG' },
       { name, value: defaults.get(name) ?? null, source: 'DYNAMIC_DEFAULT_BROKER_CONFIG' },
-      { name, value: isForAll ? ownFile(context, name) : null, source: 'STATIC_BROKER_CONFIG' },
+      { name, value: decided.includes(name) ? ownFile(context, name) : null, source: 'STATIC_BROKER_CONFIG' },
       { name, value: BROKER_CONFIGS.get(name)?.defaultValue ?? null, source: 'DEFAULT_CONFIG' },
     ]),
   );

@@ -51,7 +51,7 @@ export function topicConfigConflict(
   const conflictAt = (broker: KnownBroker | null): Failure | null =>
     conflictOf(context, before, (name) => own.get(name) ?? defaultOf(context, broker, name));
   const { fileDefaults, options, state } = context;
-  // Without tiered storage the files do not count, so that no config is refused that earlier releases accepted.
+  // Without tiered storage only the controller's own file counts, as on Kafka.
   if (fileDefaults === null || !options.remoteStorageEnable || state.brokers.clusterKind() !== 'kafka')
     return conflictAt(null);
   let unknown = '';
@@ -68,7 +68,7 @@ export function topicConfigConflict(
     if (conflict !== null) return withSource(conflict, `the defaults of broker ${brokerId}`);
   }
   const conflict = isAnyKnown ? null : conflictAt(null);
-  return conflict === null ? null : withSource(conflict, `Kafka's defaults${unknown}`);
+  return conflict === null ? null : withSource(conflict, `the controller's defaults${unknown}`);
 }
 
 function withSource({ code, message }: Failure, defaults: string): Failure {
@@ -89,13 +89,16 @@ function conflictOf(context: Context, before: ReadonlyMap<string, string>, inFor
   );
 }
 
-/** The default for topics is the first of: the value for this broker, for all brokers, in its file, and Kafka's own. */
-function defaultOf({ state: { configs } }: Context, broker: KnownBroker | null, name: string): string {
+/**
+ * The default for topics is the first of: the value for this broker, for all brokers, in its file, and Kafka's own.
+ * Without a broker, the controller's file counts.
+ */
+function defaultOf({ state: { configs }, options }: Context, broker: KnownBroker | null, name: string): string {
   const { brokerConfig = null, defaultValue } = TOPIC_CONFIGS.get(name) ?? {};
   if (brokerConfig === null) return defaultValue ?? '';
   const ofBroker = broker === null ? null : configs.valueOf('BROKER', String(broker.brokerId), brokerConfig);
   const inLog = ofBroker ?? configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, brokerConfig);
-  return inLog ?? broker?.file.get(brokerConfig) ?? defaultValue ?? '';
+  return inLog ?? (broker?.file ?? options.topicDefaults).get(brokerConfig) ?? defaultValue ?? '';
 }
 
 function remoteStorageProblem(inForce: InForce, isEnabled: boolean): Failure | null {

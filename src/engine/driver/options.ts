@@ -140,6 +140,8 @@ export interface DriverOptions {
   };
   /** The limits and defaults for groups, by Kafka's keys. Default: Kafka's own. */
   readonly groupSettings?: ControllerOptions['groupSettings'];
+  /** If left out, topics have Kafka's defaults. */
+  readonly topicDefaults?: ControllerOptions['topicDefaults'];
   readonly log: {
     readonly segmentBytes: number;
     readonly preallocateBytes: number;

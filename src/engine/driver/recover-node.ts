@@ -126,6 +126,7 @@ export function recoverNode(
       maxMovesPerBroker: options.limits.maxMovesPerBroker ?? 5,
       maxChangesPerBroker: options.limits.maxChangesPerBroker ?? MAX_CHANGES_PER_BROKER,
       groupSettings: options.groupSettings ?? new Map(),
+      topicDefaults: options.topicDefaults ?? new Map(),
       listenerNames: options.endpoints.map(({ name }) => name.toUpperCase()),
       quotaBurstSeconds: Math.ceil(
         ((options.limits.quotaWindows ?? 11) * (options.timers.quotaWindowMs ?? 1000)) / 1000,

@@ -17,6 +17,7 @@ import type { HealthAdmin } from '../../client/health/health-admin.ts';
 import { authorizeCommand } from '../../controller/access/authorize-command.ts';
 import type { Client } from '../../controller/access/client.ts';
 import { GuardedController } from '../../controller/access/guarded-controller.ts';
+import { topicDefaultsIn } from '../../controller/configs/file-defaults.ts';
 import type { FileMinimums } from '../../controller/configs/file-minimums.ts';
 import { ControllerCore } from '../../controller/controller.ts';
 import { resolveControllerOptions } from '../../controller/options.ts';
@@ -174,6 +175,7 @@ export class ShadowService implements ControllerService {
       maxScanRowsPerStep: STEP_SCAN_ROWS,
       minInsyncReplicas: config.defaults.minInsyncReplicas,
       uncleanLeaderElection: config.defaults.uncleanLeaderElection,
+      topicDefaults: topicDefaultsIn(config.kafkaValue ?? (() => null)),
       signToken: tokenSigner(config.security.tokenSecretKey),
     });
     const isVoter = (id: number): boolean => voters.some((voter) => voter.id === id);

@@ -3,6 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { uuidFromBytes } from '../../base/uuid.ts';
 import { type GroupRanges, type NodeConfig, QUORATE } from '../../config/config.ts';
 import { SETTINGS } from '../../config/settings.ts';
+import { topicDefaultsIn } from '../../controller/configs/file-defaults.ts';
 import type { DriverOptions } from '../../engine/driver/options.ts';
 import { tokenSigner } from '../../net/sasl/token-signer.ts';
 
@@ -26,6 +27,7 @@ export function driverOptions(config: NodeConfig): DriverOptions {
     timers: config.timers,
     limits: config.limits,
     groupSettings: groupSettings(config.groups),
+    topicDefaults: topicDefaultsIn(config.kafkaValue ?? (() => null)),
     policies: config.policies,
     healing: config.healing,
     sickBrokers: config.sickBrokers,

@@ -91,6 +91,14 @@ describe('configs describe --all', () => {
     expect(out).toContain('"name":"retention.ms","value":"259200000","source":"STATIC_BROKER_CONFIG"');
   });
 
+  test("does not call it a default either if the controller's file has the same value", async () => {
+    cluster = new KafkaWorld({ topicDefaults: new Map([['log.retention.ms', '259200000']]) });
+    await cluster.run('topics create --topic orders');
+    cluster.settingsOf = () => ({ 'retention.ms': ['259200000', 'DEFAULT_CONFIG'] });
+    const { out } = await cluster.run('configs describe --topic orders --all --json');
+    expect(out).toContain('"name":"retention.ms","value":"259200000","source":"STATIC_BROKER_CONFIG"');
+  });
+
   test('logs in with the client file, and names its option if there is none', async () => {
     cluster = new KafkaWorld({}, [{ name: 'CLIENTS', host: 'broker', port: 9092, securityProtocol: 'SASL_PLAINTEXT' }]);
     const line = 'configs describe --broker 1 --all';

@@ -42,6 +42,6 @@ test('names the broker whose file conflicts, unless the log overrides that file'
   expect(await problemOf(files, TEN_DAYS, { 'log.retention.ms': '-1' })).toBeUndefined();
 });
 
-test("says why it has assumed Kafka's defaults", async () => {
-  expect(await problemOf([], TEN_DAYS)).toMatch(/Kafka's defaults, because .*no route/);
+test("says why it has assumed the controller's defaults", async () => {
+  expect(await problemOf([], TEN_DAYS)).toMatch(/controller's defaults, because .*no route/);
 });

@@ -250,7 +250,7 @@ export const IGNORED: readonly IgnoredRow[] = [
     keys: words('ssl.allow.dn.changes ssl.allow.san.changes'),
   },
   {
-    why: 'Only brokers act on them.',
+    why: 'Only brokers act on them. A controller only uses the defaults of topics among them to describe and check topics.',
     keys: words(`
       add.partitions.to.txn.retry.backoff.max.ms add.partitions.to.txn.retry.backoff.ms
       alter.log.dirs.replication.quota.window.num alter.log.dirs.replication.quota.window.size.seconds
