@@ -30,7 +30,7 @@ const PARTS: Readonly<Record<string, string>> = {
   'broker JVM': 'kafka.Kafka',
   'quorate server': 'quorate server',
   relay: 'relay-worker',
-  'reader of logs': 'log-ends-worker',
+  'reader of logs': 'log-reader-worker',
   'probe shells': 'quorate-disk-probe',
 };
 

@@ -189,7 +189,6 @@ export type {
   DescribeUserScramCredentialsCommand,
   DescribeUserScramCredentialsReply,
   DestructiveCommand,
-  DisconnectOrder,
   DiskOperation,
   DiskSighting,
   ElectedPartition,
@@ -332,16 +331,8 @@ export type {
   TransactionEnd,
   TransactionRun,
 } from './schema/commands/reports/kept-reports.ts';
-export type {
-  ComparedLog,
-  ComparedLogEnd,
-  LogTail,
-  ReadEndsOrder,
-  ReadEndsResult,
-  SaveTailsOrder,
-} from './schema/commands/reports/log-comparison.ts';
+export type { EarlyCutOff, LogReading, ReadLogsOrder, ReadLogsResult } from './schema/commands/reports/log-reading.ts';
 export type { NodeSetup } from './schema/commands/reports/node-setup.ts';
-export type { SavedTails } from './schema/commands/reports/saved-tails.ts';
 export type { StrayPartitions } from './schema/commands/reports/stray-partitions.ts';
 export type {
   ConnectFailure,

@@ -37,7 +37,7 @@ export default defineConfig({
         main: 'src/cli/program-loader.ts',
         cli: 'src/cli/main.ts',
         'backup-worker': 'src/node/maintenance/backup/scheduled/backup-worker.ts',
-        'log-ends-worker': 'src/node/broker-data/logs/log-ends-worker.ts',
+        'log-reader-worker': 'src/node/broker-data/logs/log-reader-worker.ts',
         'kept-worker': 'src/node/broker-data/kept/kept-worker.ts',
         'broker-worker': 'src/brokers/console/broker-worker.ts',
         'relay-worker': 'src/node/supervisor/broker/relay/relay-worker.ts',

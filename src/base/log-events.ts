@@ -171,8 +171,9 @@ export const LOG_EVENTS = {
   'log-truncated':
     'The end of the log was removed because the leader has other records there. `copy` names the file that keeps it.',
   'logs-not-read':
-    "The node cannot read some of its broker's logs, so it cannot compare them with those of a sick broker.",
-  'logs-read': 'The node has read the ends of logs, to choose the successors of a sick broker: how many, and the time.',
+    "The node cannot read some of its broker's logs, so it does not know whether their producers are idempotent.",
+  'logs-read':
+    'The node has read the newest batches of its logs: how many topics have a producer without idempotence, whether all logs could be read, and the time.',
   'loop-stalled': 'The event loop was blocked for too long: the longest time.',
   'min-isr-unknown':
     'The controller has repeatedly failed to ask a broker for the min.insync.replicas in its server.properties. It keeps asking.',
@@ -253,10 +254,9 @@ export const LOG_EVENTS = {
     'A message from another process was rejected, because it is meant for another cluster or voter, or its content is not valid. Logged once for each.',
   'stop-marker-failed': '`kafka-server-stop.sh` will not find this node, so stop it with SIGTERM.',
   'tail-expired':
-    'The retention time of a saved tail has passed, so the node has deleted its file, or the marker of a tail that it could not save: the file.',
-  'tail-not-saved': 'The node could not save messages that the next leader lacks: the partition, the offset, and why.',
-  'tail-saved': 'The node has saved messages that the next leader lacks: the partition, the offset, and the file.',
-  'tail-scan-failed': 'The node cannot list or update the files of saved tails: the directory, and why.',
+    'The node has deleted a file in which release 0.9 had saved the end of a log, because it was seven days old: the file.',
+  'tail-scan-failed':
+    'The node cannot list or delete the files in which release 0.9 has saved the ends of logs: the directory, and why.',
   'take-over-blocked': "The stand-in would not take over if Kafka's last controller stopped.",
   'take-over-started': "The stand-in has left Kafka's quorum, and becomes Quorate's controller.",
   'take-over-unblocked': 'Nothing prevents the take-over any more.',

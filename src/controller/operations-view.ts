@@ -3,6 +3,7 @@
  * nothing from there. `tools/tidy/layers.mjs` enforces that, and names the few files that join the two.
  */
 
+import type { ClosingTopics } from '../base/brokers/early-gate.ts';
 import type { BrokerRegistration } from '../metadata/brokers.ts';
 import type { ReadonlyState } from '../metadata/readonly-state.ts';
 import type { PartitionRecord } from '../metadata/records.ts';
@@ -25,14 +26,22 @@ export interface SicknessView {
   of(brokerId: number): Sickness | null;
   /** Whether a heartbeat must not unfence the broker. */
   isHeldFenced(brokerId: number): boolean;
-  /** Whether its disk hangs, and the controller has done what it can about that. */
-  hasHungDisk(brokerId: number): boolean;
+  /** Whether its process or its disk hangs now. */
+  hangs(brokerId: number): boolean;
+  /** What the gate would say if the broker hung now; null: the controller would not act anyway. */
+  describeGate(brokerId: number, now: Now): GateDescription | null;
   readonly reports: ProbeView;
   noteHeartbeat(broker: BrokerRegistration, nowMs: number): void;
   /** The broker was unfenced. */
   noteArrival(brokerId: number, nowMs: number): void;
   /** An operator has promoted the broker. */
   notePromotion(brokerId: number, nowMs: number): void;
+}
+
+export interface GateDescription {
+  /** Whether the verdict is about to be renewed, because the nodes are reading their logs. */
+  readonly isReading: boolean;
+  readonly closers: readonly ClosingTopics[];
 }
 
 /** What the last reports of the nodes show. */
@@ -52,7 +61,7 @@ export interface SpaceView {
   statusOf(broker: BrokerRegistration, nowMs: number): SpaceStatus;
 }
 
-export type MachineReport = Pick<ReportNodeCommand, 'strayPartitions' | 'savedTails' | 'nearLimits' | 'setup'>;
+export type MachineReport = Pick<ReportNodeCommand, 'strayPartitions' | 'nearLimits' | 'setup'>;
 
 export interface MeasuredFiles extends LimitUse {
   /** The number of the broker's replicas when the measurement arrived. */

@@ -1,7 +1,8 @@
 /** What the commands say about a sick broker, with the real controller logic. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { heartbeat } from '../controller/requests.ts';
+import { EARLY_FAILOVER_TOPICS } from '../../src/base/brokers/early-gate.ts';
+import { changeSettings, heartbeat } from '../controller/requests.ts';
 import { blockedPortReports } from '../fixtures/sickness.ts';
 import { QUORUM } from './fake-admin.ts';
 import { KafkaWorld } from './kafka-world.ts';
@@ -20,6 +21,7 @@ class SickCluster extends KafkaWorld {
     this.describeQuorum = async () => ({ ...QUORUM, voters, observers: [] });
     this.settingsOf = () => ({ 'min.insync.replicas': '2' });
     this.reportMinimums(() => 2);
+    changeSettings(this.world, { resourceType: 'BROKER', resourceName: '' }, { [EARLY_FAILOVER_TOPICS]: '*' });
     createTopic(this.world, 'orders', [
       [1, 2, 3],
       [3, 1, 2],

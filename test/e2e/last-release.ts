@@ -8,8 +8,6 @@ import { messageOf } from '../../src/base/error.ts';
 const LAST_RELEASE = '9f537ec5c1d54678e732d94eb0c5c49eba1f10b5';
 /** The benchmarks of access checks and of kept topics compare with the release before those. */
 export const RELEASE_0_5_0 = '5ea5c5b2e3a333e80356549912ee81e754a78579';
-/** The last release that takes a partition's leader away. A test upgrades from it at such a moment. */
-export const RELEASE_0_6_0 = '9e76b13eb3e32f261ebe48b1fadb78e32d87002d';
 
 const run = promisify(execFile);
 

@@ -32,6 +32,8 @@ test('every controller has the story of a sick broker, which only the active one
   reporting = (async () => {
     for (; !isOver; await pause(100)) await report();
   })();
+  const configs = [{ name: 'quorate.early.failover.topics', operation: 'SET', value: 'orders' }] as const;
+  await admin.incrementalAlterConfigs([{ resourceType: 'BROKER', resourceName: '', configs }]);
   await admin.createTopic({ name: 'orders', assignments: [{ partition: 0, replicas: [103, 101, 102] }] });
   const leaderId = await cluster.activeController(admin);
   const follower = cluster.ids.find((id) => id !== leaderId) ?? 0;

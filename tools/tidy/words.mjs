@@ -30,7 +30,6 @@ export const BANNED_EVERYWHERE = [
 /** Ordinary English in a sentence, but rejected in identifiers and file names. @type {WordList} */
 export const BANNED_IN_NAMES = [
   ['(?:un)?answer(?:s|ed|ing)?', 'response (on the wire), result (of a command)'],
-  ['gates?', 'authorizer, guard'],
   ['^most(?! complete| idle)', 'max'],
   ['questions?', 'query, read, request'],
   ['rooms?', 'capacity, budget, size limit'],

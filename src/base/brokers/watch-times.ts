@@ -27,7 +27,7 @@ export const SLOW_FACTOR = 2.5;
 /** During an overload, the limits are so many times as long. */
 export const OVERLOAD_FACTOR = 5;
 /** By default, the controller acts on a hang after this time. */
-const DEFAULT_HANG_MS = HANG_FACTOR * DEFAULT_STALL_MS;
+export const DEFAULT_HANG_MS = HANG_FACTOR * DEFAULT_STALL_MS;
 
 assert(FETCH_OVERDUE_MS < DEFAULT_STALL_MS, 'the fetch of a lost broker must be overdue before the controller acts');
 
@@ -73,7 +73,7 @@ export const UNREADY_AFTER_MS = { usual: DEFAULT_HANG_MS, overloaded: OVERLOAD_F
 /** For so long from the start of a symptom, nodes expect orders. */
 export const ORDERS_FOR_MS = 5_000;
 /**
- * For this long from the start of a symptom, nodes report it often and read their logs for it. A broker that is
+ * For this long from the start of a symptom, nodes report it often. A broker that is
  * stopped for days must not keep its neighbours busy.
  */
 export const URGENT_FOR_MS = 60_000;
@@ -103,6 +103,8 @@ export const REPORT_CONNECT_MS = 60_000;
 /** The shortest time between two examinations, and the longest while a broker is sick. */
 export const MIN_EXAMINATION_GAP_MS = 25;
 export const MAX_EXAMINATION_GAP_MS = 250;
+/** The gap between two steps of a pass over the partitions, so that commands can run. */
+export const STEP_GAP_MS = 2;
 /** A symptom counts as gone when it has not shown for this long. One that no probe shows must also last this long. */
 export const QUIET_MS = 1_000;
 /**
@@ -118,6 +120,8 @@ assert(MODERATE_REPORT_INTERVAL_MS + TICK_MS < RECOVERY_SPREAD_MS, 'a report mus
 
 // Lock-outs.
 
+/** How long the controller waits for a node to read logs, or to lock clients out. */
+export const ORDER_TIMEOUT_MS = 1_500;
 /** For this long after a report, the controller relies on a lock-out. The rest of the lease is for the commit. */
 export const LOCK_OUT_CONFIRMED_MS = LOCK_OUT_LEASE_MS - 1_000;
 /** When the connections at a blocked port are reset, counted from the change (invariant 5 of `next-step.ts`). */

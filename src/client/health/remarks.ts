@@ -6,7 +6,6 @@ import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import type { ElectionHistory } from '../../schema/descriptions.ts';
 import { records, seconds } from './amounts.ts';
 import { strayRemarks } from './disks/stray-remarks.ts';
-import { tailRemarks } from './disks/tail-remarks.ts';
 import type { HealthFindings } from './health-verdict.ts';
 import { certificateRemarks, flawRemarks, knownListeners, uncheckedRemarks } from './listener-health.ts';
 import { machineRemarks } from './machine-remarks.ts';
@@ -75,7 +74,6 @@ export function remarksOn(findings: HealthFindings): string[] {
     ...warningsOn(findings),
     ...uncheckedRemarks(knownListeners(findings.listeners)),
     ...rackRemarks(known, voterIds, proposal !== null && 'counts' in proposal ? proposal.counts : {}),
-    ...tailRemarks(known),
     ...strayRemarks(known),
     ...minimumRemarks(known),
     ...(typeof quorum === 'string' || quorum.ledByKafka ? [] : soleVoterRemarks(controllers, states)),

@@ -3,6 +3,7 @@
  * cluster.yaml, except the controllers and their security, for which a Kafka file has Kafka's keys.
  */
 
+import { EARLY_FAILOVER_TOPICS } from '../../base/brokers/early-gate.ts';
 import { DISK_RESERVE } from '../../base/disk-reserve.ts';
 import { LOSSLESS_TOPICS } from '../../base/lossless-topics.ts';
 import { ACCEPTED_RISKS } from '../../base/settings/accepted-risks.ts';
@@ -72,7 +73,7 @@ export function warnOfUnusedOwnKeys(file: KafkaFile, hasController: boolean): vo
 function hintFor(key: string, variable: string | null): string {
   if (key === HEALING_PAUSED) return '; run `quorate healing off`';
   if (key === DISK_RESERVE) return `; run \`quorate configs alter --broker-defaults --add-config ${key}=PERCENT\``;
-  if ([LOSSLESS_TOPICS, PROTECTED_TOPICS, UNPROTECTED_TOPICS].includes(key))
+  if ([EARLY_FAILOVER_TOPICS, LOSSLESS_TOPICS, PROTECTED_TOPICS, UNPROTECTED_TOPICS].includes(key))
     return `; run \`quorate configs alter --broker-defaults --add-config ${key}=TOPIC\``;
   if (key === UNCHECKED_LISTENERS) return `; run \`quorate configs alter --broker-defaults --add-config ${key}=NAME\``;
   if (key === LEADER_RACKS) return `; run \`quorate configs alter --broker-defaults --add-config ${key}=RACK\``;

@@ -17,8 +17,8 @@ const PARTITION = /(?<![\w.-])([\w.-]+)-\d+(?![\w-]|[.:]\w)/g;
 const TOPIC = /(?<=replication factor \d+ for )topic ([\w.-]*[\w-])/g;
 /** In a command that a sentence advises. */
 const TOPIC_OPTION = /(?<=--topic )[\w.-]*[\w-]/g;
-/** The file of a saved tail, or of one that could not be saved. */
-const TAIL_FILE = /\d{20}\.([\w.-]+)-\d+\.[\w-]+\.tail\./;
+/** In the reasons why a partition waits for a sick broker. */
+const QUOTED_TOPIC = /(?<=')[\w.-]+(?=')/g;
 
 type Filter<K extends Reply['kind']> = (reply: Replies[K], sight: Sight) => Replies[K];
 
@@ -102,10 +102,13 @@ export function withoutHiddenConfigs<R extends Reply>(reply: R, maySeeConfigs: S
 
 /** Replaces the names of hidden topics in all sentences of a value, such as the reasons why a broker is sick. */
 export function withoutHiddenNames<T>(value: T, { maySee, topics }: Sight): T {
+  const masked = (topic: string): string =>
+    topics.byName(topic) === undefined || maySee(topic) ? topic : HIDDEN_TOPIC;
   return withTexts(value, (text) =>
     text
       .replace(TOPIC, (words, topic: string) => (maySee(topic) ? words : 'a hidden topic'))
-      .replace(TOPIC_OPTION, (topic) => (topics.byName(topic) === undefined || maySee(topic) ? topic : HIDDEN_TOPIC))
+      .replace(TOPIC_OPTION, masked)
+      .replace(QUOTED_TOPIC, masked)
       .replace(PARTITION, (word, topic: string) => {
         const isVisibleTopic = topics.byName(word) !== undefined && maySee(word);
         return isVisibleTopic || topics.byName(topic) === undefined || maySee(topic) ? word : HIDDEN_PARTITION;
@@ -115,18 +118,12 @@ export function withoutHiddenNames<T>(value: T, { maySee, topics }: Sight): T {
 
 /** Its listeners and its rack stay as they are, even if they look like a partition. */
 export function brokerWithoutHidden(broker: BrokerDescription, sight: Sight): BrokerDescription {
-  const { fencedReason, sickness, strayPartitions: strays, savedTails: tails } = broker;
-  const maskedTails = (texts: readonly string[]): readonly string[] =>
-    texts.map((text) => {
-      const topic = TAIL_FILE.exec(text)?.[1];
-      return topic === undefined || sight.maySee(topic) ? text : HIDDEN_PARTITION;
-    });
+  const { fencedReason, sickness, strayPartitions: strays } = broker;
   return {
     ...broker,
     fencedReason: withoutHiddenNames(fencedReason, sight),
     ...(sickness && { sickness: withoutHiddenNames(sickness, sight) }),
     ...(strays && { strayPartitions: { ...strays, names: maskedPartitions(strays.names, sight.maySee) } }),
-    ...(tails && { savedTails: { ...tails, files: maskedTails(tails.files), unsaved: maskedTails(tails.unsaved) } }),
   };
 }
 

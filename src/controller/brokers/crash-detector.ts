@@ -15,6 +15,8 @@
  *     with a listener that has closed and refuses.
  *  8. Any client can name a broker's id in a fetch. So a closed connection by itself counts only if this active
  *     controller has accepted a heartbeat or the registration of that broker.
+ *  9. A Kafka broker that is only disconnected may still acknowledge messages. Its successor may register, but only
+ *     the watch for sick brokers, or the end of its session, fences it.
  */
 import { assertNever } from '../../base/assert.ts';
 import {
@@ -24,7 +26,7 @@ import {
   type ListenerEvidence,
 } from '../../base/brokers/broker-evidence.ts';
 import type { Uuid } from '../../base/uuid.ts';
-import type { BrokerRegistration, BrokerTable } from '../../metadata/brokers.ts';
+import { type BrokerRegistration, type BrokerTable, brokerKindOf } from '../../metadata/brokers.ts';
 import type { ControllerOptions } from '../options.ts';
 import { areMostAway } from './common-faults.ts';
 
@@ -204,6 +206,11 @@ export class CrashDetector {
     return crash?.brokerEpoch === brokerEpoch ? crash : null;
   }
 
+  /** Whether the evidence shows that the process has ended, and not only that it is disconnected. */
+  hasEnded(broker: BrokerRegistration): boolean {
+    return (this.crashOf(broker)?.cause ?? 'disconnected') !== 'disconnected';
+  }
+
   /** Whether this controller has a connection to one of the listeners, which a crash would close. */
   watchesListenerOf({ brokerId, brokerEpoch }: BrokerRegistration): boolean {
     const watched = this.#observed.get(brokerId)?.watched;
@@ -233,7 +240,8 @@ export class CrashDetector {
       const isDue = this.#hasWaitedEnough(crash.cause, suspect, observed.wasServed, areMostMissing);
       // A successor may register as soon as the evidence is strong, even while the fencing waits.
       if (isDue || crash.cause !== 'disconnected') observed.crash = crash;
-      if (isDue && broker.fenced) this.#suspects.delete(brokerId);
+      const isLeftToWatch = crash.cause === 'disconnected' && brokerKindOf(broker) === 'kafka'; // invariant 9
+      if (isDue && (broker.fenced || isLeftToWatch)) this.#suspects.delete(brokerId);
       else if (isDue && due === null && suspect.notBeforeMs <= nowMs) {
         suspect.notBeforeMs = nowMs + RETRY_MS;
         due = crash;

@@ -9,7 +9,7 @@
  * 3. A Kafka broker gets up to a second session while the controller of its node has stayed in contact.
  * 4. While most brokers have not reached this controller, each gets up to a second session.
  * 5. Invariant 4 does not apply to a broker whose node's controller has been silent: that machine was lost.
- * 6. A broker gets no more time once another process asks for its id, because the signs may come from that one.
+ * 6. A broker gets no more time while it hangs, or once another process asks for its id. The signs may come from that.
  * 7. No wait lasts beyond the third session.
  * 8. A broker also gets up to a second session while it responds to other nodes. It may be too starved to find this
  *    controller, and still acknowledge messages.
@@ -116,7 +116,7 @@ export class FailoverGrace {
 
   #extensionOf(brokerId: number, awaited: Awaited, nowMs: number): { untilMs: number; reason: string } | null {
     if (this.#isHeard(brokerId)) return null; // invariant 1
-    if (awaited.hasRival) return null; // invariant 6
+    if (awaited.hasRival || this.#context.sickness.hangs(brokerId)) return null; // invariant 6
     const sessionMs = this.#context.options.brokerSessionTimeoutMs;
     const fetchedMs = this.#context.sessions.fetchedMs(brokerId);
     if (fetchedMs !== null) {
@@ -141,10 +141,9 @@ export class FailoverGrace {
     return areMostSilent ? 'most brokers have not reached this controller' : null;
   }
 
-  /** Invariants 8 and 9. One whose disk hangs responds too, but is only awaited while its tails may still be saved. */
+  /** Invariants 8 and 9. */
   #whyAlive(brokerId: number, { busyDiskMs }: Awaited, nowMs: number): string | null {
     const { sickness, options } = this.#context;
-    if (sickness.hasHungDisk(brokerId)) return null;
     const withinMs = RESPONSE_SHARE * options.brokerSessionTimeoutMs;
     if (sickness.reports.hasResponded(brokerId, withinMs, nowMs)) return 'it responds to other nodes';
     return nowMs - busyDiskMs < withinMs ? 'its disk is busy' : null;

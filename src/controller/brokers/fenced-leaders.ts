@@ -6,16 +6,11 @@
  *
  * Invariants:
  * 1. Until the session ends, a partition loses its leader only to another in-sync replica.
- * 2. Unless the process is known to be gone, a lossless topic keeps its leader, and no successor may show a symptom.
+ * 2. Unless the process is known to be gone, no successor may show a symptom.
  * 3. Native brokers keep nothing. They have no such coordinators, and rely on a fenced broker leading no partition.
  */
 
-import { must } from '../../base/assert.ts';
-import { LOSSLESS_TOPICS, matchesTopic } from '../../base/lossless-topics.ts';
-import { itemsOf } from '../../base/settings/config-values.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
-import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
-import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { NO_LEADER } from '../../metadata/records.ts';
 import type { ControllerContext, Decision } from '../context.ts';
 import { AcceptableReplicas } from '../partitions/acceptable-replicas.ts';
@@ -42,20 +37,7 @@ export function keptLeaderships(decision: Decision, brokerId: number): RowTest {
   const broker = state.brokers.get(brokerId);
   if (broker === undefined || leadsUntilMs(decision, broker) <= now.monotonicMs) return NO_ROW;
   const acceptable = new AcceptableReplicas(state, { brokerId, registration: null });
-  const mayRun = (crashes.crashOf(broker)?.cause ?? 'disconnected') === 'disconnected';
-  const isLossless = mayRun ? losslessRows(state) : NO_ROW; // invariant 2
-  const isUnfit = (id: number): boolean => mayRun && sickness.showsSymptom(id);
-  return (row) =>
-    state.partitions.leaderOf(row) === brokerId &&
-    (isLossless(row) || acceptable.successorOf(row, isUnfit) === NO_LEADER); // invariant 1
-}
-
-/** The rows of the topics that the operator has called lossless. Valid for one unit. */
-export function losslessRows({ configs, topics, partitions }: ReadonlyState): RowTest {
-  const patterns = itemsOf(configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, LOSSLESS_TOPICS) ?? '');
-  if (patterns.length === 0) return NO_ROW;
-  return (row) => {
-    const { name } = must(topics.byNumber(partitions.topicNumberOf(row)), 'a live row has no topic');
-    return patterns.some((pattern) => matchesTopic(pattern, name));
-  };
+  const mayRun = !crashes.hasEnded(broker);
+  const isUnfit = (id: number): boolean => mayRun && sickness.showsSymptom(id); // invariant 2
+  return (row) => state.partitions.leaderOf(row) === brokerId && acceptable.successorOf(row, isUnfit) === NO_LEADER; // invariant 1
 }

@@ -4,6 +4,7 @@
  * checks all known configs.
  */
 
+import { EARLY_FAILOVER_TOPICS } from '../../base/brokers/early-gate.ts';
 import { DISK_RESERVE, MAX_RESERVE_PERCENT, NO_DISK_CHECKS } from '../../base/disk-reserve.ts';
 import { type Failure, failure } from '../../base/error.ts';
 import { isTopicPattern, LOSSLESS_TOPICS } from '../../base/lossless-topics.ts';
@@ -71,6 +72,7 @@ const RACKS_OF_TOPICS: ConfigValues = {
 /** Quorate's own configs, which are for the whole cluster. */
 const CLUSTER_CONFIGS: ReadonlyMap<string, ConfigValues> = new Map([
   [ACCEPTED_RISKS, listOf(...RISKS)],
+  [EARLY_FAILOVER_TOPICS, TOPIC_PATTERNS],
   [HEALING_ENABLED, BOOLEAN],
   [HEALING_PAUSED, BOOLEAN],
   [DISK_RESERVE, int(NO_DISK_CHECKS, MAX_RESERVE_PERCENT)],

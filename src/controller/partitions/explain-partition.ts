@@ -307,10 +307,7 @@ function explainFencedLeader(
   lastResort: string,
 ): Explanation<'offline'> {
   const successors = isr.filter((brokerId) => cannotLead(brokerId) === null);
-  const why =
-    successors.length === 0
-      ? 'no other replica is in sync'
-      : 'it may have messages sent with acks=1 that no other replica has';
+  const why = successors.length === 0 ? 'no other replica is in sync' : 'the other replicas in sync have been sick too';
   const otherwise =
     successors.length === 0
       ? `If that cannot happen, ${lastResort}`

@@ -23,6 +23,10 @@ export interface RowSearch {
   readonly expected: number;
 }
 
+export function liveRows(partitions: ReadonlyState['partitions'], visitCost: number): RowSearch {
+  return { scan: scanWhere(partitions, () => true), rowCost: 1, visitCost, expected: partitions.liveRows };
+}
+
 /** The partitions without a leader. */
 export function leaderless(partitions: ReadonlyState['partitions'], visitCost: number): RowSearch {
   const scan: Scan = (from, max, out) => partitions.scanLeaderless(from, max, out);

@@ -70,6 +70,7 @@ export class PeriodicWork implements Task<Decision> {
       this.restart,
       this.healing,
       new TimedTask<Decision>(context.restores, ({ restores, now }) => restores.tick(now)),
+      new TimedTask<Decision>(context.sickness.outlook, (decision) => decision.sickness.outlook.tick(decision)),
       new TokenExpiry(context, nowMs),
       this.#noOps,
       this.logEndElections,

@@ -23,9 +23,9 @@ import type {
 import type { NodeSetup } from '../../schema/commands/reports/node-setup.ts';
 import { onTick } from '../../server/runtime/loop/shared-tick.ts';
 import { TopicKeeper } from '../broker-data/kept/topic-keeper.ts';
-import { LogEndReader } from '../broker-data/logs/log-ends.ts';
+import { LogReader } from '../broker-data/logs/log-reader.ts';
+import { OldTails } from '../broker-data/old-tails.ts';
 import { StrayScan } from '../broker-data/stray-scan.ts';
-import { TailStore } from '../broker-data/tails/tail-store.ts';
 import { HeapDumpWatch } from '../supervisor/broker/heap-dump-watch.ts';
 import type { ReportedRun } from '../supervisor/restart/own-run.ts';
 import type { BrokerProbeContext } from '../watch/broker-probe.ts';
@@ -112,8 +112,8 @@ export class NodeWatch {
   readonly #reporter: Reporter;
   readonly #delayLog: DelayLog;
   readonly #strays: StrayScan;
-  readonly #logEnds: LogEndReader;
-  readonly #tails: TailStore;
+  readonly #logs: LogReader;
+  readonly #oldTails: readonly OldTails[];
   /** null: the node has no broker. */
   readonly #keeper: TopicKeeper | null;
   /** null: the node has no broker. */
@@ -153,9 +153,9 @@ export class NodeWatch {
     });
     this.#delayLog = new DelayLog(log);
     this.#strays = new StrayScan(broker?.dirs ?? [], log, (topicId) => this.#keeper?.isDeleted(topicId) === true);
-    this.#logEnds = new LogEndReader(broker?.dirs ?? [], log);
-    this.#tails = new TailStore(broker?.dirs ?? [], log, this.#logEnds);
-    const parts = { ends: this.#logEnds, tails: this.#tails, choice, secureContext, watched: () => this.#watched };
+    this.#logs = new LogReader(broker?.dirs ?? [], log);
+    this.#oldTails = (broker?.dirs ?? []).map((dir) => new OldTails(dir, log));
+    const parts = { logs: this.#logs, choice, secureContext, watched: () => this.#watched };
     const reportNow = (): void => this.#afterReading(() => this.#reporter.reportNow());
     this.#removal =
       broker && new RemovalOrders(removalMeansOf({ ...parts, broker, log, reportNow, nowMs: () => clock.nowMs() }));
@@ -171,8 +171,7 @@ export class NodeWatch {
     this.#reporter.close();
     this.#stopProbes();
     this.#load.close();
-    this.#tails.close();
-    this.#logEnds.close();
+    this.#logs.close();
     await this.#keeper?.close();
   }
 
@@ -207,7 +206,7 @@ export class NodeWatch {
     void this.#options.limits.tick(nowMs, pid);
     void this.#heapDump.tick(nowMs, isOwnProbeWaiting(report) ? pid : null);
     void this.#strays.tick(nowMs, this.#options.broker?.runningEpoch() ?? null);
-    this.#tails.tick(nowMs);
+    for (const tails of this.#oldTails) void tails.tick();
     this.#keeper?.tick(nowMs, this.#options.isWithKafka?.() ?? false);
     this.#traffic.tick(nowMs);
     this.#clientPorts.tick(nowMs);
@@ -270,7 +269,6 @@ export class NodeWatch {
       isOverloaded: this.#isEnabled && this.#overload.isOverloaded,
       ...(this.#busyDisk?.isBusy && this.#options.broker?.runningEpoch() !== null && { hasBusyDisk: true }),
       ...(this.#strays.found && { strayPartitions: this.#strays.found }),
-      ...(this.#tails.found && { savedTails: this.#tails.found }),
       ...(this.#options.limits.near && { nearLimits: this.#options.limits.near }),
       brokerFiles,
       ...(setup && { setup: { ...setup, maxOpenFiles: brokerFiles?.limit ?? null } }),

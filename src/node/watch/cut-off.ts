@@ -8,9 +8,13 @@
  * 2. Another broker is beyond the partition only if it has responded before, and new connections to it time out. A
  *    refusal shows that the network works.
  * 3. It happens once after each reply of an active controller, and only if that reply has permitted it.
+ * 4. An isolated node waits for a session, unless the gate is open for all its logs. The reply has said whether
+ *    anything but their producers closes it.
  */
-import { CUT_OFF_LOCK_OUT_MS, OVERLOAD_FACTOR } from '../../base/brokers/watch-times.ts';
+import { closerOf, type Producers } from '../../base/brokers/early-gate.ts';
+import { CUT_OFF_LOCK_OUT_MS, DEFAULT_HANG_MS, OVERLOAD_FACTOR } from '../../base/brokers/watch-times.ts';
 import type { BrokerSighting, ReportNodeCommand, ReportNodeReply } from '../../schema/commands/node-reports.ts';
+import type { EarlyCutOff, LogReading } from '../../schema/commands/reports/log-reading.ts';
 import { isIsolated } from '../../schema/stalls.ts';
 
 export type CutOffCause = 'fenced' | 'isolated';
@@ -19,8 +23,11 @@ export type CutOffCause = 'fenced' | 'isolated';
 interface Contact {
   readonly repliedMs: number;
   readonly afterMs: number;
+  readonly early: EarlyCutOff | undefined;
   readonly unfencedAtOffset: number | undefined;
   readonly watchedIds: readonly number[];
+  /** What the node's own logs have shown since. It also counts as closed while they are being read. */
+  gate: 'unknown' | 'closed' | 'open';
 }
 
 /** `waiting`: the lock-out may begin. `sendingAway`: it has begun. `done`: only the next reply changes anything. */
@@ -32,6 +39,7 @@ type Phase =
 export interface CutOffMeans {
   sendClientsAway(cause: CutOffCause): void;
   letClientsIn(): void;
+  readAllLogs(done: (reading: LogReading) => void): void;
   nowMs(): number;
 }
 
@@ -47,14 +55,18 @@ export class CutOff {
   get unfencedAtOffset(): number | undefined {
     if (this.#phase.kind === 'done') return undefined;
     const { repliedMs, afterMs, unfencedAtOffset } = this.#phase.contact;
-    return this.#means.nowMs() - repliedMs >= afterMs ? unfencedAtOffset : undefined;
+    return this.#means.nowMs() - repliedMs >= Math.min(afterMs, DEFAULT_HANG_MS) ? unfencedAtOffset : undefined;
   }
 
-  noteReply({ cutOffAfterMs: afterMs, unfencedAtOffset, watched }: ReportNodeReply): void {
+  noteReply({ cutOffAfterMs: afterMs, earlyCutOff: early, unfencedAtOffset, watched }: ReportNodeReply): void {
     const repliedMs = this.#means.nowMs();
     const watchedIds = watched.map(({ brokerId }) => brokerId);
     if (afterMs === undefined) this.#phase = { kind: 'done' };
-    else this.#phase = { kind: 'waiting', contact: { repliedMs, afterMs, unfencedAtOffset, watchedIds } };
+    else
+      this.#phase = {
+        kind: 'waiting',
+        contact: { repliedMs, afterMs, early, unfencedAtOffset, watchedIds, gate: 'unknown' },
+      };
   }
 
   /** Takes the reply of a standby controller. It is outdated if an active one has replied since the question. */
@@ -72,8 +84,26 @@ export class CutOff {
     const phase = this.#phase;
     const nowMs = this.#means.nowMs();
     if (phase.kind === 'sendingAway' && nowMs >= phase.untilMs) this.#phase = { kind: 'done' };
-    if (phase.kind === 'waiting' && findsItselfIsolated(phase.contact, report, nowMs))
-      this.#sendAway(phase.contact, 'isolated');
+    if (phase.kind !== 'waiting') return;
+    const { contact } = phase;
+    const { afterMs, early } = contact;
+    // The other machines may only have paused, if this one is overloaded.
+    const factor = report.isOverloaded ? OVERLOAD_FACTOR : 1;
+    const mayBeEarly = early !== undefined && isIsolatedFor(factor * early.afterMs, contact, report, nowMs);
+    if (mayBeEarly && contact.gate === 'unknown') this.#askGate(contact, early);
+    if ((mayBeEarly && contact.gate === 'open') || isIsolatedFor(afterMs, contact, report, nowMs))
+      this.#sendAway(contact, 'isolated'); // invariant 4
+  }
+
+  #askGate(contact: Contact, { topics: early }: EarlyCutOff): void {
+    const isOpen = (topic: string, disturbed: Producers): boolean =>
+      closerOf({ topic, disturbed, leavesOneReplica: false }, { early, lossless: [] }) === null;
+    // Only a lone star matches the empty name.
+    contact.gate = isOpen('', 'UNREAD') ? 'open' : 'closed';
+    if (contact.gate === 'open') return;
+    this.#means.readAllLogs(({ plainTopics, isComplete }) => {
+      if (isComplete && plainTopics.every((topic) => isOpen(topic, 'NOT_IDEMPOTENT'))) contact.gate = 'open';
+    });
   }
 
   #sendAway(contact: Contact, cause: CutOffCause): void {
@@ -82,9 +112,7 @@ export class CutOff {
   }
 }
 
-/** While the node is overloaded, it waits several times as long. The other machines may only have paused. */
-function findsItselfIsolated(contact: Contact, report: ReportNodeCommand, nowMs: number): boolean {
-  const afterMs = contact.afterMs * (report.isOverloaded ? OVERLOAD_FACTOR : 1);
+function isIsolatedFor(afterMs: number, contact: Contact, report: ReportNodeCommand, nowMs: number): boolean {
   if (nowMs - contact.repliedMs < afterMs) return false;
   const otherIds = contact.watchedIds.filter((id) => id !== report.nodeId);
   const beyond = report.brokers.filter((one) => otherIds.includes(one.brokerId) && hasTimedOut(one, afterMs));

@@ -6,8 +6,7 @@ import type { Log } from '../../base/log.ts';
 import type { Address } from '../../config/address.ts';
 import type { BrokerListener } from '../../metadata/records.ts';
 import type { WatchedBroker } from '../../schema/commands/node-reports.ts';
-import type { LogEndReader } from '../broker-data/logs/log-ends.ts';
-import type { TailStore } from '../broker-data/tails/tail-store.ts';
+import type { LogReader } from '../broker-data/logs/log-reader.ts';
 import type { RemovalMeans } from './removal-orders.ts';
 import { type ListenerChoice, replicaListeners } from './replica-listeners.ts';
 
@@ -26,8 +25,7 @@ export interface BrokerConnections {
 
 export interface RemovalParts extends Pick<RemovalMeans, 'reportNow' | 'nowMs'> {
   readonly broker: BrokerConnections;
-  readonly ends: LogEndReader;
-  readonly tails: TailStore;
+  readonly logs: LogReader;
   readonly choice: ListenerChoice;
   readonly log: Log;
   /** The brokers that the node probes. Its own is among them. */
@@ -36,7 +34,7 @@ export interface RemovalParts extends Pick<RemovalMeans, 'reportNow' | 'nowMs'> 
 }
 
 export function removalMeansOf(parts: RemovalParts): RemovalMeans {
-  const { broker, ends, tails, choice, reportNow, nowMs } = parts;
+  const { broker, logs, choice, reportNow, nowMs } = parts;
   return {
     get canLockOut() {
       return broker.canLockOut;
@@ -50,14 +48,15 @@ export function removalMeansOf(parts: RemovalParts): RemovalMeans {
       if (listener === undefined) queueMicrotask(() => done(null));
       else void broker.metadataOffset(listener, parts.secureContext()).then(done);
     },
-    readEnds(logs, done) {
+    readLogs(topics, done) {
       const startMs = nowMs();
-      void ends.read(logs).then((found) => {
-        parts.log('info', 'logs-read', { logs: found.length, tookMs: Math.round(nowMs() - startMs) });
-        done(found);
+      void logs.read(topics).then((reading) => {
+        const { plainTopics, isComplete } = reading;
+        const tookMs = Math.round(nowMs() - startMs);
+        parts.log('info', 'logs-read', { topicsWithoutIdempotence: plainTopics.length, isComplete, tookMs });
+        done(reading);
       });
     },
-    saveTails: (wanted, done) => void tails.save(wanted).then(done),
     disconnectFrom(lost) {
       const addressesOf = (brokers: readonly WatchedBroker[]): Address[] => [
         ...replicaListeners(brokers, choice).values(),

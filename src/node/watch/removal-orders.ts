@@ -4,21 +4,18 @@
  * Invariants:
  * 1. Replies repeat an order until its result has arrived. It is carried out once.
  * 2. A result is reported only while the last reply asks for it.
- * 3. An order with `afterOffset` gets no ends. Only release 0.6 gives it, and would rely on a wait for that offset.
- * 4. The saving of tails is confirmed only if the node has them all.
- * 5. Connections to another broker are ended only on an order. That a probe gets through does not prove that the broker
+ * 3. Connections to another broker are ended only on an order. That a probe gets through does not prove that the broker
  *    could open new ones: the other may be at its limit of connections, or a password may have changed.
  */
 
 import { CUT_OFF_LOCK_OUT_MS } from '../../base/brokers/watch-times.ts';
 import type {
   BrokerSighting,
-  ReadEndsOrder,
   ReportNodeCommand,
   ReportNodeReply,
   WatchedBroker,
 } from '../../schema/commands/node-reports.ts';
-import type { ComparedLog, ComparedLogEnd, LogTail } from '../../schema/commands/reports/log-comparison.ts';
+import { type LogReading, MAX_READ_TOPICS, type ReadLogsOrder } from '../../schema/commands/reports/log-reading.ts';
 import { CutOff, type CutOffCause } from './cut-off.ts';
 import { LockOut, type LockOutMeans } from './lock-out.ts';
 import { areDisksHung } from './own-stall.ts';
@@ -27,23 +24,22 @@ const DISCONNECT_INTERVAL_MS = 300;
 
 export interface RemovalMeans extends LockOutMeans {
   readonly canLockOut: boolean;
-  readEnds(logs: readonly ComparedLog[], done: (ends: readonly ComparedLogEnd[]) => void): void;
-  saveTails(tails: readonly LogTail[], done: (areAllSaved: boolean) => void): void;
+  /** `topics` null: all. */
+  readLogs(topics: readonly string[] | null, done: (reading: LogReading) => void): void;
   disconnectFrom(brokers: readonly WatchedBroker[]): void;
   noteCutOff(cause: CutOffCause): void;
 }
 
-interface Job<Result> {
+interface Reading {
   readonly orderId: number;
-  result?: Result;
+  result?: LogReading;
 }
 
 export class RemovalOrders {
   readonly lockOut: LockOut;
   readonly cutOff: CutOff;
   readonly #means: RemovalMeans;
-  #reading: Job<readonly ComparedLogEnd[]> | null = null;
-  #saving: Job<boolean> | null = null;
+  #reading: Reading | null = null;
   #disconnectDueMs = 0;
   #mayAct = false;
 
@@ -53,6 +49,7 @@ export class RemovalOrders {
     this.cutOff = new CutOff({
       sendClientsAway: (cause) => this.#sendClientsAway(cause),
       letClientsIn: () => this.lockOut.end(),
+      readAllLogs: (done) => means.readLogs(null, done),
       nowMs: () => means.nowMs(),
     });
   }
@@ -65,7 +62,7 @@ export class RemovalOrders {
   /** Adds the results to what the probes have seen. */
   complete(report: ReportNodeCommand): ReportNodeCommand {
     const { id, silentMs } = this.lockOut;
-    const [reading, saving] = [this.#reading, this.#saving];
+    const reading = this.#reading;
     const corrected = (one: BrokerSighting): BrokerSighting =>
       one.brokerId === report.nodeId && one.waitingMs > silentMs ? { ...one, waitingMs: silentMs, slowForMs: 0 } : one;
     return {
@@ -77,20 +74,20 @@ export class RemovalOrders {
       canLockOut: this.#means.canLockOut,
       lockOutId: id ?? undefined,
       unfencedAtOffset: this.cutOff.unfencedAtOffset,
-      logEnds: reading?.result && { orderId: reading.orderId, ends: reading.result },
-      savedOrderId: saving?.result === true ? saving.orderId : undefined, // invariant 4
+      logsRead: reading?.result && { orderId: reading.orderId, ...reading.result },
     };
   }
 
   follow(reply: ReportNodeReply, report: ReportNodeCommand): void {
     const means = this.#means;
-    const { readEnds, saveTails, disconnectFrom } = reply;
+    const { readLogs, disconnectFrom } = reply;
     this.#mayAct = reply.cutOffAfterMs !== undefined;
     this.cutOff.noteReply(reply);
     this.lockOut.noteReply(reply, report.lockOutId);
     this.step(report);
-    this.#reading = this.#keepOrStart(this.#reading, readEnds, (order, done) => this.#read(order, done));
-    this.#saving = this.#keepOrStart(this.#saving, saveTails, ({ tails }, done) => means.saveTails(tails, done));
+    if (readLogs === undefined)
+      this.#reading = null; // invariant 2
+    else if (readLogs.orderId !== this.#reading?.orderId) this.#read(readLogs); // invariant 1
     if (disconnectFrom === undefined || means.nowMs() < this.#disconnectDueMs) return;
     this.#disconnectDueMs = means.nowMs() + DISCONNECT_INTERVAL_MS;
     means.disconnectFrom(disconnectFrom);
@@ -109,24 +106,13 @@ export class RemovalOrders {
     this.lockOut.step(false);
   }
 
-  /** Invariant 3. */
-  #read({ logs, afterOffset }: ReadEndsOrder, done: (ends: readonly ComparedLogEnd[]) => void): void {
-    if (afterOffset === undefined) this.#means.readEnds(logs, done);
-    else done([]);
-  }
-
-  #keepOrStart<Order extends { readonly orderId: number }, Result>(
-    running: Job<Result> | null,
-    order: Order | undefined,
-    start: (order: Order, done: (result: Result) => void) => void,
-  ): Job<Result> | null {
-    if (order === undefined) return null; // invariant 2
-    if (running?.orderId === order.orderId) return running; // invariant 1
-    const job: Job<Result> = { orderId: order.orderId };
-    start(order, (result) => {
-      job.result = result;
+  #read({ orderId, topics }: ReadLogsOrder): void {
+    const reading: Reading = { orderId };
+    this.#reading = reading;
+    this.#means.readLogs(topics ?? null, ({ plainTopics, isComplete }) => {
+      const fits = plainTopics.length <= MAX_READ_TOPICS;
+      reading.result = { plainTopics: plainTopics.slice(0, MAX_READ_TOPICS), isComplete: isComplete && fits };
       this.#means.reportNow();
     });
-    return job;
   }
 }

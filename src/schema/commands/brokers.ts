@@ -33,12 +33,10 @@ import { type FailedStart, failedStart, type OutdatedNode, outdatedNode } from '
 import { consistency, type Query, type QueryReply, readFrom } from './query.ts';
 import { type ControllerRack, controllerRack, type RackRisk, rackRisk } from './rack-risk.ts';
 import { type NodeSetup, nodeSetup } from './reports/node-setup.ts';
-import { type SavedTails, savedTails } from './reports/saved-tails.ts';
 import { type StrayPartitions, strayPartitions } from './reports/stray-partitions.ts';
 import { type UnreachableVoter, unreachableVoter } from './reports/voter-checks.ts';
 import { type Sickness, sickness } from './sickness.ts';
 
-export type { SavedTails } from './reports/saved-tails.ts';
 export type { StrayPartitions } from './reports/stray-partitions.ts';
 export type { Sickness, SicknessStage, Symptom } from './sickness.ts';
 
@@ -337,8 +335,6 @@ export interface BrokerDescription extends RegisteredBroker {
   readonly diskSpace?: DiskSpace;
   /** Left out: its node has reported none, or the controller is not the active one. */
   readonly strayPartitions?: StrayPartitions;
-  /** Left out: its node has reported none, or the controller is not the active one. */
-  readonly savedTails?: SavedTails;
   /** The limits of its machine that the node is near. Left out: none is known. */
   readonly nearLimits?: readonly LimitUse[];
   /** Left out: its node has a controller, or has reported none. */
@@ -377,7 +373,6 @@ const brokerDescription = message<BrokerDescription>({
   sickness: [17, absentAs(undefined, sickness)],
   diskSpace: [18, absentAs(undefined, diskSpace)],
   strayPartitions: [21, absentAs(undefined, strayPartitions)],
-  savedTails: [23, absentAs(undefined, savedTails)],
   nearLimits: [22, limitUses],
   setup: [55, absentAs(undefined, nodeSetup)],
   runsWhileFenced: [19, absentAs(undefined, bool)],

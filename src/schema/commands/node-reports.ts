@@ -11,15 +11,14 @@ import { onCluster } from './needs.ts';
 import { type CheckTerms, checkTerms, type NodeRun, nodeRun } from './node-run.ts';
 import { type KeptOrders, type KeptReport, keptOrders, keptReport } from './reports/kept-reports.ts';
 import {
-  type ReadEndsOrder,
-  type ReadEndsResult,
-  readEndsOrder,
-  readEndsResult,
-  type SaveTailsOrder,
-  saveTailsOrder,
-} from './reports/log-comparison.ts';
+  type EarlyCutOff,
+  earlyCutOff,
+  type ReadLogsOrder,
+  type ReadLogsResult,
+  readLogsOrder,
+  readLogsResult,
+} from './reports/log-reading.ts';
 import { type NodeSetup, nodeSetup } from './reports/node-setup.ts';
-import { type SavedTails, savedTails } from './reports/saved-tails.ts';
 import { type StrayPartitions, strayPartitions } from './reports/stray-partitions.ts';
 import { type VoterReport, type VoterTarget, voterReport, voterTarget } from './reports/voter-checks.ts';
 
@@ -42,14 +41,6 @@ export type {
   StageOrder,
   TransactionEnd,
 } from './reports/kept-reports.ts';
-export type {
-  ComparedLog,
-  ComparedLogEnd,
-  LogTail,
-  ReadEndsOrder,
-  ReadEndsResult,
-  SaveTailsOrder,
-} from './reports/log-comparison.ts';
 
 /** How something has responded to a node's probes. Both are 0 while it responds promptly. */
 export interface Delay {
@@ -107,8 +98,6 @@ export interface ReportNodeCommand {
   readonly brokers: readonly BrokerSighting[];
   /** Left out: the node's broker has none. */
   readonly strayPartitions?: StrayPartitions;
-  /** Left out: the node has none. */
-  readonly savedTails?: SavedTails;
   /** The limits of its machine that the node is near. Left out: none is known. */
   readonly nearLimits?: readonly LimitUse[];
   /** The open files of its broker, also far from the limit. Left out: not known, or the node runs 0.5 or older. */
@@ -119,22 +108,17 @@ export interface ReportNodeCommand {
   readonly voters?: VoterReport | undefined;
   /** At the other listeners. */
   readonly clientPorts?: readonly BrokerSighting[] | undefined;
-  /** The topics with only idempotent producers. Only nodes up to release 0.6 send it, and it is ignored. */
-  readonly idempotentTopics?: readonly string[] | undefined;
-  /** The topics with transactions. Only nodes of release 0.6 send it, and it is ignored. */
-  readonly transactionalTopics?: readonly string[] | undefined;
   /** Left out: the node takes no part in rolling restarts. */
   readonly run?: NodeRun | undefined;
-  /** Whether the node has the means to keep its broker's clients out. Left out: it runs release 0.4 or older. */
+  /**
+   * Whether the node has the means to keep its broker's clients out. Left out: it runs release 0.9. A controller of
+   * that release does not know this field either, so it leaves a hung broker to its session.
+   */
   readonly canLockOut?: boolean | undefined;
-  /** Whether the node obeys `afterOffset` in a {@link ReadEndsOrder}. Only nodes of release 0.6 do. */
-  readonly canAwaitMetadata?: boolean | undefined;
   /** No client can reach the broker. The id changes whenever one could meanwhile. Left out: clients can reach it. */
   readonly lockOutId?: number | undefined;
   /** Sent only on request. */
-  readonly logEnds?: ReadEndsResult | undefined;
-  /** The id of the {@link SaveTailsOrder} that the node has carried out. Left out: it does not have all those tails. */
-  readonly savedOrderId?: number | undefined;
+  readonly logsRead?: ReadLogsResult | undefined;
   /**
    * From the last reply, if the node has lost the active controller since. It asks a standby controller whether its
    * broker has been fenced after that offset.
@@ -167,16 +151,6 @@ export interface LetInOrder {
   readonly timeoutMs: number;
 }
 
-/** The order of a controller of release 0.4 to disconnect the clients of the node's broker once. */
-export interface DisconnectOrder {
-  /** The order is only for the process with this registration. */
-  readonly brokerEpoch: number;
-  /** When the broker last lost a leadership. An order with another time is a new one. */
-  readonly movedTimestampMs: number;
-  /** True: no client has a reason to wait for the broker, so the node disconnects them again and again. */
-  readonly isRepeated: boolean;
-}
-
 /** REPLACED: the broker is fenced, and others serve. ALL_FENCED: none serves, so clients have nowhere else to go. */
 export type Fencing = 'REPLACED' | 'ALL_FENCED';
 
@@ -195,26 +169,22 @@ export interface ReportNodeReply {
   readonly voters?: readonly VoterTarget[] | undefined;
   /** null: the node's broker goes on running. */
   readonly end: EndOrder | null;
-  /** Only controllers of release 0.4 send this. `lockOutEpoch` has replaced it. */
-  readonly disconnect?: DisconnectOrder | undefined;
   /** The node must keep all clients out of the process with this registration. */
   readonly lockOutEpoch?: number | undefined;
   /** For a node that has reported a lock-out which is no longer needed. */
   readonly letIn?: LetInOrder | undefined;
   /** A node that is cut off for this long must send its broker's clients away, once. Left out: it must not. */
   readonly cutOffAfterMs?: number | undefined;
+  /** Left out: the gate is closed for the node's broker, whatever its producers are. */
+  readonly earlyCutOff?: EarlyCutOff | undefined;
   /** The node's broker is unfenced in the metadata below this offset. Left out: it is fenced. */
   readonly unfencedAtOffset?: number | undefined;
   /** Only a standby controller sends this, to a node that has asked. All other fields then mean nothing. */
   readonly fencing?: Fencing | undefined;
-  /** The node must report `logEnds`. */
-  readonly readEnds?: ReadEndsOrder | undefined;
-  /** The node must save these tails before its broker truncates them, and report `savedOrderId`. */
-  readonly saveTails?: SaveTailsOrder | undefined;
+  /** The node must report `logsRead`. */
+  readonly readLogs?: ReadLogsOrder | undefined;
   /** The node must end its broker's connections to these brokers, which it cannot reach. */
   readonly disconnectFrom?: readonly WatchedBroker[] | undefined;
-  /** Asks for `idempotentTopics` and `transactionalTopics`. Only controllers up to release 0.6 send it. */
-  readonly needsReading?: boolean | undefined;
   /** True: the node has reported a delay, but the controller gets requests from its broker. */
   readonly showsLife?: boolean | undefined;
   /** The node must check whether it could start again, and report the result with this id. */
@@ -257,12 +227,6 @@ const endOrder = message<EndOrder>({ brokerEpoch: [1, uint64], reason: [2, strin
 
 const letInOrder = message<LetInOrder>({ offset: [1, uint64], timeoutMs: [2, uint64] });
 
-const disconnectOrder = message<DisconnectOrder>({
-  brokerEpoch: [1, uint64],
-  movedTimestampMs: [2, uint64],
-  isRepeated: [3, bool],
-});
-
 export const reportNode = change<ReportNodeCommand, ReportNodeReply>('ReportNode', {
   field: 40,
   request: {
@@ -276,20 +240,15 @@ export const reportNode = change<ReportNodeCommand, ReportNodeReply>('ReportNode
     disks: [4, repeated(diskSighting)],
     brokers: [5, repeated(brokerSighting)],
     strayPartitions: [10, absentAs(undefined, strayPartitions)],
-    savedTails: [20, absentAs(undefined, savedTails)],
     nearLimits: [11, limitUses],
     brokerFiles: [18, absentAs(undefined, limitUse)],
     listeners: [30, absentAs(undefined, listenerReport)],
     voters: [31, absentAs(undefined, voterReport)],
     clientPorts: [6, absentAs(undefined, wrappedList(brokerSighting))],
-    idempotentTopics: [7, absentAs(undefined, wrappedList(string))],
-    transactionalTopics: [51, absentAs(undefined, wrappedList(string))],
     run: [12, absentAs(undefined, nodeRun)],
-    canLockOut: [13, absentAs(undefined, bool)],
-    canAwaitMetadata: [50, absentAs(undefined, bool)],
+    canLockOut: [57, absentAs(undefined, bool)],
     lockOutId: [14, absentAs(undefined, uint64)],
-    logEnds: [16, absentAs(undefined, readEndsResult)],
-    savedOrderId: [17, absentAs(undefined, uint64)],
+    logsRead: [58, absentAs(undefined, readLogsResult)],
     unfencedAtOffset: [56, absentAs(undefined, uint64)],
     kept: [40, absentAs(undefined, keptReport)],
   },
@@ -300,18 +259,16 @@ export const reportNode = change<ReportNodeCommand, ReportNodeReply>('ReportNode
     listeners: [30, absentAs(undefined, listenerOrders)],
     voters: [31, absentAs(undefined, wrappedList(voterTarget))],
     end: [4, optional(endOrder)],
-    disconnect: [5, absentAs(undefined, disconnectOrder)],
-    needsReading: [6, absentAs(undefined, bool)],
     showsLife: [7, absentAs(undefined, bool)],
     checkId: [8, absentAs(undefined, uint64)],
     checkTerms: [20, absentAs(undefined, checkTerms)],
     restartRunId: [9, absentAs(undefined, string)],
     lockOutEpoch: [10, absentAs(undefined, uint64)],
     letIn: [11, absentAs(undefined, letInOrder)],
-    readEnds: [12, absentAs(undefined, readEndsOrder)],
-    saveTails: [13, absentAs(undefined, saveTailsOrder)],
+    readLogs: [18, absentAs(undefined, readLogsOrder)],
     disconnectFrom: [14, absentAs(undefined, wrappedList(watchedBroker))],
     cutOffAfterMs: [15, absentAs(undefined, uint64)],
+    earlyCutOff: [19, absentAs(undefined, earlyCutOff)],
     unfencedAtOffset: [16, absentAs(undefined, uint64)],
     fencing: [17, absentAs(undefined, enumOf<Fencing>({ REPLACED: 1, ALL_FENCED: 2 }, { noun: 'fencing' }))],
     kept: [40, absentAs(undefined, keptOrders)],

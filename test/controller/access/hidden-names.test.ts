@@ -93,10 +93,10 @@ test('leaves a reply alone that names no topic', () => {
     expect(withoutHiddenConfigs(withoutHidden(reply, SIGHT), () => false)).toStrictEqual(reply);
 });
 
-test('hides a partition in the story of a sick broker, and keeps a note on its tails that names none', () => {
-  const savedTails = { fileCount: 0, files: [], unsavedCount: 1, unsaved: ['the disk is full'] };
+test('hides a partition in the story of a sick broker', () => {
   const leading = (name: string): ReturnType<typeof brokerDescription> =>
-    brokerDescription({ savedTails, sickness: sickness({ done: `It still leads ${name}.` }) });
+    brokerDescription({ sickness: sickness({ done: `It still leads ${name}.` }) });
   expect(brokerWithoutHidden(leading('salaries-0'), SIGHT)).toEqual(leading('(a hidden partition)'));
+  expect(brokerWithoutHidden(leading("'orders', 'salaries'"), SIGHT)).toEqual(leading("'orders', '(a hidden topic)'"));
   expect(brokerWithoutHidden(brokerDescription(), SIGHT)).toStrictEqual(brokerDescription());
 });

@@ -36,23 +36,17 @@ function asSeenByAlice<R extends Reply>(command: Command, reply: R): R {
 test("a broker's description names no hidden topic, and keeps its addresses", () => {
   const command: Command = { kind: 'DescribeBrokers', brokerIds: null };
   const reply = world.run(command).reply as DescribeBrokersReply;
-  const tailOf = (partition: string): string => `/data/00000000000000000042.${partition}.0a1b2c3d.tail.log`;
   const broker: BrokerDescription = {
     ...(reply.brokers[0] as BrokerDescription),
     rack: 'salaries-1',
     fencedReason: 'it does not copy salaries-0 and orders-0',
     strayPartitions: { count: 2, names: ['orders-3', 'salaries-3'] },
-    savedTails: {
-      ...{ fileCount: 2, files: [tailOf('orders-0'), tailOf('salaries-0')] },
-      ...{ unsavedCount: 1, unsaved: [`${tailOf('salaries-0')}, which waits in memory for the disk`] },
-    },
   };
   expect(asSeenByAlice(command, { ...reply, brokers: [broker] }).brokers).toEqual([
     {
       ...broker,
       fencedReason: `it does not copy ${HIDDEN} and orders-0`,
       strayPartitions: { count: 2, names: ['orders-3', HIDDEN] },
-      savedTails: { fileCount: 2, files: [tailOf('orders-0'), HIDDEN], unsavedCount: 1, unsaved: [HIDDEN] },
     },
   ]);
 });

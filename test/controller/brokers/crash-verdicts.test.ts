@@ -47,10 +47,12 @@ class Watch extends BareTerm {
   }
 }
 
-/** Five brokers that have been connected for a second. `watched`: those whose listeners hold a connection. */
+/** Five native brokers that have been connected for a second. `watched`: those whose listeners hold a connection. */
 function watching(watched: readonly number[] = [1, 2, 3]): Watch {
-  const watch = new Watch([1, 2, 3, 4, 5]);
-  for (const { brokerId } of watch.state.brokers.all()) {
+  const watch = new Watch([]);
+  for (const brokerId of [1, 2, 3, 4, 5]) {
+    watch.registerNative(brokerId);
+    watch.change(brokerId, { logDirs: [named(`disk of ${brokerId}`)] });
     watch.connection('connected', brokerId);
     watch.crashes.noteHeartbeat(brokerId, watch.nowMs);
   }

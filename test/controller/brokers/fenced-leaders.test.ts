@@ -1,7 +1,6 @@
 /** Which partitions a departing broker leaves, and when. */
 import { expect, test } from 'vitest';
 import { must } from '../../../src/base/assert.ts';
-import { LOSSLESS_TOPICS } from '../../../src/base/lossless-topics.ts';
 import { fenceCrashed } from '../../../src/controller/brokers/broker-fencing.ts';
 import { completeDeparture, resumeDepartures } from '../../../src/controller/brokers/departures.ts';
 import { keptLeaderships, leadsUntilMs } from '../../../src/controller/brokers/fenced-leaders.ts';
@@ -38,13 +37,12 @@ test('a native broker keeps no leadership', () => {
 });
 
 test.each([
-  ['may run', ['alone', 'lossless', 'sick-successor']],
+  ['may run', ['alone', 'sick-successor']],
   ['has ended', ['alone']],
 ])('a fenced broker whose process %s goes on leading %j', (process, kept) => {
   const term = new BareTerm();
-  const replicas = { usual: [1, 2], alone: [1], lossless: [1, 2], 'sick-successor': [1, 3], followed: [3, 1] };
+  const replicas = { usual: [1, 2], alone: [1], 'sick-successor': [1, 3], followed: [3, 1] };
   for (const [name, each] of Object.entries(replicas)) term.create(name, [{ replicas: each }]);
-  term.configure(LOSSLESS_TOPICS, 'lossless,followed');
   term.beat(1);
   if (process === 'has ended') term.endProcess(1);
   term.context.crashes.takeCrash(term.nowMs);

@@ -88,7 +88,7 @@ test.each([
 });
 
 test('a new controller does not wait for a broker that responds, but whose disk hangs', () => {
-  const view = new BareTerm([1]).view({ ...respondedAgo(0), hasHungDisk: () => true });
+  const view = new BareTerm([1]).view({ ...respondedAgo(0), hangs: () => true });
   expect(new FailoverGrace(view, 0).tryExtend(1, SESSION_MS)).toBe(false);
 });
 

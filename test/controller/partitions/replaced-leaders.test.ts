@@ -2,17 +2,16 @@
 
 import { describe, expect, test } from 'vitest';
 import { must } from '../../../src/base/assert.ts';
-import { LOSSLESS_TOPICS } from '../../../src/base/lossless-topics.ts';
 import { knownDefaults } from '../../../src/controller/configs/known-minimums.ts';
 import { partitionAt } from '../../../src/controller/lookups.ts';
 import { takeSurvey } from '../../../src/controller/operations/healing/survey.ts';
 import { obstacleOf } from '../../../src/controller/operations/moves/move-status.ts';
-import { DEFAULT_BROKER_RESOURCE } from '../../../src/metadata/configs.ts';
 import { ELR_FEATURE } from '../../../src/metadata/features.ts';
 import type { PlannedMove } from '../../../src/metadata/moves/move-records.ts';
 import type { PartitionRecord } from '../../../src/metadata/records.ts';
 import type { ExplainReply, PartitionExplanation } from '../../../src/schema/commands/commands.ts';
 import { countRows, noCounts } from '../../../src/server/metrics/row-counts.ts';
+import { registrationChange } from '../../fixtures/records.ts';
 import { logTo } from '../../fixtures/reported-logs.ts';
 import { brokerEpochOf, heartbeat, kafkaFeatures, named, newIsr, registration, topic } from '../requests.ts';
 import { activeWorld } from '../world.ts';
@@ -64,16 +63,11 @@ class Cluster {
     return this.world.run({ kind: 'Explain', brokerIds: [1], partitions: [T0] }).reply as ExplainReply;
   }
 
-  /** Broker 1 is fenced long before its session ends. Unless `isGone`, its process may still run. */
-  fenceEarly(isGone = true): this {
+  /** Broker 1 crashes, and is fenced long before its session ends. */
+  fenceEarly(): this {
     const { world } = this;
-    const listener = { brokerId: 1, brokerEpoch: brokerEpochOf(world, 1), address: 'broker1:9092' };
-    const kinds = isGone ? (['listenerAccepted', 'listenerClosed', 'listenerRefused'] as const) : [];
-    for (const evidence of [
-      { kind: 'disconnected', brokerId: 1 } as const,
-      ...kinds.map((kind) => ({ kind, ...listener })),
-    ])
-      world.crashes.note(evidence, world.state.brokers, world.endOffset, world.nowMs);
+    const evidence = { kind: 'processEnded', brokerId: 1, directories: [named('a1')] } as const;
+    world.crashes.note(evidence, world.state.brokers, world.endOffset, world.nowMs);
     this.beating.delete(1);
     this.pass(4_000);
     expect([world.state.brokers.get(1)?.fenced, this.partition.leader]).toEqual([true, 1]);
@@ -210,12 +204,14 @@ describe.each([0, 1])('with eligible leader replicas at level %i', (level) => {
     });
   });
 
-  describe('a partition of a lossless topic whose fenced leader has followers in sync', () => {
+  describe('a partition whose fenced leader has followers in sync', () => {
+    /** As when they have all shown a symptom at the fencing. */
     function fenced(): Cluster {
       const cluster = new Cluster(level, [1, 2, 3]);
-      const config = { resourceType: 'BROKER', resourceName: DEFAULT_BROKER_RESOURCE, name: LOSSLESS_TOPICS } as const;
-      cluster.world.write([{ kind: 'Config', ...config, value: 't' }]);
-      return cluster.fenceEarly(false);
+      const { world, beating } = cluster;
+      beating.delete(1);
+      world.write([registrationChange({ brokerId: 1, brokerEpoch: brokerEpochOf(world, 1), fenced: true })]);
+      return cluster;
     }
     const MOVED = { leader: 2, leaderEpoch: 1, isr: [2, 3], leaderRecoveryState: 'RECOVERED' };
 

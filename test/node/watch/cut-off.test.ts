@@ -7,6 +7,7 @@ import type {
   ReportNodeCommand,
   ReportNodeReply,
 } from '../../../src/schema/commands/node-reports.ts';
+import type { LogReading } from '../../../src/schema/commands/reports/log-reading.ts';
 import { sighting, unreachable } from '../../controller/operations/sickness/evidence.ts';
 
 function watching(...brokerIds: readonly number[]): ReportNodeReply {
@@ -15,18 +16,25 @@ function watching(...brokerIds: readonly number[]): ReportNodeReply {
     isEnabled: true,
     intervalMs: 1_000,
     end: null,
-    cutOffAfterMs: 3_000,
+    cutOffAfterMs: 9_000,
+    earlyCutOff: { afterMs: 3_000, topics: [] },
     unfencedAtOffset: 40,
     watched: brokerIds.map((brokerId) => ({ brokerId, brokerEpoch: 0, listeners: [] })),
   };
 }
 
 const REPLY = watching(1, 2, 3, 4, 5);
+const IDEMPOTENT: LogReading = { plainTopics: [], isComplete: true };
 const REACHED = [2, 3, 4, 5].map((id) => sighting(id));
 const MISSING = [2, 3, 4].map((id) => unreachable(id, 3_000));
 
 /** Node 1, which has just had a reply. `lockedOutAt` says whether its clients are locked out at that time. */
-function nodeWith(brokers: readonly BrokerSighting[], first: ReportNodeReply = REPLY, isOverloaded = false) {
+function nodeWith(
+  brokers: readonly BrokerSighting[],
+  first: ReportNodeReply = REPLY,
+  isOverloaded = false,
+  reading: LogReading | null = IDEMPOTENT,
+) {
   const now = { ms: 0, isLockedOut: false, offset: 0 };
   const causes: CutOffCause[] = [];
   const orders = new RemovalOrders({
@@ -35,8 +43,10 @@ function nodeWith(brokers: readonly BrokerSighting[], first: ReportNodeReply = R
     nowMs: () => now.ms,
     isLockedOut: () => now.isLockedOut,
     reportNow() {},
-    readEnds() {},
-    saveTails() {},
+    readLogs(_, done) {
+      // null: the reading does not end.
+      if (reading !== null) done(reading);
+    },
     disconnectFrom() {},
     noteCutOff: (cause) => causes.push(cause),
     lockOut(done) {
@@ -77,9 +87,25 @@ test('a node that is cut off sends its clients away once, for ten seconds', () =
   expect(causes).toEqual(['isolated']);
 });
 
-test('it waits five times as long while it is overloaded', () => {
+test('it waits five times as long while it is overloaded, but no longer than a session', () => {
   const longMissing = MISSING.map((one) => ({ ...one, waitingMs: 15_000 }));
-  expect([14_900, 15_000].map(nodeWith(longMissing, REPLY, true).lockedOutAt)).toEqual([false, true]);
+  const { lockedOutAt } = nodeWith(longMissing, { ...REPLY, cutOffAfterMs: 18_000 }, true);
+  expect([14_900, 15_000].map(lockedOutAt)).toEqual([false, true]);
+  expect([8_900, 9_000].map(nodeWith(longMissing, REPLY, true).lockedOutAt)).toEqual([false, true]);
+});
+
+test.each<[string, readonly string[] | null, LogReading | null, boolean]>([
+  ['a producer is not idempotent', ['other'], { plainTopics: ['t'], isComplete: true }, false],
+  ['a log cannot be read', ['t'], { plainTopics: [], isComplete: false }, false],
+  ['the reading does not end', [], null, false],
+  ['the controller has found the gate closed', null, IDEMPOTENT, false],
+  ['the topic of that producer is named', ['t*'], { plainTopics: ['t1'], isComplete: true }, true],
+  ['all topics are named', ['*'], null, true],
+])('acts before the session ends only through the gate, as when %s', (_, topics, reading, isEarly) => {
+  const longMissing = MISSING.map((one) => ({ ...one, waitingMs: 9_000 }));
+  const reply = { ...REPLY, earlyCutOff: topics === null ? undefined : { afterMs: 3_000, topics } };
+  const { lockedOutAt } = nodeWith(longMissing, reply, false, reading);
+  expect([3_000, 8_900, 9_000].map(lockedOutAt)).toEqual([isEarly, isEarly, true]);
 });
 
 test('it does so again only after a reply', () => {

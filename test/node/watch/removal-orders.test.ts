@@ -1,6 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { type RemovalMeans, RemovalOrders } from '../../../src/node/watch/removal-orders.ts';
 import type { ReportNodeCommand, ReportNodeReply } from '../../../src/schema/commands/node-reports.ts';
+import { MAX_READ_TOPICS } from '../../../src/schema/commands/reports/log-reading.ts';
 import { sighting, unreachable } from '../../controller/operations/sickness/evidence.ts';
 
 const REPLY: ReportNodeReply = { kind: 'ReportNode', isEnabled: true, intervalMs: 0, watched: [], end: null };
@@ -23,8 +24,7 @@ function ordersWith(means: Partial<RemovalMeans> = {}): RemovalOrders {
     queryOffset: () => {},
     reportNow: () => {},
     nowMs: () => 0,
-    readEnds: () => {},
-    saveTails: () => {},
+    readLogs: () => {},
     disconnectFrom: () => {},
     noteCutOff: () => {},
     ...means,
@@ -32,23 +32,25 @@ function ordersWith(means: Partial<RemovalMeans> = {}): RemovalOrders {
 }
 
 test('reads the logs once for a repeated order, and reports them only while the controller asks', () => {
-  const read = vi.fn<RemovalMeans['readEnds']>((_, done) => done([]));
-  const orders = ordersWith({ readEnds: read });
-  const asking = { ...REPLY, readEnds: { orderId: 5, logs: [] } };
+  const read = vi.fn<RemovalMeans['readLogs']>((_, done) => done({ plainTopics: [], isComplete: true }));
+  const orders = ordersWith({ readLogs: read });
+  const asking = { ...REPLY, readLogs: { orderId: 5 } };
   const reported = [asking, asking, REPLY].map((reply) => {
     orders.follow(reply, REPORT);
-    return orders.complete(REPORT).logEnds?.orderId;
+    return orders.complete(REPORT).logsRead?.orderId;
   });
   expect([reported, read.mock.calls.length]).toEqual([[5, 5, undefined], 1]);
 });
 
-test('confirms the saving of tails only if it has them all', () => {
-  const confirmed = [true, false].map((areAllSaved) => {
-    const orders = ordersWith({ saveTails: (_, done) => done(areAllSaved) });
-    orders.follow({ ...REPLY, saveTails: { orderId: 5, tails: [] } }, REPORT);
-    return orders.complete(REPORT).savedOrderId;
+test('calls a reading incomplete if its topics do not fit into a report', () => {
+  const plainTopics = new Array<string>(MAX_READ_TOPICS + 1).fill('t');
+  const orders = ordersWith({ readLogs: (_, done) => done({ plainTopics, isComplete: true }) });
+  orders.follow({ ...REPLY, readLogs: { orderId: 5 } }, REPORT);
+  expect(orders.complete(REPORT).logsRead).toEqual({
+    orderId: 5,
+    plainTopics: plainTopics.slice(1),
+    isComplete: false,
   });
-  expect(confirmed).toEqual([5, undefined]);
 });
 
 test('does not call a hung disk busy while it reads logs from it', () => {
@@ -56,14 +58,6 @@ test('does not call a hung disk busy while it reads logs from it', () => {
   expect(orders.complete(REPORT).disks[0]?.isBusy).toBe(true);
   orders.follow({ ...REPLY, lockOutEpoch: 7 }, REPORT);
   expect(orders.complete(REPORT).disks[0]?.isBusy).toBeUndefined();
-});
-
-test('reads no log for an order that relies on a wait for the metadata', () => {
-  const read = vi.fn<RemovalMeans['readEnds']>();
-  const orders = ordersWith({ readEnds: read });
-  orders.follow({ ...REPLY, readEnds: { orderId: 5, logs: [{ topic: 't', partition: 0 }], afterOffset: 10 } }, REPORT);
-  expect(orders.complete(REPORT).logEnds).toEqual({ orderId: 5, ends: [] });
-  expect(read).not.toHaveBeenCalled();
 });
 
 test("keeps its broker's connections to a broker that responds again, because new ones may fail", () => {

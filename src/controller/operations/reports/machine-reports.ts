@@ -1,10 +1,9 @@
-/** What each node has last reported of its machine: stray partitions, saved tails, limits and setup. Soft state. */
+/** What each node has last reported of its machine: stray partitions, limits and setup. Soft state. */
 
 import type { BrokerRegistration } from '../../../metadata/brokers.ts';
 import type { ReportNodeCommand } from '../../../schema/commands/node-reports.ts';
 import type { ControllerRack } from '../../../schema/commands/rack-risk.ts';
 import type { NodeSetup } from '../../../schema/commands/reports/node-setup.ts';
-import { MAX_TAIL_NAMES, type SavedTails } from '../../../schema/commands/reports/saved-tails.ts';
 import { MAX_STRAY_NAMES, type StrayPartitions } from '../../../schema/commands/reports/stray-partitions.ts';
 import { nearLimitsOf } from '../../../schema/machine-limits.ts';
 import { ByRegistration } from '../../brokers/by-registration.ts';
@@ -34,13 +33,12 @@ export class MachineReports implements MachinesView {
     replicas: number,
     given: MachineReport & Pick<ReportNodeCommand, 'brokerFiles'>,
   ): void {
-    const { strayPartitions, savedTails, nearLimits, brokerFiles, setup } = given;
+    const { strayPartitions, nearLimits, brokerFiles, setup } = given;
     // Every report repeats the last measurement.
     if (brokerFiles?.used !== this.filesOf(broker)?.used || brokerFiles?.limit !== this.filesOf(broker)?.limit)
       this.#files.set(broker, brokerFiles === undefined ? null : { ...brokerFiles, replicas });
     const report = {
       ...(strayPartitions && { strayPartitions: shortened(strayPartitions) }),
-      ...(savedTails && { savedTails: shortenedTails(savedTails) }),
       ...(nearLimits && { nearLimits: nearLimitsOf(nearLimits) }),
       ...(setup && { setup: shortenedSetup(setup) }),
     };
@@ -56,12 +54,6 @@ export class MachineReports implements MachinesView {
   filesOf(broker: BrokerRegistration): MeasuredFiles | null {
     return this.#files.get(broker) ?? null;
   }
-}
-
-function shortenedTails({ fileCount, files, unsavedCount, unsaved }: SavedTails): SavedTails {
-  const first = (texts: readonly string[]): readonly string[] =>
-    texts.slice(0, MAX_TAIL_NAMES).map((text) => text.slice(0, MAX_TEXT_LENGTH));
-  return { fileCount, files: first(files), unsavedCount, unsaved: first(unsaved) };
 }
 
 function shortened(strays: StrayPartitions): StrayPartitions {

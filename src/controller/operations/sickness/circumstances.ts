@@ -51,9 +51,7 @@ export function limitFactorOf(reports: readonly WatchReport[]): number {
 
 /** Whether the process has ended, or is about to. */
 export function isGone({ sessions, crashes }: LifeContext, broker: BrokerRegistration): boolean {
-  return (
-    broker.inControlledShutdown || sessions.get(broker.brokerId)?.ended === true || crashes.crashOf(broker) !== null
-  );
+  return broker.inControlledShutdown || sessions.get(broker.brokerId)?.ended === true || crashes.hasEnded(broker);
 }
 
 /** Whether the broker serves, or would if the controller let it. */
@@ -81,7 +79,7 @@ function missedForMs(context: LifeContext, past: RecentPast, brokerId: number, n
 }
 
 /** Kafka's controllers have fenced such a broker. A new active controller of Quorate may wait longer for it. */
-export function hasMissedSession(context: LifeContext, past: RecentPast, brokerId: number, nowMs: number): boolean {
+function hasMissedSession(context: LifeContext, past: RecentPast, brokerId: number, nowMs: number): boolean {
   return missedForMs(context, past, brokerId, nowMs) >= context.options.brokerSessionTimeoutMs;
 }
 

@@ -1,6 +1,5 @@
 /** What the partitions of a sidelined broker need from it. `survey.ts` counts them. */
-import type { LogTail } from '../../../schema/commands/commands.ts';
-import type { Leadership } from './log-comparison.ts';
+import { ClosedTopics } from './gate/closed-topics.ts';
 
 /** Partitions of one kind, with the name of the first. */
 export interface Partitions {
@@ -13,18 +12,16 @@ export interface Dependents {
   readonly needing: Partitions;
   /** It is in their ISR or ELR, so it is known to have all their messages. */
   readonly complete: Partitions;
-  /** Without it, they would acknowledge acks=all on one replica. */
-  readonly lastButOne: Partitions;
-  /** Another replica could lead them, but their topics are lossless. */
-  readonly lossless: Partitions;
   /** It leads them, and no replica in sync is on a well broker. */
   readonly withoutSuccessor: Partitions;
-  /** They wait because of its broken link, and a change would end that. */
-  readonly curable: Partitions;
-  /** The leaderships that may move, up to a limit. */
-  readonly leaderships: Leadership[];
-  /** What those moves would truncate. */
-  readonly tails: LogTail[];
+  /** The gate is closed for a partition of each. */
+  readonly closed: ClosedTopics;
+  /** By node: the topics whose logs could open it, and that this node has not been asked for. */
+  readonly toRead: ReadonlyMap<number, ReadonlySet<string>>;
+  /** How many of its leaderships may move. */
+  movable: number;
+  /** How many partitions wait because of its broken link, and may get a change that ends that. */
+  curable: number;
   /** Whether the broker was fenced when the count began. From then on, it can join neither ISR nor ELR. */
   readonly wasFenced: boolean;
   /** How many partitions it led then. */
@@ -39,12 +36,11 @@ export function noDependents(wasFenced: boolean, leads: number): Dependents {
   return {
     needing: noPartitions(),
     complete: noPartitions(),
-    lastButOne: noPartitions(),
-    lossless: noPartitions(),
     withoutSuccessor: noPartitions(),
-    curable: noPartitions(),
-    leaderships: [],
-    tails: [],
+    closed: new ClosedTopics(),
+    toRead: new Map(),
+    movable: 0,
+    curable: 0,
     wasFenced,
     leads,
   };

@@ -2,8 +2,8 @@
  * What a node must do about sick brokers. The orders travel in the replies to its reports.
  *
  * Invariants:
- * 1. Clients are locked out while the leader's logs are compared, while a fenced broker hangs, and after a fencing
- *    for a blocked port.
+ * 1. Clients are locked out for a fencing, while a fenced broker hangs, and after a fencing for a blocked port.
+ *    The gate must be open. When a session ends, the partitions that have closed it get other leaders.
  * 2. Afterwards the node learns which metadata its broker must have applied first. A controller that does not know the
  *    change names all of its log.
  * 3. The other brokers' connections are ended only towards a broker that has just been fenced. Those at a broken link
@@ -14,6 +14,7 @@ import { HANG_FACTOR, LASTING_MS, LATE_LOCK_OUT_MS } from '../../../base/brokers
 import type { BrokerRegistration } from '../../../metadata/brokers.ts';
 import type { LetInOrder, ReportNodeReply } from '../../../schema/commands/commands.ts';
 import type { Decision } from '../context.ts';
+import { gateConfigsOf } from './gate/partition-gates.ts';
 import type { Removal } from './removal.ts';
 import { type SickCase, settingRestraintOf } from './sick-case.ts';
 import { isHang } from './symptoms.ts';
@@ -24,7 +25,14 @@ const DISCONNECT_FOR_MS = 5_000;
 
 export type NodeOrders = Pick<
   ReportNodeReply,
-  'end' | 'lockOutEpoch' | 'letIn' | 'cutOffAfterMs' | 'unfencedAtOffset' | 'readEnds' | 'saveTails' | 'disconnectFrom'
+  | 'end'
+  | 'lockOutEpoch'
+  | 'letIn'
+  | 'cutOffAfterMs'
+  | 'earlyCutOff'
+  | 'unfencedAtOffset'
+  | 'readLogs'
+  | 'disconnectFrom'
 >;
 
 /** For a node with a broker. */
@@ -39,23 +47,42 @@ export function nodeOrders(decision: Decision, { nodeId, lockOutId }: WatchRepor
     listeners,
   }));
   const locksOut = own !== null && mustLockOut(decision, own);
-  const comparisons = cases.map(({ removal }) => removal.comparison?.ordersFor(nodeId));
+  const readers = [...cases.map(({ readings }) => readings), sickness.outlook];
+  const readLogs = readers
+    .values()
+    .map((each) => each.orderFor(nodeId))
+    .find((order) => order !== undefined);
   const isUnfenced = state.brokers.get(nodeId)?.fenced === false;
   return {
     end: own?.endOrder ?? null,
     ...(locksOut && { lockOutEpoch: own.brokerEpoch }),
     ...(!locksOut && lockOutId !== undefined && { letIn: letInOrder(decision, nodeId, own) }),
-    ...(mayAct && { cutOffAfterMs: Math.round(HANG_FACTOR * options.sickBrokers.stallMs) }), // invariant 4
+    ...(mayAct && cutOffOrders(decision, nodeId)),
     ...(mayAct && isUnfenced && { unfencedAtOffset: decision.nextOffset }),
-    ...comparisons.find((orders) => orders?.readEnds !== undefined || orders?.saveTails !== undefined),
+    ...(readLogs !== undefined && { readLogs }),
     ...(disconnectFrom.length > 0 && { disconnectFrom }),
   };
 }
 
+/** Invariant 4. */
+function cutOffOrders(
+  { state, options, sickness, now }: Decision,
+  nodeId: number,
+): Pick<NodeOrders, 'cutOffAfterMs' | 'earlyCutOff'> {
+  const cutOffAfterMs = options.brokerSessionTimeoutMs;
+  if (!sickness.outlook.dependsOnlyOnProducers(nodeId, now.monotonicMs)) return { cutOffAfterMs };
+  const afterMs = Math.round(HANG_FACTOR * options.sickBrokers.stallMs);
+  return { cutOffAfterMs, earlyCutOff: { afterMs, topics: gateConfigsOf(state).early } };
+}
+
 /** Invariant 1. */
-function mustLockOut({ state, now }: Decision, { brokerId, removal, mandate, finding }: SickCase): boolean {
-  if (removal.comparison?.readsLeader === true) return true;
+function mustLockOut({ state, sickness, now }: Decision, sick: SickCase): boolean {
+  const { brokerId, removal, mandate, finding, dependents } = sick;
+  if (removal.isLockingOut) return true;
   if (mandate === 'NOTHING' || state.brokers.get(brokerId)?.fenced !== true) return false;
+  // A lock-out that has passed the gate goes on while the logs are read again, as after a fail-over.
+  const goesOn = sickness.reports.isLockedOut(brokerId) && dependents?.closed.isFinal !== true;
+  if (dependents?.closed.isEmpty !== true && !goesOn) return false;
   return isHang(finding) || (finding.blocked === 'CLIENTS' && needsLateLockOut(removal, now.monotonicMs));
 }
 

@@ -44,9 +44,14 @@ export class NodeReports {
     return [...this.#entries.values()].flatMap(({ report, untilMs }) => (untilMs > nowMs ? [report] : []));
   }
 
-  canReadEnds(nodeId: number): boolean {
+  canReadLogs(nodeId: number): boolean {
     const report = this.#entries.get(nodeId)?.report;
     return report?.hasBroker === true && report.canLockOut !== undefined;
+  }
+
+  hasEarlierRelease(nodeId: number): boolean {
+    const report = this.#last.get(nodeId)?.report;
+    return report?.hasBroker === true && report.canLockOut === undefined;
   }
 
   canLockOut(nodeId: number): boolean {

@@ -3,11 +3,12 @@
  * again. `next-step.ts` decides by it.
  *
  * Invariants:
- * 1. A comparison ends when nothing more can be done, or when clients have got in.
+ * 1. The order to lock clients out ends when nothing more can be done, or when clients have got in.
  * 2. Evidence that comes after a survey has begun makes another one due at once, and the removal does not come to rest.
+ * 3. A lock-out counts only while its node confirms it.
  */
 import { assertNever } from '../../../base/assert.ts';
-import type { LogComparison } from './log-comparison.ts';
+import { LOCK_OUT_CONFIRMED_MS, ORDER_TIMEOUT_MS } from '../../../base/brokers/watch-times.ts';
 
 /** The gap between two surveys while a removal is under way. */
 const POLL_MS = 100;
@@ -17,22 +18,22 @@ const AT_ONCE = 0;
 const LONG_AGO = Number.NEGATIVE_INFINITY;
 
 /**
- * `acting`: there may be a step to take. `comparing`: the same, and the nodes have the orders of this comparison.
- * `resting`: the last survey has found that nothing more can be done.
+ * `acting`: there may be a step to take. `lockingOut`: the same, and the broker's node must keep its clients out; `id`
+ * is null until it has done so. `resting`: the last survey has found that nothing more can be done.
  */
 type Phase =
   | { readonly kind: 'acting' }
-  | { readonly kind: 'comparing'; readonly comparison: LogComparison }
+  | { readonly kind: 'lockingOut'; readonly sinceMs: number; readonly id: number | null }
   | { readonly kind: 'resting' };
 
-/** A survey ends with `workRemains` or `nothingToDo`. */
+/** A survey ends with `workRemains` or `nothingToDo`. `lockOutReported` comes with each report of the broker's node. */
 export type RemovalEvent =
   | { readonly kind: 'newEvidence' }
   | { readonly kind: 'surveyBegan'; readonly nowMs: number }
   | { readonly kind: 'workRemains'; readonly nowMs: number }
   | { readonly kind: 'nothingToDo' }
-  | { readonly kind: 'comparisonBegan'; readonly comparison: LogComparison }
-  | { readonly kind: 'comparisonBroke' };
+  | { readonly kind: 'lockOutOrdered'; readonly nowMs: number }
+  | { readonly kind: 'lockOutReported'; readonly nowMs: number; readonly id: number | undefined };
 
 export class Removal {
   #phase: Phase = { kind: 'acting' };
@@ -52,9 +53,9 @@ export class Removal {
     return this.#phase.kind === 'resting' && !this.#hasNewEvidence;
   }
 
-  /** While there is one that reads the leader's logs, the broker's node must keep its clients out. */
-  get comparison(): LogComparison | null {
-    return this.#phase.kind === 'comparing' ? this.#phase.comparison : null;
+  /** Whether the broker's node must keep its clients out, so that leaderships can move. */
+  get isLockingOut(): boolean {
+    return this.#phase.kind === 'lockingOut';
   }
 
   /** When the broker last lost partitions. */
@@ -70,6 +71,16 @@ export class Removal {
   /** What it must have applied before clients return; null: an earlier controller may have written that. */
   get changeOffset(): number | null {
     return this.#changeOffset;
+  }
+
+  /** Whether the ordered lock-out is in effect (invariant 3). */
+  isLockedOut(nowMs: number): boolean {
+    const phase = this.#phase;
+    return phase.kind === 'lockingOut' && phase.id !== null && nowMs - this.#lockedOutMs < LOCK_OUT_CONFIRMED_MS;
+  }
+
+  awaitsLockOut(nowMs: number): boolean {
+    return this.#phase.kind === 'lockingOut' && nowMs - this.#phase.sinceMs < ORDER_TIMEOUT_MS;
   }
 
   /** Nothing else changes the phase, or the time of the next survey. */
@@ -93,11 +104,11 @@ export class Removal {
         }
         this.#phase = { kind: 'resting' }; // invariant 1
         return;
-      case 'comparisonBegan':
-        this.#phase = { kind: 'comparing', comparison: event.comparison };
+      case 'lockOutOrdered':
+        this.#phase = { kind: 'lockingOut', sinceMs: event.nowMs, id: null };
         return;
-      case 'comparisonBroke':
-        this.#phase = { kind: 'acting' }; // invariant 1
+      case 'lockOutReported':
+        this.#noteLockOut(event.id, event.nowMs);
         return;
       default:
         assertNever(event);
@@ -117,7 +128,11 @@ export class Removal {
     this.#changeOffset ??= 0;
   }
 
-  noteReportedLockOut(nowMs: number): void {
-    this.#lockedOutMs = nowMs;
+  #noteLockOut(id: number | undefined, nowMs: number): void {
+    const phase = this.#phase;
+    if (id !== undefined) this.#lockedOutMs = nowMs;
+    if (phase.kind !== 'lockingOut' || phase.id === (id ?? null)) return;
+    this.#phase = phase.id === null ? { ...phase, id: id ?? null } : { kind: 'acting' }; // invariant 1
+    this.#hasNewEvidence = true;
   }
 }

@@ -24,11 +24,10 @@ import type { Sickness } from '../../../schema/commands/commands.ts';
 import { isIsolated } from '../../../schema/stalls.ts';
 import type { BrokerReturns } from '../../brokers/broker-returns.ts';
 import { maySidelineAll } from '../../brokers/common-faults.ts';
-import type { SicknessView } from '../../operations-view.ts';
+import type { GateDescription, SicknessView } from '../../operations-view.ts';
 import type { Now } from '../../outcome.ts';
 import {
   circumstancesOf,
-  hasMissedSession,
   isFetchOverdue,
   isGone,
   type LifeContext,
@@ -36,6 +35,7 @@ import {
   wouldServe,
 } from './circumstances.ts';
 import { diagnose } from './diagnosis.ts';
+import { GateOutlook } from './gate/gate-outlook.ts';
 import { hasDelay, NodeReports } from './node-reports.ts';
 import { OutsideSigns } from './outside-signs.ts';
 import { RecentPast } from './recent-past.ts';
@@ -52,6 +52,7 @@ type Context = LifeContext & { readonly returns: BrokerReturns };
 
 export class SickBrokers implements SicknessView {
   readonly reports = new NodeReports();
+  readonly outlook: GateOutlook;
   readonly #signs: OutsideSigns;
   readonly #context: Context;
   readonly #cases = new Map<number, SickCase>();
@@ -69,6 +70,7 @@ export class SickBrokers implements SicknessView {
     this.#notBeforeMs = nowMs + SETTLE_MS;
     this.#past = new RecentPast(nowMs);
     this.#context = context;
+    this.outlook = new GateOutlook(context, this.reports);
     this.#signs = new OutsideSigns(context);
   }
 
@@ -114,9 +116,20 @@ export class SickBrokers implements SicknessView {
     return this.caseOf(brokerId)?.mustStayFenced === true;
   }
 
-  hasHungDisk(brokerId: number): boolean {
+  isLost(brokerId: number): boolean {
     const sick = this.caseOf(brokerId);
-    return sick?.finding.symptom === 'DISK_HUNG' && sick.isAtRest;
+    return sick?.hasSymptom === true && sick.finding.symptom === 'LOST';
+  }
+
+  hangs(brokerId: number): boolean {
+    const sick = this.caseOf(brokerId);
+    return sick?.hasSymptom === true && isHang(sick.finding) && sick.finding.mandate !== 'NOTHING';
+  }
+
+  describeGate(brokerId: number, now: Now): GateDescription | null {
+    const { state, options } = this.#context;
+    const acts = options.sickBrokers.enabled && settingRestraintOf(options) === null;
+    return acts && state.brokers.clusterKind() === 'kafka' ? this.outlook.describe(brokerId, now) : null;
   }
 
   /** Whether nodes must report often, because the replies may soon have orders for them. */
@@ -130,13 +143,10 @@ export class SickBrokers implements SicknessView {
   noteReport(report: WatchReport, now: Now): void {
     const nowMs = now.monotonicMs;
     this.reports.note(report, reportIntervalMs(this.#context.state.brokers), nowMs);
-    for (const { removal } of this.#cases.values())
-      if (report.hasBroker && removal.comparison?.noteReport(report, nowMs) === true)
-        removal.advance({ kind: 'newEvidence' });
+    if (report.hasBroker) for (const each of [...this.#cases.values(), this.outlook]) each.noteReport(report, nowMs);
     this.#past.noteReport(report, nowMs);
     const isDelayed = hasDelay(report) || report.lockOutId !== undefined;
     const sick = this.caseOf(report.nodeId);
-    if (sick !== null && report.lockOutId !== undefined) sick.noteLockOut(report.lockOutId, nowMs);
     // The reply has the orders for the node. They must not be older than what the node has just seen.
     if ((sick?.isSidelined === true && isHang(sick.finding)) || (isDelayed && nowMs >= this.#notBeforeMs))
       this.examine(now);
@@ -201,7 +211,7 @@ export class SickBrokers implements SicknessView {
     };
     const probed = diagnose(reports, circumstancesOf(this.#context, memory, limitFactorOf(reports), nowMs))
       .flatMap((finding) => this.#despiteLockOut(finding, nowMs) ?? [])
-      .map((finding): Finding => (this.#hasLasted(finding, nowMs) ? { ...finding, mandate: 'MOVES' } : finding));
+      .map((finding): Finding => (this.#hasLasted(finding) ? { ...finding, mandate: 'MOVES' } : finding));
     const weightOf = ({ isCertain, mandate }: Finding): number => (isCertain ? MANDATES.indexOf(mandate) : -1);
     const all = [...this.#signs.findings(reports, nowMs), ...this.#sparingLargeSide(probed)];
     all.sort((a, b) => weightOf(a) - weightOf(b));
@@ -230,13 +240,9 @@ export class SickBrokers implements SicknessView {
     return finding.isCertain ? finding : (earlier ?? finding);
   }
 
-  /** Whether a hang has outlasted the clients' timeouts, or a session, after which Kafka needs no lock-out either. */
-  #hasLasted(finding: Finding, nowMs: number): boolean {
-    const { state, options } = this.#context;
-    if (!isHang(finding)) return false;
-    const isUnfenced = state.brokers.get(finding.brokerId)?.fenced === false;
-    const hasMissed = isUnfenced && hasMissedSession(this.#context, this.#past, finding.brokerId, nowMs);
-    return hasMissed || finding.hungMs >= endAfterMs(options);
+  /** Whether a hang has outlasted the clients' timeouts. */
+  #hasLasted(finding: Finding): boolean {
+    return isHang(finding) && finding.hungMs >= endAfterMs(this.#context.options);
   }
 
   /** Invariant 3. A broker whose session has expired is simply gone, unless its own node still sees it hang. */
@@ -258,7 +264,7 @@ export class SickBrokers implements SicknessView {
     if (broker !== undefined && !isGone(this.#context, broker)) this.#recovered.push(brokerId);
     // Its symptom may have held up the return of other brokers' leaderships.
     returns.noteReplicaChange(nowMs);
-    if (!sick.isSidelined) return;
+    if (!sick.isSidelined || (sick.isLeftAlone && !sick.isPromoted)) return;
     if (!sick.isPromoted) this.#relapses.noteReturn(brokerId, nowMs);
     // Every return of a leadership makes clients wait, so Kafka's switch holds for this one too.
     if (!options.autoLeaderRebalance && !sick.isPromoted) return;

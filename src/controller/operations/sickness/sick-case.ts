@@ -8,16 +8,19 @@
  * 3. A node is told to end its broker only if that has hung for long, is fenced, and is in no ISR or ELR. The count
  *    that shows this began after the fencing.
  * 4. A broker that has been well for 30 s is not kept fenced, however long it must still wait for its leaderships.
+ * 5. Logs are read again whenever the symptom returns, and the leader's once more when its clients are locked out.
  */
 import { LASTING_MS, QUIET_MS, RECOVERY_SPREAD_MS } from '../../../base/brokers/watch-times.ts';
 import type { EndOrder, SicknessStage } from '../../../schema/commands/commands.ts';
 import type { ControllerOptions } from '../../options.ts';
 import type { Now } from '../../outcome.ts';
 import type { LifeContext } from './circumstances.ts';
-import type { Dependents, Partitions } from './dependents.ts';
+import type { Dependents } from './dependents.ts';
+import { LogReadings } from './gate/log-readings.ts';
 import { Removal } from './removal.ts';
 import { StepBack, type StepBackReason } from './step-back.ts';
 import { type Finding, isPause, isSlow, type Mandate, rankOf, secondsText } from './symptoms.ts';
+import type { WatchReport } from './watch-report.ts';
 
 /** Invariant 4. While it is fenced, each of its partitions has a replica less in sync. */
 const MAX_FENCED_WHILE_WELL_MS = 30_000;
@@ -38,9 +41,6 @@ export type Treatment =
   | { readonly stage: 'REPORTED'; readonly restraint: Restraint }
   | { readonly stage: 'SIDELINED'; readonly stayWellMs: number }
   | { readonly stage: 'RECOVERING'; readonly stayWellMs: number };
-
-/** The partitions whose new leaders may lack messages, and when the last one was. */
-export type Risk = Readonly<Partitions> & { readonly untilTimestampMs: number; readonly areAllSaved: boolean };
 
 /** What the last examination has found. `other`: another symptom, which has not lasted yet. */
 type Latest =
@@ -65,7 +65,8 @@ export class SickCase {
   #latest: Latest;
   #treatment: Treatment;
   #dependents: Dependents | null = null;
-  #risk: Risk | null = null;
+  #readings = new LogReadings();
+  #wasFenced = false;
   /** Whether the last examination has found any sign that the broker stands still. */
   #isPaused: boolean;
   #hasLongBeenWell = false;
@@ -112,8 +113,14 @@ export class SickCase {
     return this.#dependents;
   }
 
-  get risk(): Risk | null {
-    return this.#risk;
+  get readings(): LogReadings {
+    return this.#readings;
+  }
+
+  /** Whether the gate is closed, and nothing has been taken from the broker. It then has nothing to recover from. */
+  get isLeftAlone(): boolean {
+    const isUntouched = !this.#wasFenced && !Number.isFinite(this.removal.changedMs);
+    return isUntouched && this.#finding.symptom !== 'LINK_BROKEN' && this.#dependents?.closed.isEmpty === false;
   }
 
   /** What the controller may do now (invariant 1). */
@@ -142,7 +149,7 @@ export class SickCase {
     if (isSlow(this.#finding) || this.#finding.symptom === 'LINK_BROKEN' || (isPause(this.#finding) && !this.#isPaused))
       return false;
     const found = this.#dependents;
-    return this.#finding.isDown || found === null || found.needing.count + found.lossless.count === 0;
+    return this.#finding.isDown || found === null || found.needing.count === 0;
   }
 
   get endOrder(): EndOrder | null {
@@ -157,7 +164,7 @@ export class SickCase {
 
   /** Whether the broker has stayed well for long enough. */
   isOver(nowMs: number): boolean {
-    const stayWellMs = this.#treatment.stage === 'REPORTED' ? 0 : this.#treatment.stayWellMs;
+    const stayWellMs = this.#treatment.stage === 'REPORTED' || this.isLeftAlone ? 0 : this.#treatment.stayWellMs;
     return nowMs - this.#latest.seenMs >= Math.max(QUIET_MS, stayWellMs);
   }
 
@@ -172,21 +179,22 @@ export class SickCase {
     this.removal.advance({ kind: 'newEvidence' });
   }
 
-  /** Only a lock-out that has taken effect counts as a measure. One that has failed may be ordered again. */
-  noteLockOut(id: number, nowMs: number): void {
-    if (id !== this.#lockOutId) this.stepBack.noteMeasure('lockOut', this.#finding);
-    this.#lockOutId = id;
-    this.removal.noteReportedLockOut(nowMs);
+  /** Takes the report of any node with a broker. */
+  noteReport(report: WatchReport, nowMs: number): void {
+    const { removal } = this;
+    const { nodeId, lockOutId: id } = report;
+    if (this.#readings.noteReport(report)) removal.advance({ kind: 'newEvidence' });
+    if (nodeId !== this.brokerId) return;
+    const wasLockedOut = removal.isLockedOut(nowMs);
+    removal.advance({ kind: 'lockOutReported', id, nowMs });
+    if (!wasLockedOut && removal.isLockedOut(nowMs)) this.#readings.forget(nodeId); // invariant 5
+    // Only a lock-out that has taken effect counts as a measure. One that has failed may be ordered again.
+    if (id !== undefined && id !== this.#lockOutId) this.stepBack.noteMeasure('lockOut', this.#finding);
+    this.#lockOutId = id ?? this.#lockOutId;
   }
 
   noteSurvey(dependents: Dependents): void {
     this.#dependents = dependents;
-  }
-
-  /** Notes a move that may lose messages. `isSaved`: its node has the tail. */
-  noteRisk(name: string, isSaved: boolean, { wallMs }: Now): void {
-    const { count = 0, example = name, areAllSaved = true } = this.#risk ?? {};
-    this.#risk = { count: count + 1, example, areAllSaved: areAllSaved && isSaved, untilTimestampMs: wallMs };
   }
 
   /** Takes the result of an examination. `limitFactor`: how many times as long the limits are now. */
@@ -206,7 +214,11 @@ export class SickCase {
     const isFenced = this.#context.state.brokers.get(this.brokerId)?.fenced === true;
     this.stepBack.giveUpWithoutRelief(this.#finding, isFenced && this.mustStayFenced && this.hasSymptom, nowMs);
     const isSame = before.symptom === this.#finding.symptom && before.isDown === this.#finding.isDown;
-    if (!isSame || mandate !== this.mandate || mustStayFenced !== this.mustStayFenced)
+    if (mandate === 'NOTHING' && this.mandate !== 'NOTHING') this.#readings = new LogReadings(); // invariant 5
+    this.#wasFenced ||= isFenced;
+    // The end of its session has taken away the partitions that have closed the gate.
+    const isNewlyFenced = isFenced && this.#dependents?.wasFenced === false;
+    if (!isSame || isNewlyFenced || mandate !== this.mandate || mustStayFenced !== this.mustStayFenced)
       this.removal.advance({ kind: 'newEvidence' });
     if (this.#mustEnd(limitFactor)) this.#end = 'due';
     else if (this.#end === 'due') this.#end = 'ordered';

@@ -16,6 +16,7 @@ import { arrivalSteps } from '../../brokers/broker-moves.ts';
 import type { Steps } from '../../outcome.ts';
 import { lastBatch } from '../../partitions/row-scan.ts';
 import type { Decision } from '../context.ts';
+import { PartitionGates } from './gate/partition-gates.ts';
 import { BrokenLink } from './network/broken-link.ts';
 import { nextStep } from './next-step.ts';
 import type { SickCase } from './sick-case.ts';
@@ -35,7 +36,8 @@ export function* removalSteps(
   if (nextStep(decision, sick, found) !== step) return; // invariant 1
   const { state, options, sessions, departures, now } = decision;
   const { brokerId, removal } = sick;
-  const replicas = new SickReplicas(decision, sick);
+  const replicas = new SickReplicas(decision, brokerId);
+  const gates = new PartitionGates(decision, sick.readings);
   const builder = new BatchBuilder(options);
   const endsFenced = step === 'fence' || broker.fenced;
   const decide = (row: number): void => {
@@ -43,12 +45,10 @@ export function* removalSteps(
       if (step === 'fence' && state.partitions.leaderOf(row) >= 0) builder.addChange(replicas.repetitionAt(row));
       return;
     }
-    const leadership = replicas.leadershipAt(row);
-    const move = leadership === null ? null : replicas.moveOf(leadership);
-    if (move?.kind === 'risky')
-      sick.noteRisk(replicas.nameAt(row), move.tail !== null && removal.comparison?.hasSaved === true, now);
+    if (step === 'move' && gates.closerAt(row, brokerId) !== null) return;
+    const successor = replicas.successorAt(row);
     let change: PartitionChangeRecord | null;
-    if (move !== null) change = replicas.changeForMove(row, move, endsFenced);
+    if (successor !== null) change = replicas.changeForMove(row, successor, endsFenced);
     else change = endsFenced ? replicas.changeForFollower(row) : null;
     if (change !== null) builder.addChange(change);
   };
@@ -68,7 +68,8 @@ export function* removalSteps(
 /** Changes the partitions that wait because of the broker's broken link. */
 export function* cureSteps(decision: Decision, sick: SickCase): Steps {
   const { partitions } = decision.state;
-  const link = new BrokenLink(decision, sick.brokerId, new SickReplicas(decision, sick));
+  const gates = new PartitionGates(decision, sick.readings);
+  const link = new BrokenLink(decision, sick.brokerId, new SickReplicas(decision, sick.brokerId), gates);
   const builder = new BatchBuilder(decision.options);
   sick.stepBack.noteMeasure('cure', sick.finding);
   yield* visitReplicas(decision, sick.brokerId, builder, (row) => {

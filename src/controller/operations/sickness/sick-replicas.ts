@@ -2,9 +2,9 @@
  * Decides what becomes of each replica of one sidelined broker.
  *
  * Invariants:
- * 1. A leadership goes only to an in-sync replica on a well broker. `successor.ts` chooses among them.
- * 2. A partition without such a replica does not change, and neither does one of a lossless topic. The broker goes on
- *    leading it, also if it is fenced (`../../brokers/fenced-leaders.ts`).
+ * 1. A leadership goes only to an in-sync replica on a well broker.
+ * 2. A partition without such a replica does not change. The broker goes on leading it, also if it is fenced
+ *    (`../../brokers/fenced-leaders.ts`).
  * 3. Without a fencing, the broker leaves an ISR only if the replicas on well brokers reach the minimum.
  * 4. The leader epoch increases only with another leader, or at a broken link. Kafka's coordinators would load their
  *    logs again.
@@ -13,45 +13,31 @@ import { must } from '../../../base/assert.ts';
 import { neededInSync } from '../../../metadata/min-isr.ts';
 import { NO_LEADER, type PartitionChangeRecord } from '../../../metadata/records.ts';
 import { partitionOf, type Topic } from '../../../metadata/topics.ts';
-import { losslessRows, type RowTest } from '../../brokers/fenced-leaders.ts';
 import { knownDefaults, RowMinimums } from '../../configs/known-minimums.ts';
 import { rulesFor } from '../../configs/replication-rules.ts';
 import { partitionAt } from '../../lookups.ts';
 import { AcceptableReplicas } from '../../partitions/acceptable-replicas.ts';
 import { buildPartitionChange, changeBetween, goalOf } from '../../partitions/partition-change.ts';
 import type { Decision } from '../context.ts';
-import type { Leadership } from './log-comparison.ts';
-import type { SickCase } from './sick-case.ts';
-import { chooseSuccessor, type Move } from './successor.ts';
 
 /** Valid for one unit. */
 export class SickReplicas {
   readonly #decision: Decision;
-  readonly #sick: SickCase;
+  readonly #brokerId: number;
   readonly #acceptable: AcceptableReplicas;
   readonly #minimums: RowMinimums;
-  readonly #isLossless: RowTest;
 
-  constructor(decision: Decision, sick: SickCase) {
+  constructor(decision: Decision, brokerId: number) {
     const { state, sickness } = decision;
     this.#decision = decision;
-    this.#sick = sick;
+    this.#brokerId = brokerId;
     this.#acceptable = new AcceptableReplicas(state, null, sickness.sidelinedIds);
     this.#minimums = new RowMinimums(state, knownDefaults(decision));
-    this.#isLossless = losslessRows(state);
   }
 
   /** Whether the partition takes all writes without its sick brokers. */
   canSpareSick(row: number): boolean {
     return this.#wellReplicasAt(row).length >= this.neededAt(row);
-  }
-
-  /** Whether the partition would acknowledge acks=all on one replica without this broker. */
-  wouldLeaveOneReplica(row: number): boolean {
-    const { partitions } = this.#decision.state;
-    const [other, ...further] = this.#isrWithoutIt(row);
-    if (other === undefined || further.length > 0 || !partitions.isInIsr(row, this.#sick.brokerId)) return false;
-    return this.#minimums.lowestAt(row, other) <= 1;
   }
 
   /** The brokers that could lead instead of this one, the best first. */
@@ -61,24 +47,10 @@ export class SickReplicas {
     return this.#wellReplicasAt(row).toSorted((a, b) => rankOf(a) - rankOf(b));
   }
 
-  /** False: its topic is lossless (invariant 2). */
-  mayMove(row: number): boolean {
-    return !this.#isLossless(row);
-  }
-
   /** null: the broker does not lead the partition, or must go on leading it (invariant 2). */
-  leadershipAt(row: number): Leadership | null {
-    const { partitions } = this.#decision.state;
-    if (partitions.leaderOf(row) !== this.#sick.brokerId || !this.mayMove(row)) return null;
-    const [best, ...others] = this.successorsAt(row);
-    if (best === undefined) return null;
-    return { ...this.#logAt(row), leaderEpoch: partitions.leaderEpochOf(row), successors: [best, ...others] };
-  }
-
-  moveOf(leadership: Leadership): Move {
-    const { brokerId, removal } = this.#sick;
-    const nowMs = this.#decision.now.monotonicMs;
-    return chooseSuccessor(leadership, brokerId, (id) => removal.comparison?.endAt(leadership, id, nowMs));
+  successorAt(row: number): number | null {
+    const leads = this.#decision.state.partitions.leaderOf(row) === this.#brokerId;
+    return leads ? (this.successorsAt(row)[0] ?? null) : null;
   }
 
   /** Invariant 4. A Kafka leader stops waiting for an unfenced follower only in a new epoch. */
@@ -88,7 +60,7 @@ export class SickReplicas {
   }
 
   /** The change that moves a leadership. `endsFenced`: the broker is fenced after this unit. */
-  changeForMove(row: number, { leader }: Move, endsFenced: boolean): PartitionChangeRecord | null {
+  changeForMove(row: number, leader: number, endsFenced: boolean): PartitionChangeRecord | null {
     const leavesIsr = endsFenced || this.canSpareSick(row); // invariant 3
     return this.#changeTo(
       row,
@@ -100,7 +72,7 @@ export class SickReplicas {
   /** The change that takes the fenced broker out of an ISR in which it follows. */
   changeForFollower(row: number): PartitionChangeRecord | null {
     const leader = this.#decision.state.partitions.leaderOf(row);
-    return leader === this.#sick.brokerId || leader === NO_LEADER
+    return leader === this.#brokerId || leader === NO_LEADER
       ? null
       : this.#changeTo(row, leader, this.#isrWithoutIt(row));
   }
@@ -112,12 +84,8 @@ export class SickReplicas {
   }
 
   nameAt(row: number): string {
-    const { topic, partition } = this.#logAt(row);
-    return `${topic}-${partition}`;
-  }
-
-  topicNameAt(row: number): string {
-    return this.#topicAt(row).name;
+    const topic = this.#topicAt(row);
+    return `${topic.name}-${partitionOf(topic, row)}`;
   }
 
   /** How many replicas must be in sync, whichever leads. */
@@ -127,7 +95,7 @@ export class SickReplicas {
   }
 
   #isrWithoutIt(row: number): readonly number[] {
-    return this.#decision.state.partitions.isrOf(row).filter((id) => id !== this.#sick.brokerId);
+    return this.#decision.state.partitions.isrOf(row).filter((id) => id !== this.#brokerId);
   }
 
   #changeTo(row: number, leader: number, isr: readonly number[]): PartitionChangeRecord | null {
@@ -148,12 +116,7 @@ export class SickReplicas {
   }
 
   #isWell(brokerId: number): boolean {
-    return brokerId !== this.#sick.brokerId && !this.#decision.sickness.showsSymptom(brokerId);
-  }
-
-  #logAt(row: number): Pick<Leadership, 'topic' | 'topicId' | 'partition'> {
-    const topic = this.#topicAt(row);
-    return { topic: topic.name, topicId: topic.id, partition: partitionOf(topic, row) };
+    return brokerId !== this.#brokerId && !this.#decision.sickness.showsSymptom(brokerId);
   }
 
   #topicAt(row: number): Topic {

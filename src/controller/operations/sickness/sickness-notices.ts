@@ -21,9 +21,9 @@ export class SicknessNotices {
       // It has just woken up, and counts as recovering in a moment.
       if (sick.stage === 'SIDELINED' && !sick.hasSymptom && sick.stepBackReason === null) continue;
       const isFenced = state.brokers.get(brokerId)?.fenced === true;
-      const { finding, treatment, isEnded, risk, stepBackReason } = sick;
+      const { finding, treatment, isEnded, isLeftAlone, stepBackReason } = sick;
       const step = treatment.stage === 'REPORTED' ? treatment.restraint : treatment.stage;
-      const chapter = [finding.symptom, step, isEnded, isFenced, risk?.count, stepBackReason].join();
+      const chapter = [finding.symptom, step, isEnded, isFenced, isLeftAlone, stepBackReason].join();
       if (this.#logged.get(sick) === chapter) continue;
       this.#logged.set(sick, chapter);
       notices.push({ brokerId, sickness: sickness.of(brokerId), ...(step === 'CUT_OFF' && { isCutOff: true }) });

@@ -8,20 +8,18 @@
 
 import { assertNever, must } from '../../../base/assert.ts';
 import { OUT_OF_CONTACT_MS } from '../../../base/brokers/broker-silence.ts';
+import { ORDER_TIMEOUT_MS, STEP_GAP_MS } from '../../../base/brokers/watch-times.ts';
 import type { BrokerRegistration } from '../../../metadata/brokers.ts';
 import { type Steps, type TickOutcome, unit } from '../../outcome.ts';
 import type { ControllerContext, Decision } from '../context.ts';
 import { silentMs, wouldServe } from './circumstances.ts';
 import type { Dependents } from './dependents.ts';
-import { LogComparison } from './log-comparison.ts';
-import { nextStep, readsLeader } from './next-step.ts';
+import { nextStep, type Step } from './next-step.ts';
 import type { SickCase } from './sick-case.ts';
 import { cureSteps, removalSteps, unfencingSteps } from './sick-changes.ts';
 import type { Measure } from './step-back.ts';
 import { type Survey, survey } from './survey.ts';
 
-/** The gap between two steps of a survey, so that commands can run. */
-const STEP_GAP_MS = 2;
 const NEVER = Number.POSITIVE_INFINITY;
 
 export class Sidelining {
@@ -76,12 +74,11 @@ export class Sidelining {
     const nowMs = decision.now.monotonicMs;
     const { removal } = sick;
     const broker = must(decision.state.brokers.get(sick.brokerId), 'a case ends with its registration');
-    if (removal.comparison?.isBroken === true) removal.advance({ kind: 'comparisonBroke' });
     // The end of its session may have taken leaderships from it.
     const last = sick.dependents;
     if (broker.fenced && (last?.wasFenced !== true || last.leads > found.leads))
       removal.noteChangeOffset(decision.nextOffset - 1);
-    const measure = measureOf(decision, sick, found);
+    const measure = measureOf(nextStep(decision, sick, found), found);
     if (measure !== null) sick.stepBack.giveUpIfRepeated(measure, sick.finding);
     // If the controller has just given up, this is another step.
     const step = nextStep(decision, sick, found);
@@ -89,11 +86,12 @@ export class Sidelining {
     if (step === 'rest') removal.advance({ kind: 'nothingToDo' });
     else removal.advance({ kind: 'workRemains', nowMs });
     switch (step) {
-      case 'compare':
-        this.#beginComparison(decision, sick, found);
+      case 'read':
+        orderReading(decision, sick, found);
         return null;
-      case 'saveTails':
-        removal.comparison?.orderSaving(found.tails, decision.sickness.reports.takeOrderId(decision.now), nowMs);
+      case 'lockOut':
+        removal.advance({ kind: 'lockOutOrdered', nowMs });
+        if (!decision.sickness.reports.isLockedOut(sick.brokerId)) removal.noteNewLockOut();
         return null;
       case 'fence':
       case 'move':
@@ -108,25 +106,18 @@ export class Sidelining {
         return assertNever(step);
     }
   }
+}
 
-  #beginComparison(decision: Decision, sick: SickCase, found: Dependents): void {
-    const { sickness, now } = decision;
-    const { reports } = sickness;
-    const { brokerId, removal } = sick;
-    const locksOut = readsLeader(decision, sick, found);
-    const order = { leaderId: brokerId, readsLeader: locksOut, orderId: reports.takeOrderId(now) };
-    const comparison = new LogComparison(order, found.leaderships, (id) => reports.canReadEnds(id), now.monotonicMs);
-    removal.advance({ kind: 'comparisonBegan', comparison });
-    if (locksOut && !reports.isLockedOut(brokerId)) removal.noteNewLockOut();
-  }
+/** Each log may take a further millisecond. */
+function orderReading({ sickness, now }: Decision, { readings }: SickCase, { toRead, leads }: Dependents): void {
+  const untilMs = now.monotonicMs + ORDER_TIMEOUT_MS + leads;
+  for (const [nodeId, topics] of toRead) readings.ask(nodeId, topics, sickness.reports.takeOrderId(now), untilMs);
 }
 
 /** The lock-out of a broker that is fenced already belongs to that fencing. */
-function measureOf(decision: Decision, sick: SickCase, found: Dependents): Measure | null {
-  const step = nextStep(decision, sick, found);
+function measureOf(step: Step, { wasFenced }: Dependents): Measure | null {
   if (step === 'fence') return 'fencing';
-  if (step === 'cure') return 'cure';
-  return step === 'compare' && !found.wasFenced && readsLeader(decision, sick, found) ? 'lockOut' : null;
+  return step === 'cure' || (step === 'lockOut' && !wasFenced) ? step : null;
 }
 
 function mustUnfence(decision: Decision, broker: BrokerRegistration, sick: SickCase): boolean {

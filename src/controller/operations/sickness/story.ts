@@ -1,8 +1,7 @@
 /** Tells the story of a sick broker. The log, `brokers explain`, health and the console all use these words. */
 
-import { LOSSLESS_TOPICS } from '../../../base/lossless-topics.ts';
+import { closerText } from '../../../base/brokers/gate-texts.ts';
 import { durationText } from '../../../base/text/amount-text.ts';
-import { timeText } from '../../../base/text/time-text.ts';
 import type { Sickness } from '../../../schema/commands/commands.ts';
 import { connectionLimitAdvice } from '../../configs/connection-limits.ts';
 import type { LifeContext } from './circumstances.ts';
@@ -53,8 +52,14 @@ const AS_ON_KAFKA =
   'As on Kafka, only its session now decides whether it is fenced. It gets leaderships back when the symptom is gone.';
 
 const AT_A_BROKEN_LINK =
-  'The controller has changed the ISR or the leader of each partition that can then take writes with acks=all again. ' +
+  'The controller has changed the ISR or the leader where that is safe, and lets writes with acks=all go on. ' +
   'The broker is not fenced.';
+
+const GATE_IS_CLOSED =
+  'Partitions wait for this broker for as long as on Kafka, because acting sooner could lose messages.';
+
+const PRICE_OF_A_MOVE =
+  'A move can lose the last messages with acks=1 or acks=0, and store others twice if their producer is not idempotent.';
 
 const LESS_LOAD = 'Lower the load, as with a quota, or give the brokers more capacity.';
 
@@ -74,19 +79,27 @@ export function storyOf(context: Context, sick: SickCase): Sickness {
     };
   }
   if (sick.stepBackReason !== null && treatment.stage === 'SIDELINED') {
-    const done = [STEP_BACKS[sick.stepBackReason], AS_ON_KAFKA, ...riskOf(sick)].join(' ');
+    const done = `${STEP_BACKS[sick.stepBackReason]} ${AS_ON_KAFKA}`;
     const leads = context.state.partitions.leadsOf(brokerId) > 0;
     return { ...common, done, remedy: leads ? `${repair} ${demotion}` : repair };
   }
-  if (!sick.hasSymptom || treatment.stage === 'RECOVERING') {
+  if (!sick.isLeftAlone && (!sick.hasSymptom || treatment.stage === 'RECOVERING')) {
     const wait = `The symptom is gone. The broker returns when it has stayed well for ${durationText(treatment.stayWellMs)}.`;
     const remedy = `To let it return now, run: quorate brokers promote ${brokerId}`;
-    return { ...common, done: [wait, ...riskOf(sick)].join(' '), remedy };
+    return { ...common, done: wait, remedy };
   }
-  const done = [...movesOf(context, sick), ...riskOf(sick), ...ordersOf(context, sick)].join(' ');
-  const keepsLeaders = (sick.dependents?.lossless.count ?? 0) > 0;
-  const wayOut = keepsLeaders ? ` ${demotion}` : '';
-  return { ...common, done, remedy: `${repair} The broker returns by itself when it is well.${wayOut}` };
+  // Logs count as unread only when the nodes have been asked for them without success.
+  const isSettled = sick.isAtRest && sick.dependents?.toRead.size === 0;
+  const closed = sick.dependents?.closed.list.filter(({ closer }) => closer !== 'UNREAD' || isSettled) ?? [];
+  if (closed.length === 0) {
+    const done = [...movesOf(context, sick), ...ordersOf(context, sick)].join(' ');
+    return { ...common, done, remedy: `${repair} The broker returns by itself when it is well.` };
+  }
+  const done = [...(sick.isLeftAlone ? [] : movesOf(context, sick)), GATE_IS_CLOSED, ...closed.map(closerText)].join(
+    ' ',
+  );
+  const remedy = `${repair} ${PRICE_OF_A_MOVE} ${demotion}`;
+  return { ...common, stage: sick.isLeftAlone ? 'REPORTED' : treatment.stage, done, remedy };
 }
 
 function repairOf({ state }: Context, finding: Finding): string {
@@ -101,13 +114,11 @@ function repairOf({ state }: Context, finding: Finding): string {
 function movesOf({ state }: Context, { brokerId, finding, dependents, removal }: SickCase): readonly string[] {
   if (finding.symptom === 'LINK_BROKEN') return [AT_A_BROKEN_LINK];
   if (dependents === null) return ['The controller is moving its leaderships to other brokers.'];
-  const { lossless, withoutSuccessor, needing } = dependents;
-  const kept = [
-    ...(lossless.count === 0 ? [] : [`The broker still leads ${partitionsText(lossless)}, whose topic is lossless.`]),
-    ...(withoutSuccessor.count === 0
+  const { closed, withoutSuccessor, needing } = dependents;
+  const kept =
+    withoutSuccessor.count === 0
       ? []
-      : [`The broker still leads ${partitionsText(withoutSuccessor)}, which no other replica can take over.`]),
-  ];
+      : [`The broker still leads ${partitionsText(withoutSuccessor)}, which no other replica can take over.`];
   if (state.brokers.get(brokerId)?.fenced === true) {
     if (kept.length === 0) return ['The controller has taken it out of leaderships and ISRs, and keeps it fenced.'];
     const done = 'The controller has moved the leaderships that may move, and keeps the broker fenced.';
@@ -118,22 +129,10 @@ function movesOf({ state }: Context, { brokerId, finding, dependents, removal }:
   if (needing.count > 0 && !finding.isDown)
     moves.push(`It is not fenced, because it is needed by ${partitionsText(needing)}.`);
   else if (finding.mayServeBrokers) moves.push('It is not fenced, because other brokers may still reach it.');
-  else if (isHang(finding) && removal.comparison === null && !Number.isFinite(removal.changedMs))
+  else if (isHang(finding) && closed.isEmpty && !removal.isLockingOut && !Number.isFinite(removal.changedMs))
     moves.push('It is not fenced, because its node cannot lock its clients out; see quorate doctor --cluster.');
   else moves.push('It is not fenced.');
   return moves;
-}
-
-function riskOf({ risk, sinceTimestampMs }: SickCase): readonly string[] {
-  if (risk === null) return [];
-  const when = `from about ${timeText(sinceTimestampMs)} to ${timeText(risk.untilTimestampMs)}`;
-  return [
-    `Messages sent with acks=1 ${when} may be lost in ${partitionsText(risk)}.`,
-    risk.areAllSaved
-      ? 'Its node has saved them if it had space; quorate cluster health names the files.'
-      : 'Its node could not save all of them.',
-    `Topics in the config ${LOSSLESS_TOPICS} keep their leaders instead.`,
-  ];
 }
 
 function ordersOf({ options }: Context, { finding, dependents, isEnded }: SickCase): readonly string[] {

@@ -5,46 +5,34 @@ import type { Steps } from '../../outcome.ts';
 import { type RowSearch, visitRows } from '../../partitions/row-scan.ts';
 import type { Decision } from '../context.ts';
 import { addPartition, type Dependents, noDependents } from './dependents.ts';
+import { PartitionGates, VISIT_COST } from './gate/partition-gates.ts';
 import { BrokenLink } from './network/broken-link.ts';
 import type { SickCase } from './sick-case.ts';
 import { SickReplicas } from './sick-replicas.ts';
-
-/** The cost of deciding a row, in units of rows scanned. */
-const VISIT_COST = 100;
-/** The order to read these logs must fit into one message. Further ones are not compared. */
-const MAX_COMPARED_LOGS = 10_000;
 
 /** It yields between its steps, so that commands can run. */
 export type Survey = Generator<readonly MetadataRecord[], Dependents, void>;
 
 export function* survey(decision: Decision, sick: SickCase): Survey {
   const { partitions, brokers } = decision.state;
-  const replicas = new SickReplicas(decision, sick);
-  const link = sick.finding.symptom === 'LINK_BROKEN' ? new BrokenLink(decision, sick.brokerId, replicas) : null;
-  const found = noDependents(brokers.get(sick.brokerId)?.fenced === true, partitions.leadsOf(sick.brokerId));
-  yield* visitReplicas(decision, sick.brokerId, new BatchBuilder(decision.options), (row) => {
+  const { brokerId } = sick;
+  const replicas = new SickReplicas(decision, brokerId);
+  const gates = new PartitionGates(decision, sick.readings);
+  const link = sick.finding.symptom === 'LINK_BROKEN' ? new BrokenLink(decision, brokerId, replicas, gates) : null;
+  const found = noDependents(brokers.get(brokerId)?.fenced === true, partitions.leadsOf(brokerId));
+  yield* visitReplicas(decision, brokerId, new BatchBuilder(decision.options), (row) => {
     const name = replicas.nameAt(row);
     const isNeeded = !replicas.canSpareSick(row);
-    const isEligible = (partitions.elrMaskOf(row) & partitions.replicaBitOf(row, sick.brokerId)) !== 0;
+    const isEligible = (partitions.elrMaskOf(row) & partitions.replicaBitOf(row, brokerId)) !== 0;
     if (isNeeded) addPartition(found.needing, name);
-    if (isEligible || (isNeeded && partitions.isInIsr(row, sick.brokerId))) addPartition(found.complete, name);
-    if (link !== null) {
-      if (link.cureAt(row) !== null) addPartition(found.curable, name);
-      return;
-    }
-    if (replicas.wouldLeaveOneReplica(row)) addPartition(found.lastButOne, name);
-    const leadership = replicas.leadershipAt(row);
-    if (leadership === null) {
-      if (partitions.leaderOf(row) !== sick.brokerId) return;
-      addPartition(replicas.successorsAt(row).length > 0 ? found.lossless : found.withoutSuccessor, name);
-    } else if (found.leaderships.length < MAX_COMPARED_LOGS) {
-      found.leaderships.push(leadership);
-      const move = replicas.moveOf(leadership);
-      const { topic, topicId, partition } = leadership;
-      if (move.kind === 'risky' && move.tail !== null) found.tails.push({ topic, topicId, partition, ...move.tail });
-    }
+    if (isEligible || (isNeeded && partitions.isInIsr(row, brokerId))) addPartition(found.complete, name);
+    const closer = link === null ? gates.closerAt(row, brokerId) : link.closerAt(row);
+    if (closer !== null) found.closed.add(closer, gates.topicAt(row));
+    else if (link !== null) found.curable += Number(link.cureAt(row) !== null);
+    else if (replicas.successorAt(row) !== null) found.movable++;
+    else if (partitions.leaderOf(row) === brokerId) addPartition(found.withoutSuccessor, name);
   });
-  return found;
+  return { ...found, toRead: gates.toRead };
 }
 
 /** Each visit may add one change to the builder. */

@@ -3,6 +3,6 @@ import type { ReportNodeCommand } from '../../../schema/commands/node-reports.ts
 
 type Sender = 'nodeId' | 'hasBroker';
 type Sightings = 'isOverloaded' | 'hasBusyDisk' | 'disks' | 'brokers' | 'clientPorts';
-type ResultsOfOrders = 'canLockOut' | 'lockOutId' | 'logEnds' | 'savedOrderId';
+type ResultsOfOrders = 'canLockOut' | 'lockOutId' | 'logsRead';
 
 export type WatchReport = Pick<ReportNodeCommand, Sender | Sightings | ResultsOfOrders>;

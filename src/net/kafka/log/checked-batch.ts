@@ -8,6 +8,7 @@ import { PREFIX_BYTES, readFollowedBatch, type UnreadableRecord } from './read-b
 const EPOCH_AT = 12;
 export const MAGIC_AT = 16;
 const LAST_OFFSET_DELTA_AT = 23;
+const MAX_TIMESTAMP_AT = 35;
 const PRODUCER_ID_AT = 43;
 
 /** A whole batch with the right checksum. */
@@ -31,6 +32,7 @@ export interface BatchHeader extends Pick<CheckedBatch, 'baseOffset' | 'endOffse
   readonly size: number;
   /** An idempotent producer has sent it, or it ends a transaction. */
   readonly hasProducerId: boolean;
+  readonly maxTimestampMs: number;
 }
 
 /** null: no whole, plausible header begins at `at`. */
@@ -43,7 +45,8 @@ export function readHeader(bytes: Uint8Array, at = 0): BatchHeader | null {
   if (baseOffset < 0 || endOffset <= baseOffset || !Number.isSafeInteger(endOffset) || epoch < 0) return null;
   const size = PREFIX_BYTES + view.getInt32(8);
   if (size < HEADER_BYTES) return null;
-  return { baseOffset, endOffset, epoch, size, hasProducerId: view.getInt8(PRODUCER_ID_AT) >= 0 };
+  const maxTimestampMs = view.getInt32(MAX_TIMESTAMP_AT) * 2 ** 32 + view.getUint32(MAX_TIMESTAMP_AT + 4);
+  return { baseOffset, endOffset, epoch, size, hasProducerId: view.getInt8(PRODUCER_ID_AT) >= 0, maxTimestampMs };
 }
 
 /** `bytes` are one batch of the size that it states. If it is damaged, returns the reason as a string. */

@@ -1,5 +1,6 @@
 /** Until a broker's session ends, a partition loses that leader only to another one. */
 import { expect, test } from 'vitest';
+import { EARLY_FAILOVER_TOPICS } from '../../../../src/base/brokers/early-gate.ts';
 import { LOSSLESS_TOPICS } from '../../../../src/base/lossless-topics.ts';
 import { ELIGIBLE_LEADER_REPLICAS, ELR_FEATURE, METADATA_VERSION } from '../../../../src/metadata/features.ts';
 import type { MetadataRecord } from '../../../../src/metadata/records.ts';
@@ -10,17 +11,16 @@ import { type Fault, ReportingNodes, SPREAD } from './reporting-nodes.ts';
 
 const UNCHANGED = ['1: 1,2,3', '1: 1,2,3', '2: 1,2,3', '1: 1'];
 const MOVED = ['2: 2,3', '2: 2,3', '2: 2,3', '1: 1'];
-const T0_STAYS = ['1: 1,2,3', '2: 2,3', '2: 2,3', '1: 1'];
 const SESSION_OVER = ['2: 2,3', '2: 2,3', '2: 2,3', '-1: 1'];
 const ALL_BROKERS = { resourceType: 'BROKER', resourceName: '' } as const;
 const DOWN = ['frozen', 'hung-disk', 'lost'] as const;
 const DIRECTORIES = [named('directory of 1')];
 
-/** Broker 1 leads t0, which has a tail, and t1. It follows in t2, and has the only replica of t3. */
+/** Broker 1 leads t0 and t1. It follows in t2, and has the only replica of t3, whose log is lost with its machine. */
 function cluster(): ReportingNodes {
   const led = [1, 2, 3];
-  const nodes = new ReportingNodes([led, led, [2, 1, 3], [1]]);
-  nodes.tails.add('t0');
+  const nodes = new ReportingNodes([led, led, [2, 1, 3], [1]], { brokerDisconnectTimeoutMs: 400 });
+  nodes.setConfig(EARLY_FAILOVER_TOPICS, 't3');
   return nodes;
 }
 
@@ -75,34 +75,22 @@ test.each(DOWN)('%s: fences the broker, which keeps only the partition that nobo
   }
 });
 
-test.each(DOWN)('%s: a lossless topic keeps its leader, and holds up no other topic', (kind) => {
-  const nodes = after(kind, makeT0Lossless);
-  expect([nodes.layout, nodes.fenced, nodes.saved]).toEqual([T0_STAYS, [1], []]);
-  expect(nodes.sicknessOf(1)).toMatchObject({
-    done: expect.stringContaining('still leads partition t0-0, whose topic is lossless'),
-    remedy: expect.stringContaining('quorate brokers demote 1'),
-  });
-  nodes.world.run(demotion([1]));
-  passWithLeaders(nodes, 1_000);
-  expect(nodes.partitions.map(({ leader }) => leader)).toEqual([2, 2, 2, 1]);
-});
-
 test.each([false, true])(
   'takes the last leaderships of a lost broker when its session ends (fail-over: %s)',
   (fails) => {
-    const nodes = after('lost', makeT0Lossless);
+    const nodes = after('lost');
     if (fails) failOver(nodes);
     nodes.pass(fails ? 6_900 : 4_900);
-    expect(nodes.layout).toEqual(T0_STAYS);
+    expect(nodes.layout).toEqual(MOVED);
     nodes.pass(100);
     expect(nodes.layout).toEqual(SESSION_OVER);
   },
 );
 
 test('leaves the last leaderships to a broker with a hung disk for as long as its heartbeats go on', () => {
-  const nodes = after('hung-disk', makeT0Lossless);
+  const nodes = after('hung-disk');
   passWithLeaders(nodes, 60_000);
-  expect([nodes.layout, nodes.fenced, nodes.endOrders]).toEqual([T0_STAYS, [1], []]);
+  expect([nodes.layout, nodes.fenced, nodes.endOrders]).toEqual([MOVED, [1], []]);
   nodes.silent.add(1);
   nodes.pass(9_000);
   expect(nodes.layout).toEqual(SESSION_OVER);
@@ -120,60 +108,47 @@ test.each<[string, (nodes: ReportingNodes) => unknown]>([
     ({ world }) => changeSettings(world, ALL_BROKERS, { 'unclean.leader.election.enable': 'true' }),
   ],
 ])('keeps a fenced leader despite %s', (_, disturb) => {
-  for (const nodes of [after('hung-disk', makeT0Lossless), after('hung-disk', makeT0Lossless, enableElr)]) {
+  for (const nodes of [after('hung-disk'), after('hung-disk', enableElr)]) {
     disturb(nodes);
     nodes.pass(5_000);
-    expect([nodes.partitions[0], nodes.partitions[3]]).toMatchObject(new Array(2).fill({ leader: 1, leaderEpoch: 0 }));
+    expect(nodes.partitions[3]).toMatchObject({ leader: 1, leaderEpoch: 0 });
   }
 });
 
 test.each([
-  ['process-ended', MOVED],
-  ['disconnected', T0_STAYS],
-] as const)('a broker that is taken for crashed (%s) leads %j until its session ends', (cause, layout) => {
+  ['process-ended', MOVED, [1]],
+  ['disconnected', UNCHANGED, []],
+] as const)('a broker that is taken for crashed (%s) leads %j until its session ends', (cause, layout, fenced) => {
   const nodes = cluster();
   makeT0Lossless(nodes);
   nodes.mute.add(1);
   crash(nodes, cause);
   passWithLeaders(nodes, 8_900);
-  expect([nodes.layout, nodes.fenced]).toEqual([layout, [1]]);
+  expect([nodes.layout, nodes.fenced]).toEqual([layout, fenced]);
   nodes.pass(100);
   expect(nodes.layout).toEqual(SESSION_OVER);
 });
 
-test('takes the last leaderships when the next process registers, because that may have lost messages', () => {
+test('a broker that is only disconnected is fenced early if other nodes miss it too, and its gate is open', () => {
   const nodes = cluster();
-  crash(nodes, 'process-ended');
-  passWithLeaders(nodes, 1_000);
-  const next = { brokerKind: 'kafka', features: kafkaFeatures(), logDirs: DIRECTORIES } as const;
-  nodes.world.run(registration(1, { ...next, incarnationId: named('next') }));
-  expect(nodes.layout).toEqual(SESSION_OVER);
+  crash(nodes, 'disconnected');
+  passWithLeaders(nodes, 4_000);
+  nodes.inject({ kind: 'lost', node: 1 });
+  passWithLeaders(nodes, 2_500);
+  expect([nodes.layout, nodes.fenced]).toEqual([MOVED, [1]]);
 });
 
-test.each([...DOWN, 'port'] as const)('%s: the follower with the longest log leads', (kind) => {
-  const nodes = after(kind, ({ behind }) => behind.add(2));
-  expect(nodes.layout.slice(0, 2)).toEqual(['3: 2,3', '3: 2,3']);
-  // At the blocked port, t3 needs the broker. So it is not fenced, and its clients stay.
-  const isHung = kind === 'frozen' || kind === 'hung-disk';
-  expect(nodes.saved.map(({ topic, fromOffset }) => [topic, fromOffset])).toEqual(isHung ? [['t0', 10]] : []);
-  expect(nodes.lockOuts).toEqual(isHung ? [1] : []);
-});
-
-test('elects the longest follower if the logs of the leader cannot be read, and says that messages may be lost', () => {
-  const nodes = after('frozen', ({ unreadable, behind }) => [unreadable.add(1), behind.add(2)]);
-  expect([nodes.layout, nodes.fenced]).toEqual([['3: 2,3', '3: 2,3', '2: 2,3', '1: 1'], [1]]);
-  expect(nodes.sicknessOf(1)?.done).toMatch(/may be lost in 2 partitions, such as t0-0\. Its node could not save/);
-});
-
-test('moves a leadership whose tail the node fails to save, and says so', () => {
-  const nodes = after('hung-disk', ({ unableToSave }) => unableToSave.add(1));
-  expect(nodes.layout).toEqual(MOVED);
-  expect(nodes.sicknessOf(1)?.done).toMatch(/may be lost in partition t0-0\. Its node could not save/);
-});
-
-test('prefers a follower whose node has read its log', () => {
-  expect(after('frozen', ({ unreadable }) => unreadable.add(2)).layout[1]).toBe('3: 2,3');
-});
+test.each(['process-ended', 'disconnected'] as const)(
+  '%s: takes the last leaderships when the next process registers',
+  (cause) => {
+    const nodes = cluster();
+    crash(nodes, cause);
+    passWithLeaders(nodes, 4_000);
+    const next = { brokerKind: 'kafka', features: kafkaFeatures(), logDirs: DIRECTORIES } as const;
+    nodes.world.run(registration(1, { ...next, incarnationId: named('next') }));
+    expect(nodes.layout).toEqual(SESSION_OVER);
+  },
+);
 
 test('changes nothing before the session ends if the node cannot lock the clients out', () => {
   const nodes = after('frozen', ({ leaky }) => leaky.add(1));
@@ -236,14 +211,4 @@ test('a new active controller ends a pause that release 0.6 has left', () => {
   nodes.world = successorOf(nodes.world);
   nodes.pass(100);
   expect(nodes.layout).toEqual(UNCHANGED);
-});
-
-test('a new active controller ends a wait that release 0.6 has left', () => {
-  const nodes = after('hung-disk', makeT0Lossless);
-  nodes.world.maxDepartureMs = 101;
-  nodes.world.controller.deactivate();
-  nodes.world.write([withoutLeader(nodes.world, 't0')]);
-  nodes.world.activate();
-  nodes.pass(100);
-  expect(nodes.layout).toEqual(MOVED);
 });

@@ -92,8 +92,6 @@ test.each<[string, Symptom, Partial<Dependents>, boolean]>([
   ['that is down stays fenced although it is needed', 'FROZEN', { needing: ONE_PARTITION }, true],
   ['that is not needed stays fenced', 'UNREACHABLE', {}, true],
   ['that serves a partition in need may return', 'UNREACHABLE', { needing: ONE_PARTITION }, false],
-  ['that leads a lossless topic may return', 'UNREACHABLE', { lossless: ONE_PARTITION }, false],
-  ['that does both may return', 'UNREACHABLE', { needing: ONE_PARTITION, lossless: ONE_PARTITION }, false],
   ['with a slow disk may return', 'DISK_SLOW', {}, false],
   ['with a slow link may return', 'LINK_SLOW', {}, false],
   ['at a broken link may return', 'LINK_BROKEN', {}, false],
@@ -132,12 +130,6 @@ test('a broker may hang for a long session, unless the setting says otherwise', 
   const options = resolveControllerOptions({ clusterId: 'test', brokerSessionTimeoutMs: 45_000 });
   expect(endAfterMs(options)).toBe(45_000);
   expect(endAfterMs({ ...options, sickBrokers: { ...options.sickBrokers, endAfterMs: 1 } })).toBe(1);
-});
-
-test('the risk counts all moves, and remembers a tail that was not saved', () => {
-  const sick = newCase('FROZEN');
-  for (const [i, isSaved] of [true, false, true].entries()) sick.noteRisk(`t-${i}`, isSaved, at(i));
-  expect(sick.risk).toEqual({ count: 3, example: 't-0', areAllSaved: false, untilTimestampMs: at(2).wallMs });
 });
 
 describe('the controller', () => {

@@ -1,5 +1,6 @@
 /** Reports that look like a sickness, but do not count, or count for less. */
 import { expect, test } from 'vitest';
+import { EARLY_FAILOVER_TOPICS } from '../../../../src/base/brokers/early-gate.ts';
 import { watchedBy } from '../../../../src/controller/operations/sickness/watch-plan.ts';
 import type { BrokerSighting, ReportNodeCommand } from '../../../../src/schema/commands/commands.ts';
 import { heartbeat } from '../../requests.ts';
@@ -12,6 +13,7 @@ function sickWith(
   change: (report: ReportNodeCommand) => Partial<ReportNodeCommand>,
   nodes = new ReportingNodes(SPREAD, {}, 4),
 ): readonly string[] {
+  nodes.setConfig(EARLY_FAILOVER_TOPICS, '*');
   for (const id of nodes.ids) nodes.mute.add(id);
   nodes.pass(3_000, () => {
     for (const report of nodes.ids.map((id) => nodes.reportOf(id))) nodes.world.run({ ...report, ...change(report) });

@@ -1,21 +1,16 @@
 /** Reports, findings and counts, with defaults for the fields that a test does not care about. */
 
-import { ONE_UUID } from '../../../../src/base/uuid.ts';
+import type { Closer } from '../../../../src/base/brokers/early-gate.ts';
 import {
   type Dependents,
   noDependents,
   type Partitions,
 } from '../../../../src/controller/operations/sickness/dependents.ts';
-import { type Leadership, LogComparison } from '../../../../src/controller/operations/sickness/log-comparison.ts';
+import { ClosedTopics } from '../../../../src/controller/operations/sickness/gate/closed-topics.ts';
 import type { SickCase } from '../../../../src/controller/operations/sickness/sick-case.ts';
 import { type Finding, observation, type Symptom } from '../../../../src/controller/operations/sickness/symptoms.ts';
 import type { WatchReport } from '../../../../src/controller/operations/sickness/watch-report.ts';
-import type {
-  BrokerSighting,
-  ComparedLogEnd,
-  DiskSighting,
-  LogTail,
-} from '../../../../src/schema/commands/commands.ts';
+import type { BrokerSighting, DiskSighting } from '../../../../src/schema/commands/commands.ts';
 
 export function report(nodeId: number, fields: Partial<WatchReport> = {}): WatchReport {
   return { nodeId, hasBroker: true, isOverloaded: false, disks: [], brokers: [], ...fields };
@@ -43,19 +38,13 @@ export function append(waitingMs: number, fields: Partial<DiskSighting> = {}): D
   return { path: '/data', operation: 'APPEND', waitingMs, slowForMs: 0, ...fields };
 }
 
-/** A log without producer ids. By default it is that of t-0. */
-export function logEnd(endOffset: number, endEpoch = 0, partition = 0): ComparedLogEnd {
-  return { topic: 't', partition, endOffset, endEpoch, plainEndOffset: endOffset, plainEpoch: endEpoch };
+/** The topic t closes the gate. */
+export function closedBy(closer: Closer): Pick<Dependents, 'closed'> {
+  const closed = new ClosedTopics();
+  closed.add(closer, 't');
+  return { closed };
 }
 
-export const LEADERSHIP: Leadership = {
-  topic: 't',
-  topicId: ONE_UUID,
-  partition: 0,
-  leaderEpoch: 0,
-  successors: [2, 3],
-};
-export const TAIL: LogTail = { topic: 't', topicId: ONE_UUID, partition: 0, fromOffset: 10 };
 export const ONE_PARTITION: Readonly<Partitions> = { count: 1, example: 't-0' };
 
 const TYPICAL: Partial<Record<Symptom, Partial<Finding>>> = {
@@ -75,8 +64,8 @@ export function dependents(fields: Partial<Dependents> = {}): Dependents {
   return { ...noDependents(false, 0), ...fields };
 }
 
-export function beginComparison({ removal }: Pick<SickCase, 'removal'>, comparison: LogComparison): void {
-  removal.advance({ kind: 'comparisonBegan', comparison });
+export function orderLockOut({ removal }: SickCase, nowMs: number): void {
+  removal.advance({ kind: 'lockOutOrdered', nowMs });
 }
 
 /** As after a survey that has found nothing to do. */
@@ -84,9 +73,4 @@ export function bringToRest(sick: SickCase, nowMs: number, found: Dependents = d
   sick.removal.advance({ kind: 'surveyBegan', nowMs });
   sick.noteSurvey(found);
   sick.removal.advance({ kind: 'nothingToDo' });
-}
-
-/** The order with the id 7 to compare the logs of {@link LEADERSHIP}, which broker 1 has. */
-export function comparisonAt(nowMs: number, readsLeader = true): LogComparison {
-  return new LogComparison({ orderId: 7, leaderId: 1, readsLeader }, [LEADERSHIP], () => true, nowMs);
 }

@@ -8,12 +8,10 @@ const ALL_MOVED = ['2: 2,3', '2: 2,3', '2: 2,3'];
 const STUCK_FLUSH: Fault = { kind: 'hung-disk', node: 1, operation: 'FLUSH' };
 const STUCK_BROKER: Fault = { kind: 'long-queue', node: 1 };
 
-/** Broker 1 leads t0, which has a tail, and t1. */
+/** Broker 1 leads t0 and t1. */
 function cluster(): ReportingNodes {
   const led = [1, 2, 3];
-  const nodes = new ReportingNodes([led, led, [2, 1, 3]]);
-  nodes.tails.add('t0');
-  return nodes;
+  return new ReportingNodes([led, led, [2, 1, 3]]);
 }
 
 function hang(nodes: ReportingNodes, faults: readonly Fault[] = [STUCK_FLUSH, STUCK_BROKER]): ReportingNodes {
@@ -52,7 +50,7 @@ test('locks out a broker that still serves but cannot follow the next controller
   nodes.silent.add(1);
   nodes.pass(8_800);
   expect([nodes.layout, nodes.lockOuts]).toEqual([UNCHANGED, []]);
-  nodes.pass(1_200, () => expect(nodes.partitions[0]?.leader).toBe(nodes.saved.length > 0 ? 2 : 1));
+  nodes.pass(1_200);
   expect([nodes.layout, nodes.isLockedOut(1)]).toEqual([ALL_MOVED, true]);
 });
 

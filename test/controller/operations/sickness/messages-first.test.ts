@@ -1,13 +1,14 @@
 /** What the controller does, and leaves undone, for producers that may use acks=1. */
 import { expect, test } from 'vitest';
+import { EARLY_FAILOVER_TOPICS } from '../../../../src/base/brokers/early-gate.ts';
 import { LOSSLESS_TOPICS } from '../../../../src/base/lossless-topics.ts';
-import { changeSettings, createTopics, topic } from '../../requests.ts';
-import { partitionsNamed, successorOf } from '../moves/move-world.ts';
+import { changeSettings } from '../../requests.ts';
+import { successorOf } from '../moves/move-world.ts';
 import { ALL_IN_SYNC, type Fault, ReportingNodes, SPREAD } from './reporting-nodes.ts';
 
-/** Broker 1 leads t0 and t1, and follows in t2. Only t0 has a tail. */
+/** Broker 1 leads t0 and t1, and follows in t2. */
 function mixed(minInsyncReplicas = 2, size = 3): ReportingNodes {
-  const nodes = new ReportingNodes(
+  return new ReportingNodes(
     [
       [1, 2, 3],
       [1, 2, 3],
@@ -16,8 +17,6 @@ function mixed(minInsyncReplicas = 2, size = 3): ReportingNodes {
     { minInsyncReplicas },
     size,
   );
-  nodes.tails.add('t0');
-  return nodes;
 }
 
 const ALL_BROKERS = { resourceType: 'BROKER', resourceName: '' } as const;
@@ -71,16 +70,11 @@ test.each<[Fault['kind'], number]>([
   ['port', 2_600],
   ['frozen', 2_400],
   ['hung-disk', 2_400],
-])('%s: moves a partition within %i ms, but only when its tail is saved', (kind, ms) => {
+])('%s: moves a partition within %i ms, but only while the clients are locked out', (kind, ms) => {
   const nodes = mixed();
   nodes.inject({ kind, node: 1 } as Fault);
-  nodes.pass(ms - 800);
-  expect(nodes.saved).toEqual([]);
-  nodes.pass(800, () => expect(nodes.partitions[0]?.leader === 2).toBe(nodes.saved.length > 0));
-  expect(nodes.saved).toEqual([
-    { topic: 't0', topicId: nodes.world.state.topics.byName('t0')?.id, partition: 0, fromOffset: 10 },
-  ]);
-  expect(nodes.notices.at(-1)?.sickness?.done).toMatch(/acks=1 from about \S+ to \S+ may be lost in partition t0-0\./);
+  nodes.pass(ms, () => expect(nodes.partitions[0]?.leader === 1 || nodes.lockOuts.length > 0).toBe(true));
+  expect(nodes.partitions[0]?.leader).toBe(2);
 });
 
 test('resets the connections at a blocked port for clients only when these can learn the new leaders', () => {
@@ -109,8 +103,7 @@ test.each(['port', 'client-port', 'hung-disk'] as const)('%s: never moves a loss
   nodes.inject({ kind, node: 1 });
   nodes.pass(40_000);
   expect([nodes.partitions.map(({ leader }) => leader), nodes.endOrders]).toEqual([[1, 2, 2], []]);
-  // Clients would not find a fenced broker, and one with a blocked port may still serve some of them.
-  expect(nodes.fenced).toEqual(kind === 'hung-disk' ? [1] : []);
+  expect(nodes.fenced).toEqual([]);
 });
 
 /** Brokers 2 and 3 each have the only replica of a partition. */
@@ -135,9 +128,10 @@ test('steps back if a dropped follower keeps coming back', () => {
   expect(nodes.sicknessOf(3)?.done).toContain('The controller has stepped back');
 });
 
-test.each(['a b', 'a,,b', '*a', 'a;b'])('rejects "%s" as the lossless topics', (value) => {
+test.each(['a b', 'a,,b', '*a', 'a;b'])('rejects "%s" as a list of topics', (value) => {
   const { world } = mixed();
-  expect(changeSettings(world, ALL_BROKERS, { [LOSSLESS_TOPICS]: value })).toMatchObject({ code: 'INVALID_CONFIG' });
+  for (const name of [LOSSLESS_TOPICS, EARLY_FAILOVER_TOPICS])
+    expect(changeSettings(world, ALL_BROKERS, { [name]: value })).toMatchObject({ code: 'INVALID_CONFIG' });
 });
 
 test('moves the leaderships from a blocked port also if the leader could go on alone', () => {
@@ -253,13 +247,4 @@ test('after a fail-over, a pause of the reports does not end the wait for a brok
   expect(nodes.fenced).toEqual([]);
   nodes.pass(2_500);
   expect(nodes.fenced).toEqual([1]);
-});
-
-test.each(['frozen', 'hung-disk', 'lost', 'port'] as const)('%s: moves the coordinators', (kind) => {
-  const nodes = mixed();
-  createTopics(nodes.world, [topic('__transaction_state', { assignments: [{ partition: 0, replicas: [1, 2, 3] }] })]);
-  nodes.tails.add('__transaction_state');
-  nodes.inject({ kind, node: 1 });
-  nodes.pass(5_000);
-  expect(partitionsNamed(nodes.world, '__transaction_state')[0]?.leader).toBe(2);
 });

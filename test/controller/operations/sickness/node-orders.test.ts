@@ -1,6 +1,7 @@
 /** What the reply to a report has a node probe and do. */
 
 import { expect, test } from 'vitest';
+import type { Dependents } from '../../../../src/controller/operations/sickness/dependents.ts';
 import { nodeOrders } from '../../../../src/controller/operations/sickness/node-orders.ts';
 import type { Finding, Symptom } from '../../../../src/controller/operations/sickness/symptoms.ts';
 import { watchOrders } from '../../../../src/controller/operations/sickness/watch-orders.ts';
@@ -12,7 +13,7 @@ import {
 import type { WatchReport } from '../../../../src/controller/operations/sickness/watch-report.ts';
 import { startBroker } from '../../requests.ts';
 import { activeWorld } from '../../world.ts';
-import { append, beginComparison, comparisonAt, finding, report, TAIL } from './evidence.ts';
+import { append, closedBy, dependents, finding, orderLockOut, report } from './evidence.ts';
 import { SickScene } from './scene.ts';
 
 const idsOf = (brokers: readonly { brokerId: number }[] = []): number[] => brokers.map(({ brokerId }) => brokerId);
@@ -23,7 +24,7 @@ const disconnections = (scene: SickScene): number[][] =>
 
 test('while all is well, a node only learns what to do when it is cut off, if the controller may act at all', () => {
   const { decision, endOffset } = new SickScene();
-  expect(nodeOrders(decision, report(1))).toEqual({ end: null, cutOffAfterMs: 3_000, unfencedAtOffset: endOffset });
+  expect(nodeOrders(decision, report(1))).toEqual({ end: null, cutOffAfterMs: 9_000, unfencedAtOffset: endOffset });
   expect(nodeOrders(new SickScene([], { fastFencing: false }).decision, report(1))).toEqual({ end: null });
 });
 
@@ -39,6 +40,7 @@ test.each<[Symptom, boolean]>([
 ])('keeps the clients out of a fenced broker with %s only while that is a hang (%s)', (symptom, isLockedOut) => {
   const scene = new SickScene();
   const sick = scene.sideline(finding(symptom));
+  sick.noteSurvey(dependents());
   expect(locksOut(scene)).toBe(false);
   scene.fence(1);
   expect(locksOut(scene)).toBe(isLockedOut);
@@ -46,21 +48,31 @@ test.each<[Symptom, boolean]>([
   expect(locksOut(scene)).toBe(false);
 });
 
-test('passes on the orders of a comparison, beside another one that has none for the node', () => {
+test.each<[string, Partial<Dependents> | null, boolean[]]>([
+  ['has not been asked yet', null, [false, true]],
+  ['waits for a reading', closedBy('UNREAD'), [false, true]],
+  ['is closed', closedBy('NOT_IDEMPOTENT'), [false, false]],
+])('while the gate of a fenced broker %s, a lock-out begins, and goes on: %j', (_, found, expected) => {
+  const scene = new SickScene();
+  const sick = scene.sideline(finding('FROZEN'));
+  scene.fence(1);
+  if (found !== null) sick.noteSurvey(dependents(found));
+  const before = locksOut(scene);
+  scene.store(report(1, { canLockOut: true, lockOutId: 1 }));
+  expect([before, locksOut(scene)]).toEqual(expected);
+});
+
+test('passes on the orders of a case, beside another one that has none for the node', () => {
   const scene = new SickScene([], { size: 6 });
-  beginComparison(scene.sideline(finding('UNREACHABLE', { brokerId: 4 })), comparisonAt(scene.nowMs));
+  scene.sideline(finding('UNREACHABLE', { brokerId: 4 })).readings.ask(5, new Set(['a']), 6, 0);
   const sick = scene.sideline(finding('UNREACHABLE'));
-  beginComparison(sick, comparisonAt(scene.nowMs, false));
-  expect([locksOut(scene), nodeOrders(scene.decision, report(2)).readEnds?.orderId]).toEqual([false, 7]);
-  beginComparison(sick, comparisonAt(scene.nowMs));
-  sick.removal.comparison?.orderSaving([TAIL], 8, scene.nowMs);
-  expect(nodeOrders(scene.decision, report(1, { lockOutId: 1 }))).toEqual({
-    end: null,
-    cutOffAfterMs: 3_000,
-    unfencedAtOffset: scene.endOffset,
-    lockOutEpoch: 0,
-    saveTails: { orderId: 8, tails: [TAIL] },
-  });
+  sick.readings.ask(2, new Set(['t']), 7, 0);
+  expect([locksOut(scene), nodeOrders(scene.decision, report(2)).readLogs]).toEqual([
+    false,
+    { orderId: 7, topics: ['t'] },
+  ]);
+  orderLockOut(sick, scene.nowMs);
+  expect(locksOut(scene)).toBe(true);
 });
 
 test.each([
@@ -71,7 +83,8 @@ test.each([
   const sick = scene.sideline(finding('UNREACHABLE', { blocked: 'CLIENTS' }));
   scene.fence(1);
   sick.removal.noteChange(scene.nowMs);
-  sick.removal.noteReportedLockOut(scene.nowMs + confirmedMs);
+  sick.noteSurvey(dependents());
+  sick.noteReport(report(1, { lockOutId: 1 }), scene.nowMs + confirmedMs);
   const locksOutAfter = (ms: number): boolean => {
     scene.nowMs = sick.removal.changedMs + ms;
     return locksOut(scene);

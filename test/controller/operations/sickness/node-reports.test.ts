@@ -40,7 +40,8 @@ test('knows from its report what a node can do', () => {
     report(4, { hasBroker: false, canLockOut: false }),
   );
   const ids = [1, 2, 3, 4, 5];
-  expect(ids.filter((id) => reports.canReadEnds(id))).toEqual([1, 2]);
+  expect(ids.filter((id) => reports.canReadLogs(id))).toEqual([1, 2]);
+  expect(ids.filter((id) => reports.hasEarlierRelease(id))).toEqual([3]);
   expect(ids.filter((id) => reports.canLockOut(id))).toEqual([1]);
   expect(ids.filter((id) => reports.isLockedOut(id))).toEqual([1]);
 });

@@ -9,12 +9,20 @@ import type {
   DescribeBrokersReply,
   DiskOperation,
   EndOrder,
-  LogTail,
   ReportNodeCommand,
   ReportNodeReply,
   Sickness,
 } from '../../../../src/schema/commands/commands.ts';
-import { brokerEpochOf, createTopics, heartbeat, kafkaFeatures, named, startBroker, topic } from '../../requests.ts';
+import {
+  brokerEpochOf,
+  changeSettings,
+  createTopics,
+  heartbeat,
+  kafkaFeatures,
+  named,
+  startBroker,
+  topic,
+} from '../../requests.ts';
 import { activeWorld, type World } from '../../world.ts';
 import { catchUp, partitionsNamed } from '../moves/move-world.ts';
 
@@ -47,7 +55,7 @@ interface NodesOptions extends Partial<ControllerOptions> {
 export class ReportingNodes {
   world: World;
   readonly ids: readonly number[];
-  /** Nodes that send no reports, such as those of an earlier release. */
+  /** Nodes that send no reports. */
   readonly mute = new Set<number>();
   /** Brokers that send heartbeats, but do not fetch. */
   readonly notFetching = new Set<number>();
@@ -57,19 +65,18 @@ export class ReportingNodes {
   readonly silent = new Set<number>();
   /** Brokers that load their logs. */
   readonly starting = new Set<number>();
-  /** Topics whose leader has messages without a producer id that its followers lack. */
-  readonly tails = new Set<string>();
+  /** Topics that have a producer without idempotence. */
+  readonly plain = new Set<string>();
   /** Nodes that try to lock clients out, but cannot, as with an agent in a frozen JVM. */
   readonly leaky = new Set<number>();
-  /** Nodes whose reads of logs never end. */
+  /** Nodes whose reads of logs fail. */
   readonly unreadable = new Set<number>();
-  /** Nodes that can read logs, but save no tail. */
-  readonly unableToSave = new Set<number>();
-  /** Nodes whose brokers lack the last message that the other followers have. */
-  readonly behind = new Set<number>();
+  /** Nodes whose reads of logs do not end. */
+  readonly late = new Set<number>();
+  /** Nodes that run the last release. */
+  readonly earlier = new Set<number>();
   /** The nodes that have locked clients out, once for each time. */
   readonly lockOuts: number[] = [];
-  readonly saved: LogTail[] = [];
   isOverloaded = false;
   /** The last reply to each node. */
   readonly replies = new Map<number, ReportNodeReply>();
@@ -122,6 +129,10 @@ export class ReportingNodes {
     const { brokers } = this.world.run({ kind: 'DescribeBrokers', brokerIds: [brokerId] })
       .reply as DescribeBrokersReply;
     return (brokers[0] as BrokerDescription).sickness;
+  }
+
+  setConfig(name: string, value: string): void {
+    expect(changeSettings(this.world, { resourceType: 'BROKER', resourceName: '' }, { [name]: value })).toBeNull();
   }
 
   inject(...faults: readonly Fault[]): void {
@@ -184,18 +195,12 @@ export class ReportingNodes {
 
   /** A node has carried out the orders of a reply by its next report. */
   #resultsOf(nodeId: number): Partial<ReportNodeCommand> {
-    const { readEnds, saveTails } = (!this.unreadable.has(nodeId) && this.replies.get(nodeId)) || {};
-    const ends = (readEnds?.logs ?? []).map((log) => {
-      const isLeader = partitionsNamed(this.world, log.topic)[0]?.leader === nodeId;
-      const endOffset = isLeader && this.tails.has(log.topic) ? 12 : 10 - Number(this.behind.has(nodeId));
-      return { ...log, endOffset, endEpoch: 0, plainEndOffset: endOffset, plainEpoch: 0 };
-    });
-    return {
-      canLockOut: true,
-      lockOutId: this.isLockedOut(nodeId) ? this.lockOuts.lastIndexOf(nodeId) : undefined,
-      logEnds: readEnds && { orderId: readEnds.orderId, ends },
-      savedOrderId: this.unableToSave.has(nodeId) ? undefined : saveTails?.orderId,
-    };
+    const order = this.late.has(nodeId) ? undefined : this.replies.get(nodeId)?.readLogs;
+    const isComplete = !this.unreadable.has(nodeId);
+    const plainTopics = [...this.plain].filter((name) => isComplete && (order?.topics?.includes(name) ?? true));
+    const lockOutId = this.isLockedOut(nodeId) ? this.lockOuts.lastIndexOf(nodeId) : undefined;
+    if (this.earlier.has(nodeId)) return { lockOutId };
+    return { canLockOut: true, lockOutId, logsRead: order && { orderId: order.orderId, plainTopics, isComplete } };
   }
 
   #act(id: number): void {
@@ -216,7 +221,6 @@ export class ReportingNodes {
     const isHurried = (this.replies.get(id)?.intervalMs ?? STEP_MS) < STEP_MS;
     if (this.mute.has(id) || (!isHurried && (world.nowMs / STEP_MS + id) % 2 === 0)) return;
     const [report, wasLockedOut] = [this.reportOf(id), this.isLockedOut(id)];
-    if (report.savedOrderId !== undefined) this.saved.push(...(this.replies.get(id)?.saveTails?.tails ?? []));
     const reply = world.run(report).reply as ReportNodeReply;
     const { end } = reply;
     this.replies.set(id, reply);

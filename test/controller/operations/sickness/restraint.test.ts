@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { EARLY_FAILOVER_TOPICS } from '../../../../src/base/brokers/early-gate.ts';
 import { watchedBy } from '../../../../src/controller/operations/sickness/watch-plan.ts';
 import type { ReportNodeReply } from '../../../../src/schema/commands/commands.ts';
 import { brokerEpochOf, changeSettings, heartbeat, named, newIsr, startKafkaBroker } from '../../requests.ts';
@@ -97,6 +98,7 @@ test('believes a controller without a broker only if nobody contradicts it and a
     const nodes = new ReportingNodes(SPREAD);
     const voter = { directoryId: null, isVoter: true, newestMetadataVersion: 30, newestQuorateVersion: 2 };
     nodes.world.otherControllers = [101, 102].map((id) => ({ ...voter, id, msSinceLastFetch: 0 }));
+    nodes.setConfig(EARLY_FAILOVER_TOPICS, '*');
     for (const id of mute) nodes.mute.add(id);
     const brokers = nodes.reportOf(2).brokers.map((each) => ({
       ...each,

@@ -4,7 +4,6 @@
  */
 
 import { must } from '../../../../src/base/assert.ts';
-import { LOSSLESS_TOPICS } from '../../../../src/base/lossless-topics.ts';
 import { ONE_UUID } from '../../../../src/base/uuid.ts';
 import type { ControllerContext, Decision } from '../../../../src/controller/operations/context.ts';
 import type { SickBrokers } from '../../../../src/controller/operations/sickness/sick-brokers.ts';
@@ -100,8 +99,8 @@ export class SickScene {
     );
   }
 
-  makeLossless(name: string): void {
-    this.write({ kind: 'Config', resourceType: 'BROKER', resourceName: '', name: LOSSLESS_TOPICS, value: name });
+  setConfig(name: string, value: string): void {
+    this.write({ kind: 'Config', resourceType: 'BROKER', resourceName: '', name, value });
   }
 
   /** Changes no partition. */

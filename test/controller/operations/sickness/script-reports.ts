@@ -5,16 +5,12 @@ import type { Words } from '../../../fixtures/script-words.ts';
 import type { World } from '../../world.ts';
 
 /**
- * The node reaches all brokers that `waits` does not name. `ends` are those of partitions of the topic t, whose batches
- * have no producer id. `order` and `saved` are the last digits of the ids of orders.
+ * The node reaches all brokers that `waits` does not name. `order` has the last digits of the id of the order to read
+ * logs, and `plain` the topics in which the node has found a producer without idempotence.
  */
 export function nodeReport({ state, now, nowMs }: World, words: Words): ReportNodeCommand {
   const waits = new Map(words.list('waits').map((text) => text.split(':').map(Number) as [number, number]));
   const idOf = (word: string): number => now.wallMs - nowMs + words.number(word, 0);
-  const ends = words.list('ends').map((text) => {
-    const [partition, endOffset] = text.split(':').map(Number) as [number, number];
-    return { topic: 't', partition, endOffset, endEpoch: 0, plainEndOffset: endOffset, plainEpoch: 0 };
-  });
   return {
     kind: 'ReportNode',
     nodeId: Number(words.plain[0]),
@@ -27,21 +23,17 @@ export function nodeReport({ state, now, nowMs }: World, words: Words): ReportNo
     })),
     canLockOut: true,
     lockOutId: words.number('lock', 0) || undefined,
-    logEnds: { orderId: idOf('order'), ends },
-    savedOrderId: idOf('saved'),
+    logsRead: { orderId: idOf('order'), plainTopics: words.list('plain'), isComplete: true },
   };
 }
 
 export function reportReplyText(reply: ReportNodeReply): string {
-  const { watched, end, lockOutEpoch, letIn, readEnds, saveTails, disconnectFrom } = reply;
-  const logs = readEnds?.logs.map(({ topic, partition }) => `${topic}-${partition}`);
-  const tails = saveTails?.tails.map(({ topic, partition, fromOffset }) => `${topic}-${partition} from ${fromOffset}`);
+  const { watched, end, lockOutEpoch, letIn, readLogs, disconnectFrom } = reply;
   return [
     `reply probe ${watched.map(({ brokerId }) => brokerId).join()}`,
     ...(lockOutEpoch === undefined ? [] : ['lock clients out']),
     ...(letIn === undefined ? [] : [`let clients in at offset ${letIn.offset}`]),
-    ...(readEnds === undefined ? [] : [`order ${readEnds.orderId % 1e6}: read the ends of ${logs}`]),
-    ...(saveTails === undefined ? [] : [`order ${saveTails.orderId % 1e6}: save ${tails}`]),
+    ...(readLogs === undefined ? [] : [`order ${readLogs.orderId % 1e6}: read ${readLogs.topics}`]),
     ...(disconnectFrom ?? []).map(({ brokerId }) => `disconnect from ${brokerId}`),
     ...(end === null ? [] : [`end it: ${end.reason}`]),
   ].join('; ');

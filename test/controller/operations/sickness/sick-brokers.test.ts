@@ -4,16 +4,7 @@ import { describe, expect, test, vi } from 'vitest';
 import type { Restraint, Treatment } from '../../../../src/controller/operations/sickness/sick-case.ts';
 import { isOnLinks, type Mandate, type Symptom } from '../../../../src/controller/operations/sickness/symptoms.ts';
 import type { WatchReport } from '../../../../src/controller/operations/sickness/watch-report.ts';
-import {
-  append,
-  beginComparison,
-  bringToRest,
-  comparisonAt,
-  finding,
-  report,
-  sighting,
-  unreachable,
-} from './evidence.ts';
+import { append, bringToRest, finding, report, sighting, unreachable } from './evidence.ts';
 import { SickScene, type SickSceneOptions } from './scene.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
@@ -174,21 +165,21 @@ test('nodes expect orders from the first hint until all cases are at rest', () =
   scene.examine(hung(1, 1_000));
   expect(sickness.expectsOrders(scene.nowMs)).toBe(true);
   examineAfter(scene, 5_000, hung(1, 6_000), slowDisk(2));
-  expect([sickness.expectsOrders(scene.nowMs), sickness.hasHungDisk(1)]).toEqual([true, false]);
+  expect([sickness.expectsOrders(scene.nowMs), sickness.hangs(1), sickness.hangs(2)]).toEqual([true, true, false]);
   bringToRest(scene.caseOf(1), scene.nowMs);
-  expect([sickness.expectsOrders(scene.nowMs), sickness.hasHungDisk(1), sickness.hasHungDisk(2)]).toEqual([
-    false,
-    true,
-    false,
-  ]);
+  expect(sickness.expectsOrders(scene.nowMs)).toBe(false);
 });
 
 test('only new evidence from a node with a broker makes a survey due', () => {
   const scene = new SickScene();
-  const { removal } = scene.sideline(finding('UNREACHABLE'));
-  beginComparison({ removal }, comparisonAt(scene.nowMs));
+  const { removal, readings } = scene.sideline(finding('UNREACHABLE'));
+  removal.advance({ kind: 'lockOutOrdered', nowMs: scene.nowMs });
+  readings.ask(2, null, 7, 0);
   removal.advance({ kind: 'surveyBegan', nowMs: scene.nowMs });
-  for (const each of [report(1), report(2, { hasBroker: false, logEnds: { orderId: 7, ends: [] } })])
+  for (const each of [
+    report(1),
+    report(2, { hasBroker: false, logsRead: { orderId: 7, plainTopics: [], isComplete: true } }),
+  ])
     scene.sickness.noteReport(each, scene.now);
   expect(removal).toMatchObject({ surveyDueMs: scene.nowMs + 1_000, lockedOutMs: -NEVER });
   scene.sickness.noteReport(report(1, { lockOutId: 1 }), scene.now);
@@ -271,17 +262,12 @@ describe('during a lock-out', () => {
   });
 });
 
-test.each<[string, WatchReport, number, boolean, Mandate]>([
-  ['a hang needs a lock-out at first', hung(1, 29_999), 8_999, false, 'AFTER_LOCK_OUT'],
-  ['a hang of half a minute needs none', hung(1, 30_000), 0, false, 'MOVES'],
-  ['a hang needs none when Kafka would fence the broker', hung(1), 9_000, false, 'MOVES'],
-  ['the missed session of a fenced broker changes nothing', hung(1), 9_000, true, 'AFTER_LOCK_OUT'],
-  ['the missed session of a slow broker changes nothing', slowDisk(1), 9_000, false, 'NOTHING'],
-])('%s', (_, own, silentForMs, isFenced, mandate) => {
+test.each<[string, WatchReport, Mandate]>([
+  ['a hang needs a lock-out at first', hung(1, 29_999), 'AFTER_LOCK_OUT'],
+  ['a hang of half a minute needs none', hung(1, 30_000), 'MOVES'],
+])('%s', (_, own, mandate) => {
   const scene = new SickScene();
-  scene.silent.add(1);
-  if (isFenced) scene.fence(1);
-  examineAfter(scene, silentForMs, { ...own, brokers: [sighting(1)] });
+  scene.examine({ ...own, brokers: [sighting(1)] });
   expect(scene.caseOf(1).finding.mandate).toBe(mandate);
 });
 

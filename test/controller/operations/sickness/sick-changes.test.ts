@@ -1,26 +1,15 @@
 /** What a survey finds in the partitions of broker 1, and the records that take them from it. */
 
 import { describe, expect, test } from 'vitest';
+import { EARLY_FAILOVER_TOPICS } from '../../../../src/base/brokers/early-gate.ts';
+import { LOSSLESS_TOPICS } from '../../../../src/base/lossless-topics.ts';
 import type { Dependents } from '../../../../src/controller/operations/sickness/dependents.ts';
-import type { LogComparison } from '../../../../src/controller/operations/sickness/log-comparison.ts';
 import { removalSteps, unfencingSteps } from '../../../../src/controller/operations/sickness/sick-changes.ts';
+import { SickReplicas } from '../../../../src/controller/operations/sickness/sick-replicas.ts';
 import { survey } from '../../../../src/controller/operations/sickness/survey.ts';
 import type { Symptom } from '../../../../src/controller/operations/sickness/symptoms.ts';
 import { type PartitionRecord, totalOffsetSpan } from '../../../../src/metadata/records.ts';
-import {
-  append,
-  beginComparison,
-  comparisonAt,
-  dependents,
-  finding,
-  LEADERSHIP,
-  logEnd,
-  ONE_PARTITION,
-  report,
-  sighting,
-  TAIL,
-  unreachable,
-} from './evidence.ts';
+import { append, closedBy, finding, ONE_PARTITION, report, sighting, unreachable } from './evidence.ts';
 import { SickScene, type SickSceneOptions } from './scene.ts';
 
 const FOLLOWS = { replicas: [2, 1, 3] };
@@ -31,23 +20,16 @@ function surveyOf(scene: SickScene): Dependents {
   for (let next = steps.next(); ; next = steps.next()) if (next.done === true) return next.value;
 }
 
-/** Gives the case a comparison that is over. `ends`: of the logs of t-0 on brokers 1, 2 and 3. */
-function compare(scene: SickScene, ends: readonly number[] = []): LogComparison {
-  const comparison = comparisonAt(0);
-  for (const [i, end] of ends.entries())
-    comparison.noteReport(report(i + 1, { lockOutId: 1, logEnds: { orderId: 7, ends: [logEnd(end)] } }), scene.nowMs);
-  beginComparison(scene.caseOf(1), comparison);
-  return comparison;
-}
-
+/** No log need be read, and the node cannot lock clients out. */
 function sceneWith(
   symptom: Symptom,
   partitions: readonly Partial<PartitionRecord>[],
   options: SickSceneOptions = {},
 ): SickScene {
   const scene = new SickScene(partitions, options);
+  scene.setConfig(EARLY_FAILOVER_TOPICS, '*');
   scene.sideline(finding(symptom));
-  compare(scene);
+  scene.store(report(1, { canLockOut: false }));
   return scene;
 }
 
@@ -60,17 +42,25 @@ function take(scene: SickScene, step: 'fence' | 'move'): number[] {
 
 test.each<[Partial<PartitionRecord>, string[]]>([
   [FOLLOWS, []],
-  [{}, ['lossless']],
+  [{}, []],
   [{ ...FOLLOWS, isr: [2, 1] }, ['needing', 'complete']],
   [{ ...FOLLOWS, isr: [2] }, ['needing']],
   [{ ...FOLLOWS, isr: [2], elr: [1] }, ['needing', 'complete']],
   [{ ...FOLLOWS, isr: [2], elr: [3] }, ['needing']],
   [{ replicas: [1] }, ['needing', 'complete', 'withoutSuccessor']],
-])('counts the partition %j of a lossless topic as %j', (partition, kinds) => {
+])('counts the partition %j as %j', (partition, kinds) => {
   const scene = sceneWith('LOST', [partition, partition]);
-  scene.makeLossless('t');
-  const counts = Object.fromEntries(kinds.map((kind) => [kind, { count: 2, example: 't-0' }]));
-  expect(surveyOf(scene)).toEqual(dependents({ ...counts, leads: expect.any(Number) }));
+  const found = surveyOf(scene);
+  for (const kind of ['needing', 'complete', 'withoutSuccessor'] as const)
+    expect(found[kind], kind).toEqual(kinds.includes(kind) ? { count: 2, example: 't-0' } : { count: 0, example: '' });
+});
+
+test('counts a leadership as movable only if its gate is open', () => {
+  const scene = sceneWith('LOST', [{}, FOLLOWS]);
+  scene.addTopic('other', [{}]);
+  scene.setConfig(LOSSLESS_TOPICS, 't');
+  const { movable, closed } = surveyOf(scene);
+  expect([movable, closed.list]).toEqual([1, closedBy('LOSSLESS').closed.list]);
 });
 
 test('puts a demoted successor last, and takes none with a symptom', () => {
@@ -78,13 +68,13 @@ test('puts a demoted successor last, and takes none with a symptom', () => {
   scene.write({ kind: 'BrokerDemotion', brokerId: 3, demotion: { by: 'OPERATOR', reason: '', sinceTimestampMs: 0 } });
   scene.examine(report(4, { disks: [append(0, { slowForMs: 5_000 })] }));
   scene.sideline(finding('UNREACHABLE'));
-  expect(surveyOf(scene).leaderships).toEqual([{ ...LEADERSHIP, successors: [2, 5, 3] }]);
+  expect(new SickReplicas(scene.decision, 1).successorsAt(0)).toEqual([2, 5, 3]);
 });
 
 test('does not count on a sidelined broker that has just woken up', () => {
   const scene = sceneWith('FROZEN', [{ isr: [1, 2] }]);
   scene.caseOf(1).update(null, 1, scene.now);
-  expect(surveyOf(scene)).toMatchObject({ needing: ONE_PARTITION, leaderships: [{ successors: [2] }] });
+  expect(surveyOf(scene)).toMatchObject({ needing: ONE_PARTITION, movable: 1 });
 });
 
 test('a fencing takes the broker out wherever another leads, and repeats the ISRs that it is not in', () => {
@@ -114,9 +104,9 @@ test('a move changes only leaderships, and leaves the broker in an ISR that need
 });
 
 test('a move from a fenced broker takes it out of the ISRs too, but not where it leads a lossless topic', () => {
-  const scene = sceneWith('LOST', [{ isr: [1, 2] }, FOLLOWS]);
+  const scene = sceneWith('UNREACHABLE', [{ isr: [1, 2] }, FOLLOWS]);
   scene.addTopic('lossless', [{}]);
-  scene.makeLossless('lossless');
+  scene.setConfig(LOSSLESS_TOPICS, 'lossless');
   scene.fence(1);
   take(scene, 'move');
   expect(scene.layout).toEqual(['2: 2', '2: 2,3', '1: 1,2,3']);
@@ -124,21 +114,6 @@ test('a move from a fenced broker takes it out of the ISRs too, but not where it
 
 test('writes nothing if a partition has come to need the broker', () => {
   expect(take(sceneWith('UNREACHABLE', [{ isr: [1, 2] }]), 'fence')).toEqual([]);
-});
-
-test.each([
-  ['no risk if the successor lacks nothing', [10, 9, 10], true, null],
-  ['a saved tail', [12, 9, 10], true, { areAllSaved: true }],
-  ['a tail that the node has not saved', [12, 9, 10], false, { areAllSaved: false }],
-  ['that an unknown tail is not among the saved ones', [], true, { areAllSaved: false }],
-])('a move notes %s', (_, ends, hasSaved, risk) => {
-  const scene = sceneWith('UNREACHABLE', [{}]);
-  const comparison = compare(scene, ends);
-  comparison.orderSaving([TAIL], 8, 0);
-  if (hasSaved) comparison.noteReport(report(1, { lockOutId: 1, savedOrderId: 8 }), scene.nowMs);
-  take(scene, 'fence');
-  expect(scene.layout).toEqual([ends.length > 0 ? '3: 2,3' : '2: 2,3']);
-  expect(scene.caseOf(1)).toMatchObject({ risk });
 });
 
 describe('while brokers 1 and 2 cannot connect to each other', () => {
@@ -151,14 +126,13 @@ describe('while brokers 1 and 2 cannot connect to each other', () => {
     return scene;
   }
 
-  test('a survey counts the partitions that a change would help, and no leadership to compare', () => {
+  test('a survey counts the partitions that a change would help, and no leadership to move', () => {
     const found = surveyOf(cutWith('LINK_BROKEN'));
-    expect(found.curable).toEqual({ count: 2, example: 't-0' });
-    expect(found.leaderships).toEqual([]);
+    expect([found.curable, found.movable]).toEqual([2, 0]);
   });
 
   test('no partition counts as curable for another symptom than a broken link', () => {
-    expect(surveyOf(cutWith('UNREACHABLE')).curable.count).toBe(0);
+    expect(surveyOf(cutWith('UNREACHABLE')).curable).toBe(0);
   });
 });
 

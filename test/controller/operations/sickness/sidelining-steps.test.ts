@@ -1,7 +1,8 @@
 /** The background task, tick by tick. Broker 1 is sick. */
 
 import { describe, expect, test, vi } from 'vitest';
-import { must } from '../../../../src/base/assert.ts';
+import { EARLY_FAILOVER_TOPICS } from '../../../../src/base/brokers/early-gate.ts';
+import { LOSSLESS_TOPICS } from '../../../../src/base/lossless-topics.ts';
 import { nodeOrders } from '../../../../src/controller/operations/sickness/node-orders.ts';
 import type { SickCase } from '../../../../src/controller/operations/sickness/sick-case.ts';
 import { Sidelining } from '../../../../src/controller/operations/sickness/sidelining.ts';
@@ -10,17 +11,7 @@ import type { Finding, Symptom } from '../../../../src/controller/operations/sic
 import type { WatchReport } from '../../../../src/controller/operations/sickness/watch-report.ts';
 import type { PartitionRecord } from '../../../../src/metadata/records.ts';
 import { partitionChange, registrationChange } from '../../../fixtures/records.ts';
-import {
-  append,
-  beginComparison,
-  comparisonAt,
-  finding,
-  logEnd,
-  report,
-  sighting,
-  TAIL,
-  unreachable,
-} from './evidence.ts';
+import { append, finding, orderLockOut, report, sighting, unreachable } from './evidence.ts';
 import { SickScene, type SickSceneOptions } from './scene.ts';
 
 interface Running {
@@ -30,13 +21,14 @@ interface Running {
   work(): number;
 }
 
-/** The finding stays until the test changes it, because no examination is ever due. */
+/** The finding stays until the test changes it, because no examination is ever due. No log need be read. */
 function running(
   found: Finding,
   partitions: readonly Partial<PartitionRecord>[],
   options: SickSceneOptions = {},
 ): Running {
   const scene = new SickScene(partitions, options);
+  scene.setConfig(EARLY_FAILOVER_TOPICS, '*');
   const sick = scene.sideline(found);
   vi.spyOn(scene.sickness, 'dueMs', 'get').mockReturnValue(Number.POSITIVE_INFINITY);
   const task = new Sidelining(scene.context);
@@ -54,13 +46,12 @@ function workAfter({ scene, work }: Running, ms: number): number {
   return work();
 }
 
-/** The node carries out the orders of the comparison. Its log of t-0 ends at `endOffset`. */
-function obey({ scene, sick }: Running, nodeId: number, endOffset: number, lockOutId = 1): void {
-  const comparison = must(sick.removal.comparison, 'the logs are being compared');
-  comparison.noteReport(report(nodeId, { lockOutId }), scene.nowMs);
-  const { readEnds, saveTails } = comparison.ordersFor(nodeId);
-  const logEnds = readEnds && { orderId: readEnds.orderId, ends: [logEnd(endOffset)] };
-  comparison.noteReport(report(nodeId, { lockOutId, logEnds, savedOrderId: saveTails?.orderId }), scene.nowMs);
+/** Node 1 reports what it has done on its orders. Returns these. */
+function obey({ scene, sick }: Running, id = 1): readonly string[] {
+  const { readLogs, lockOutEpoch } = nodeOrders(scene.decision, report(1));
+  const logsRead = readLogs && { orderId: readLogs.orderId, plainTopics: [], isComplete: true };
+  sick.noteReport(report(1, { lockOutId: lockOutEpoch === undefined ? undefined : id, logsRead }), scene.nowMs);
+  return [...(lockOutEpoch === undefined ? [] : ['lock out']), ...(readLogs === undefined ? [] : ['read'])];
 }
 
 const FOLLOWS = { replicas: [2, 1, 3] };
@@ -86,41 +77,32 @@ test('does nothing to the next process of a sidelined broker', () => {
   expect([work(), scene.broker(1).fenced]).toEqual([Number.POSITIVE_INFINITY, false]);
 });
 
-test('locks out, compares, saves the tail, fences, and then rests', () => {
+test('reads, locks out, reads again, fences, and then rests', () => {
   const run = running(finding('FROZEN'), [{}]);
   const { scene, sick } = run;
-  scene.store(report(3, { canLockOut: true }));
-  expect([run.work(), sick.isAtRest]).toEqual([100, false]);
-  obey(run, 1, 12);
-  obey(run, 3, 10);
-  for (const ms of [100, 100]) workAfter(run, ms);
-  expect([scene.layout, nodeOrders(scene.decision, report(1)).saveTails?.tails]).toEqual([['1: 1,2,3'], [TAIL]]);
-  obey(run, 1, 12);
-  workAfter(run, 100);
-  expect([scene.layout, scene.broker(1).fenced]).toEqual([['3: 2,3'], true]);
-  expect([workAfter(run, 100), sick.isAtRest, sick.removal.comparison, scene.broker(1).fenced]).toEqual([
-    1_000,
-    true,
-    null,
-    true,
-  ]);
+  scene.setConfig(EARLY_FAILOVER_TOPICS, 'other');
+  for (const orders of [['read'], ['lock out'], ['lock out', 'read']])
+    expect([run.work(), scene.layout, obey(run)]).toEqual([100, ['1: 1,2,3'], orders]);
+  run.work();
+  expect([scene.layout, scene.broker(1).fenced]).toEqual([['2: 2,3'], true]);
+  expect([workAfter(run, 100), sick.isAtRest, sick.removal.isLockingOut]).toEqual([1_000, true, false]);
 });
 
-test('compares again if clients got in meanwhile', () => {
+test('waits for another lock-out if clients got in meanwhile', () => {
   const run = running(finding('FROZEN'), [{}]);
   run.work();
-  for (const lockOutId of [1, 2]) obey(run, 1, 10, lockOutId);
+  for (const lockOutId of [1, 2]) obey(run, lockOutId);
   workAfter(run, 100);
-  expect([run.sick.removal.comparison?.isBroken, run.scene.layout]).toEqual([false, ['1: 1,2,3']]);
+  expect([run.sick.removal.isLockingOut, run.scene.layout]).toEqual([true, ['1: 1,2,3']]);
 });
 
 test('orders a failed lock-out again, and does not step back for it', () => {
   const run = running(finding('FROZEN'), [{}]);
   for (let tries = 0; tries < 5; tries++) {
     workAfter(run, 1_000);
-    expect(run.sick.removal.comparison).not.toBeNull();
+    expect(run.sick.removal.isLockingOut).toBe(true);
     workAfter(run, 2_000);
-    expect(run.sick.removal.comparison).toBeNull();
+    expect(run.sick.removal.isLockingOut).toBe(false);
   }
 });
 
@@ -129,7 +111,7 @@ test('locks the clients out as soon as the node is able to', () => {
   for (const canLockOut of [false, true]) {
     run.scene.store(report(1, { canLockOut }));
     workAfter(run, 1_000);
-    expect(run.sick.removal.comparison !== null).toBe(canLockOut);
+    expect(run.sick.removal.isLockingOut).toBe(canLockOut);
   }
 });
 
@@ -149,20 +131,19 @@ test('has nothing to write if a partition has come to need the broker during the
   expect(task.tick(scene.decision)).toBeNull();
 });
 
-test('surveys again, and keeps the comparison, if evidence comes during a survey', () => {
+test('surveys again, and keeps the lock-out, if evidence comes during a survey', () => {
   const run = running(finding('UNREACHABLE'), [ONLY_COPY], { maxScanRowsPerStep: 100 });
   const { removal } = run.sick;
-  beginComparison(run.sick, comparisonAt(0));
+  orderLockOut(run.sick, 0);
   run.work();
   removal.advance({ kind: 'newEvidence' });
-  expect([workAfter(run, 2), run.sick.isAtRest, removal.comparison !== null]).toEqual([2, false, true]);
-  expect([workAfter(run, 2), run.sick.isAtRest, removal.comparison]).toEqual([998, true, null]);
+  expect([workAfter(run, 2), run.sick.isAtRest, removal.isLockingOut]).toEqual([2, false, true]);
+  expect([workAfter(run, 2), run.sick.isAtRest, removal.isLockingOut]).toEqual([998, true, false]);
 });
 
 test.each<[string, Partial<WatchReport>, number | null]>([
   ['clients need not wait for a change after a new lock-out', { canLockOut: true }, 0],
   ['an inherited lock-out may belong to any change', { canLockOut: true, lockOutId: 1 }, null],
-  ['a comparison without a lock-out says nothing about earlier changes', {}, null],
 ])('%s', (_, fields, changeOffset) => {
   const { scene, sick, work } = running(finding('UNREACHABLE'), [{}]);
   scene.store(report(1, fields));
@@ -177,7 +158,7 @@ test('clients wait for a fencing or a lost leadership that other work has writte
     const offset = scene.endOffset;
     scene.write(record);
     workAfter(run, 1_000);
-    scene.makeLossless('other');
+    scene.setConfig(LOSSLESS_TOPICS, 'other');
     workAfter(run, 1_000);
     expect(sick.removal.changeOffset).toBe(offset);
   }
@@ -188,31 +169,29 @@ describe('a measure', () => {
   interface Circumstances {
     readonly symptom?: Symptom;
     readonly isFenced?: true;
-    readonly isCompared?: true;
   }
   const STEPS: [string, Measure[], Partial<PartitionRecord>[], Circumstances][] = [
     ['a lock-out that has taken effect', ['lockOut'], [{}], {}],
-    ['a comparison after the fencing', [], [{}], { isFenced: true }],
+    ['a lock-out after the fencing', [], [{}], { isFenced: true }],
     ['a fencing', ['fencing'], [FOLLOWS], {}],
     ['a cure at a broken link', ['cure'], [FOLLOWS], { symptom: 'LINK_BROKEN' }],
-    ['a comparison without a fencing', [], [{}, ONLY_COPY], {}],
-    ['a move of a leadership', [], [{}, ONLY_COPY], { isCompared: true }],
+    ['a move of a leadership', [], [{}, ONLY_COPY], {}],
     ['a rest', [], [ONLY_COPY], {}],
   ];
 
   test.each(STEPS)(
     'is counted by %s, and refused the fourth time, if it is one of %j',
-    (_, counted, partitions, { symptom = 'UNREACHABLE', isFenced, isCompared }) => {
+    (_, counted, partitions, { symptom = 'UNREACHABLE', isFenced }) => {
       const stepAfter = (tries: number, measure: Measure): SickCase => {
         const { scene, sick, work } = running(finding(symptom), partitions);
         scene.store(report(1, { canLockOut: true, brokers: [unreachable(2), sighting(3)] }));
         scene.store(report(2, { brokers: [sighting(3)] }));
         if (isFenced) scene.fence(1);
-        if (isCompared) beginComparison(sick, comparisonAt(0));
         for (let i = 0; i < tries; i++) sick.stepBack.noteMeasure(measure, sick.finding);
         work();
         // The node repeats the id of its lock-out in each report.
-        if (counted.includes('lockOut')) for (const nowMs of [0, 100]) sick.noteLockOut(1, nowMs);
+        if (counted.includes('lockOut'))
+          for (const nowMs of [0, 100]) sick.noteReport(report(1, { lockOutId: 1 }), nowMs);
         return sick;
       };
       for (const measure of MEASURES) {

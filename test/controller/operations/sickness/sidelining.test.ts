@@ -8,16 +8,16 @@ import { ALL_IN_SYNC, type Fault, ReportingNodes, SICK_BROKERS, SPREAD, WITHOUT_
 const promote = { kind: 'PromoteBrokers', brokerIds: [1], validateOnly: false } as const;
 
 test.each<[Fault['kind'], number, string, number[]]>([
-  ['hung-disk', 2_200, 'DISK_HUNG', []],
-  ['frozen', 2_200, 'FROZEN', []],
-  ['port', 2_200, 'UNREACHABLE', [1]],
-  ['lost', 2_200, 'LOST', []],
+  ['hung-disk', 2_400, 'DISK_HUNG', []],
+  ['frozen', 2_400, 'FROZEN', []],
+  ['port', 2_400, 'UNREACHABLE', [1]],
+  ['lost', 2_400, 'LOST', []],
 ])('%s: takes the broker out within %i ms, and brings it back when it has stayed well', (kind, ms, symptom, fenced) => {
   const nodes = new ReportingNodes(SPREAD);
   nodes.inject({ kind, node: 1 } as Fault);
-  nodes.pass(ms - 500);
+  nodes.pass(ms - 700);
   expect([nodes.sick, nodes.layout]).toEqual([[], ALL_IN_SYNC]);
-  nodes.pass(500);
+  nodes.pass(700);
   expect([nodes.sick, nodes.layout, nodes.fenced]).toEqual([[`1 ${symptom} SIDELINED`], WITHOUT_1, [1]]);
   nodes.pass(3_000);
   nodes.mend();
@@ -265,7 +265,7 @@ test('explains who saw what, what was done, and what to fix', () => {
   expect(brokers[0]).toMatchInlineSnapshot(`
     {
       "brokerId": 1,
-      "reason": "Node 2 has had no response from broker 1 at broker1:9092 for 1.9 s. Node 3 has had no response from broker 1 at broker1:9092 for 1.8 s. The controller has taken it out of leaderships and ISRs, and keeps it fenced.",
+      "reason": "Node 2 has had no response from broker 1 at broker1:9092 for 2.1 s. Node 3 has had no response from broker 1 at broker1:9092 for 2.0 s. The controller has taken it out of leaderships and ISRs, and keeps it fenced.",
       "remedy": "Check the firewalls and routes on the way to that address of broker 1. The broker returns by itself when it is well.",
       "state": "fenced",
       "summary": "Broker 1 has been sick since 2023-11-14T22:13:22.000Z: other nodes cannot reach it. Broker 1 is fenced: it leads no partition, and clients are not sent to it.",

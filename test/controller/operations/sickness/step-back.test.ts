@@ -97,9 +97,14 @@ test('stops fencing a broker whose symptom keeps returning, and says why', () =>
 
 test('stops locking out the clients of a broker that it never gets to fence', () => {
   const nodes = new ReportingNodes(SPREAD);
-  nodes.unreadable.add(1);
   nodes.inject({ kind: 'frozen', node: 1 });
-  expect([hangWithHeartbeats(nodes, 20_000), nodes.lockOuts]).toEqual([{ fencings: 0 }, [1, 1, 1]]);
+  // The reading under each lock-out is late.
+  nodes.pass(20_000, () => {
+    if (nodes.isLockedOut(1)) nodes.late.add(1);
+    else nodes.late.clear();
+    if (nodes.world.nowMs % 4_000 === 0) nodes.world.run(heartbeat(nodes.world, 1));
+  });
+  expect([nodes.fenced, nodes.lockOuts]).toEqual([[], [1, 1, 1]]);
 });
 
 test('still acts on another symptom of that broker', () => {

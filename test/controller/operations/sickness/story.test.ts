@@ -7,7 +7,7 @@ import { SicknessNotices } from '../../../../src/controller/operations/sickness/
 import { storyOf } from '../../../../src/controller/operations/sickness/story.ts';
 import type { Finding } from '../../../../src/controller/operations/sickness/symptoms.ts';
 import type { Sickness } from '../../../../src/schema/commands/commands.ts';
-import { beginComparison, bringToRest, comparisonAt, dependents, finding, ONE_PARTITION } from './evidence.ts';
+import { bringToRest, closedBy, dependents, finding, ONE_PARTITION, orderLockOut } from './evidence.ts';
 import { SickScene } from './scene.ts';
 
 type Change = (sick: SickCase, scene: SickScene) => void;
@@ -15,7 +15,8 @@ const DEMOTE = 'quorate brokers demote 1';
 const unchanged: Change = () => {};
 const fenced: Change = (_, scene) => scene.fence(1);
 const moved: Change = ({ removal }, { nowMs }) => removal.noteChange(nowMs);
-const comparing: Change = (sick, { nowMs }) => beginComparison(sick, comparisonAt(nowMs));
+const lockingOut: Change = (sick, { nowMs }) => orderLockOut(sick, nowMs);
+const readingFailed: Change = (sick, { nowMs }) => bringToRest(sick, nowMs, dependents(closedBy('UNREAD')));
 const wokenUp: Change = (sick, { now }) => sick.update(null, 1, now);
 const recovering: Change = (sick) => sick.treat({ stage: 'RECOVERING', stayWellMs: 5_000 });
 const promoted: Change = (sick) => sick.notePromotion();
@@ -48,9 +49,9 @@ test.each<[string, Finding, Partial<Dependents> | null, Change, RegExp]>([
   [
     'lossless topics stay',
     finding('UNREACHABLE'),
-    { lossless: { count: 2, example: 't-0' } },
-    unchanged,
-    /^The broker still leads 2 partitions, such as t-0, whose topic is lossless\. It is not fenced\.$/,
+    closedBy('LOSSLESS'),
+    moved,
+    /^The controller has moved .* It is not fenced\. Partitions wait .* quorate.lossless.topics names the topic 't'\.$/,
   ],
   [
     'a partition needs the broker',
@@ -66,8 +67,16 @@ test.each<[string, Finding, Partial<Dependents> | null, Change, RegExp]>([
     unchanged,
     /other brokers may still reach it/,
   ],
+  ['no log could be read', finding('FROZEN'), null, readingFailed, /^Partitions wait .* No node has read the logs/],
+  [
+    'nothing is unread while the nodes read',
+    finding('FROZEN'),
+    closedBy('UNREAD'),
+    unchanged,
+    /^It is not fenced\. Its/,
+  ],
   ['a lock-out is missing', finding('FROZEN'), { needing: ONE_PARTITION }, unchanged, /cannot lock its clients out/],
-  ['it is not fenced during a lock-out', finding('FROZEN'), {}, comparing, /It is not fenced\. Its node kills it/],
+  ['it is not fenced during a lock-out', finding('FROZEN'), {}, lockingOut, /It is not fenced\. Its node kills it/],
   ['it is not fenced after a move', finding('FROZEN'), {}, moved, /It is not fenced\./],
   [
     'the last copy keeps it alive',
@@ -94,14 +103,6 @@ test('mentions the order to end the broker', () => {
   );
 });
 
-test.each([
-  [true, 'has saved them'],
-  [false, 'could not save'],
-])('says where messages may be lost, and whether they are saved (%s)', (isSaved, words) => {
-  const { done } = storyWith(finding('LOST'), {}, (sick, { now }) => sick.noteRisk('t-0', isSaved, now));
-  expect(done).toContain(`may be lost in partition t-0. Its node ${words}`);
-});
-
 test.each<[Restraint, boolean]>([
   ['SHOWS_LIFE', true],
   ['ONLY_SLOW', true],
@@ -114,7 +115,7 @@ test.each<[Restraint, boolean]>([
 
 test('advises the demotion of a sidelined broker only if it keeps leaderships that could move', () => {
   const blocked = finding('UNREACHABLE');
-  expect(storyWith(blocked, { lossless: ONE_PARTITION }).remedy).toContain(DEMOTE);
+  expect(storyWith(blocked, closedBy('LOSSLESS')).remedy).toContain(DEMOTE);
   expect(storyWith(blocked, {}, promoted, (_, scene) => scene.addTopic('led', [{}])).remedy).toContain(DEMOTE);
   expect(storyWith(blocked, {}).remedy).not.toContain(DEMOTE);
   expect(storyWith(blocked, {}, promoted).remedy).not.toContain(DEMOTE);

@@ -10,13 +10,15 @@ export interface SegmentOptions {
   readonly bytes?: number;
   readonly baseOffset?: number;
   readonly epoch?: number;
+  /** The time between two batches. */
+  readonly gapMs?: number;
   /** The preallocated bytes at the end. */
   readonly zeros?: number;
 }
 
 /** A segment with a batch of two messages for each producer id, and its index. Returns the path without an ending. */
 export function writeSegment(folder: string, producerIds: readonly number[], options: SegmentOptions = {}): string {
-  const { bytes = 100, baseOffset = 0, epoch = 3, zeros = 0 } = options;
+  const { bytes = 100, baseOffset = 0, epoch = 3, gapMs = 0, zeros = 0 } = options;
   const [log, index] = [Buffer.alloc(producerIds.length * bytes + zeros), Buffer.alloc(16_384)];
   let [entries, indexedAt] = [0, 0];
   for (const [at, id] of producerIds.entries()) {
@@ -27,6 +29,7 @@ export function writeSegment(folder: string, producerIds: readonly number[], opt
     batch.writeInt32BE(epoch, 12);
     batch.writeInt16BE(0, 21);
     batch.writeInt32BE(1, 23);
+    batch.writeBigInt64BE(BigInt(at * gapMs), 35);
     batch.writeBigInt64BE(BigInt(id), 43);
     batch.writeUInt32BE(crc32c(batch, 21, bytes), 17);
     if (position - indexedAt <= 4_096) continue;

@@ -1,6 +1,8 @@
 /** What becomes of each partition at a broken link. Broker 1 is the end that is blamed. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { EARLY_FAILOVER_TOPICS } from '../../../../../src/base/brokers/early-gate.ts';
+import { LOSSLESS_TOPICS } from '../../../../../src/base/lossless-topics.ts';
 import { cureSteps } from '../../../../../src/controller/operations/sickness/sick-changes.ts';
 import { TRANSACTIONS_TOPIC } from '../../../../../src/metadata/partitions/transaction-log.ts';
 import { append, finding, report, sighting, unreachable } from '../evidence.ts';
@@ -23,10 +25,11 @@ function reaches(failures: readonly Failure[], fromId: number, toId: number): bo
 }
 
 function cure(scene: SickScene, failures: readonly Failure[] = cutBetween(1, 2)): void {
+  scene.setConfig(EARLY_FAILOVER_TOPICS, '*');
   const sick = scene.sideline(finding('LINK_BROKEN'));
   for (const { brokerId: nodeId } of scene.state.brokers.all()) {
     const brokers = IDS.map((id) => (reaches(failures, nodeId, id) ? sighting(id) : unreachable(id)));
-    scene.store(report(nodeId, { brokers }));
+    scene.store(report(nodeId, { brokers, canLockOut: true }));
   }
   scene.write(...[...cureSteps(scene.decision, sick)].flat());
 }
@@ -88,14 +91,14 @@ describe('between brokers 1 and 2', () => {
 
   test('a lossless topic never moves, also if only a move would help', () => {
     const scene = new SickScene([{}, { replicas: [2, 1, 3] }], { minInsyncReplicas: 3 });
-    scene.makeLossless('t');
+    scene.setConfig(LOSSLESS_TOPICS, 't');
     cure(scene);
     expect(scene.layout).toEqual(['1: 1,2,3', '2: 1,2,3']);
   });
 
   test('a lossless topic drops a follower like any other', () => {
     const scene = new SickScene([{}]);
-    scene.makeLossless('t');
+    scene.setConfig(LOSSLESS_TOPICS, 't');
     cure(scene);
     expect(scene.layout).toEqual(['1: 1,3']);
   });

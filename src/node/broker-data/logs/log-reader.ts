@@ -1,9 +1,10 @@
 /**
- * Runs queries in a process of their own, because a thread that is stuck on a disk would keep the node from ending. The
- * process starts at once: a fail-over has no time for that, and the disk with the program may hang by then.
+ * Reads a running broker's logs from its files, so that it works while the broker hangs. That runs in a process of its
+ * own, because a thread that is stuck on a disk would keep the node from ending. The process starts at once:
+ * a fail-over has no time for that, and the disk with the program may hang by then.
  *
  * Invariants:
- * 1. A query ends when each log has a result, or when each directory has finished or is silent.
+ * 1. A query ends when each directory has finished or is silent. It is complete only if all have succeeded.
  * 2. A silent directory gets no further requests until it responds again.
  */
 import { type ChildProcess, fork } from 'node:child_process';
@@ -11,14 +12,15 @@ import { fileURLToPath } from 'node:url';
 import { messageOf } from '../../../base/error.ts';
 import type { Log } from '../../../base/log.ts';
 import { packageFile } from '../../../base/package-files.ts';
-import type { LogQuery, LogResult, ReaderRequest, ReaderResponse } from './log-queries.ts';
+import type { LogReading } from '../../../schema/commands/reports/log-reading.ts';
+import type { ReaderRequest, ReaderResponse } from './log-queries.ts';
 
 /** Built by `tools/program.config.mjs`. */
-const PROGRAM = fileURLToPath(packageFile('dist/program/log-ends-worker.js'));
+const PROGRAM = fileURLToPath(packageFile('dist/program/log-reader-worker.js'));
 /** Silence is counted in steps, so that a pause of the node does not count against a disk. */
 const STEP_MS = 50;
 /** A directory is silent after this time without a response. */
-const TIMEOUTS_MS = { ends: 500, tails: 5_000, start: 10_000 };
+const TIMEOUTS_MS = { read: 500, start: 10_000 };
 /** A reader that cannot run is not started for every query. */
 const RESTART_MS = 1_000;
 
@@ -30,12 +32,14 @@ interface Directory {
 }
 
 interface RunningQuery {
-  readonly query: LogQuery;
-  readonly results: Map<number, LogResult>;
-  resolve(results: readonly LogResult[]): void;
+  readonly plainTopics: Set<string>;
+  /** How many directories have finished without an error. */
+  finished: number;
+  resolve(reading: LogReading): void;
 }
 
-export class ReaderProcess {
+/** It has a process, so a node should have only one. */
+export class LogReader {
   readonly #paths: readonly string[];
   readonly #log: Log;
   readonly #queries = new Map<number, RunningQuery>();
@@ -54,17 +58,17 @@ export class ReaderProcess {
     this.#startIfDue();
   }
 
-  /** The results are in the order of the query. Never rejects. */
-  run(query: LogQuery): Promise<readonly LogResult[]> {
+  /** `topics` null: all. Calls may overlap, and never reject. */
+  read(topics: readonly string[] | null): Promise<LogReading> {
     this.#startIfDue();
     const id = ++this.#lastId;
     for (const [dir, state] of this.#dirs) {
-      if (isSilent(state, query) || query.logs.length === 0) continue; // invariant 2
+      if (isSilent(state)) continue; // invariant 2
       state.open.add(id);
-      this.#child?.send({ id, dir, query } satisfies ReaderRequest);
+      this.#child?.send({ id, dir, topics } satisfies ReaderRequest);
     }
     return new Promise((resolve) => {
-      this.#queries.set(id, { query, results: new Map(), resolve });
+      this.#queries.set(id, { plainTopics: new Set(), finished: 0, resolve });
       this.#settle();
     });
   }
@@ -116,15 +120,16 @@ export class ReaderProcess {
     this.#settle();
   }
 
-  #receive({ id, dir, results, isLast, error }: ReaderResponse): void {
+  #receive({ id, dir, plainTopics, isLast, error }: ReaderResponse): void {
     const state = this.#dirs.get(dir);
     if (state?.open.has(id) !== true) return;
     state.hasResponded = true;
     state.silentMs = 0;
     if (isLast) state.open.delete(id);
-    for (const result of results) this.#queries.get(id)?.results.set(result.index, result);
-    const firstError = error ?? results.find((result) => result.kind === 'failed')?.error;
-    if (firstError !== undefined) this.#logError(dir, firstError);
+    if (error !== null) this.#logError(dir, error);
+    const query = this.#queries.get(id);
+    for (const topic of plainTopics) query?.plainTopics.add(topic);
+    if (query !== undefined && isLast && error === null) query.finished++;
     this.#settle();
   }
 
@@ -136,12 +141,12 @@ export class ReaderProcess {
 
   /** Invariant 1. */
   #settle(): void {
-    for (const [id, { query, results, resolve }] of this.#queries) {
-      const awaited = results.size === query.logs.length ? [] : [...this.#dirs].filter(([, { open }]) => open.has(id));
-      if (awaited.some(([, state]) => !isSilent(state, query))) continue;
+    for (const [id, { plainTopics, finished, resolve }] of this.#queries) {
+      const awaited = [...this.#dirs].filter(([, { open }]) => open.has(id));
+      if (awaited.some(([, state]) => !isSilent(state))) continue;
       for (const [dir] of awaited) this.#logError(dir, 'a read of its logs does not return');
       this.#queries.delete(id);
-      resolve([...results.values()].sort((a, b) => a.index - b.index));
+      resolve({ plainTopics: [...plainTopics], isComplete: finished === this.#paths.length });
     }
     if ([...this.#dirs.values()].some(({ open, silentMs }) => open.size > 0 && silentMs < TIMEOUTS_MS.start))
       this.#timer ??= setTimeout(() => this.#step(), STEP_MS);
@@ -153,6 +158,6 @@ export class ReaderProcess {
   }
 }
 
-function isSilent({ hasResponded, silentMs }: Directory, { kind }: LogQuery): boolean {
-  return silentMs >= TIMEOUTS_MS[hasResponded ? kind : 'start'];
+function isSilent({ hasResponded, silentMs }: Directory): boolean {
+  return silentMs >= TIMEOUTS_MS[hasResponded ? 'read' : 'start'];
 }

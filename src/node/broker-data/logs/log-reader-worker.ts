@@ -1,5 +1,5 @@
 /**
- * The process of `reader-process.ts`. Its arguments are the directories. With several, it has a thread for each, so
+ * The process of `log-reader.ts`. Its arguments are the directories. With several, it has a thread for each, so
  * that one that hangs blocks no other. A single one needs no thread, which saves nearly half of the memory.
  */
 
@@ -7,7 +7,7 @@ import { parentPort, Worker } from 'node:worker_threads';
 import { must } from '../../../base/assert.ts';
 import { messageOf } from '../../../base/error.ts';
 import { surviveDiagnosticSignals } from '../../../jvm/diagnostic-signals.ts';
-import type { LogResult, ReaderRequest, ReaderResponse } from './log-queries.ts';
+import type { ReaderRequest, ReaderResponse } from './log-queries.ts';
 import { queryDirectory } from './query-directory.ts';
 
 /** Results are sent this often. That shows progress, and a read that hangs holds back only the last ones. */
@@ -46,23 +46,25 @@ function inMainThread(): Reader {
   };
 }
 
-function* responsesTo({ id, dir, query }: ReaderRequest): Generator<ReaderResponse> {
-  const results: LogResult[] = [];
+function* responsesTo({ id, dir, topics }: ReaderRequest): Generator<ReaderResponse> {
+  const plainTopics: string[] = [];
+  let error: string | null = null;
   let sentMs = 0;
-  const response = (isLast: boolean, error: string | null = null): ReaderResponse => {
+  const response = (isLast: boolean): ReaderResponse => {
     sentMs = performance.now();
-    return { id, dir, results: results.splice(0), isLast, error };
+    return { id, dir, plainTopics: plainTopics.splice(0), isLast, error };
   };
   yield response(false);
   try {
-    for (const result of queryDirectory(dir, query)) {
-      results.push(result);
+    for (const result of queryDirectory(dir, topics)) {
+      if (result.kind === 'plain') plainTopics.push(result.topic);
+      if (result.kind === 'failed') error ??= result.error;
       if (performance.now() - sentMs >= SEND_INTERVAL_MS) yield response(false);
     }
-    yield response(true);
   } catch (thrown) {
-    yield response(true, messageOf(thrown));
+    error = messageOf(thrown);
   }
+  yield response(true);
 }
 
 if (parentPort === null) runProcess(process.argv.slice(1));
