@@ -59,8 +59,9 @@ export const RANDOM_FAILURES = [
 ];
 
 /**
- * A pause in which a careless move loses messages with acks=1. The median of three runs outlasts a slow moment of the
- * host. Then comes a pause that is too short for a fencing, and a rolling restart takes one node through its turn.
+ * A pause that Kafka sits out, and in which an early move would lose messages with acks=0 or acks=1. The median of
+ * three runs outlasts a slow moment of the host. Then comes a pause that is too short for a broker to be sick, and a
+ * rolling restart takes one node through its turn.
  * The step has the same needs as the one above.
  * @type {import('./run-steps.mjs').Step}
  */
@@ -68,7 +69,7 @@ export const TWIN_RUN = [
   'Kafka: twin run',
   [
     `${program('machines/twin-runs/main')} --cases pause-5,pause-2,broken-file --once pause-2,broken-file`,
-    '--runs 3 --kafka-runs 2 --warm-up 2 --producers java-acks1,java-default,java-transactions',
+    '--runs 3 --kafka-runs 2 --warm-up 2 --producers java-acks0,java-acks1,java-default,java-transactions',
   ].join(' '),
 ];
 

@@ -1,4 +1,5 @@
 /** Brings Quorate's brokers back after a failure, with the commands that an operator would use. */
+import { EARLY_FAILOVER_TOPICS } from '../../src/base/brokers/early-gate.ts';
 import { LOSSLESS_TOPICS } from '../../src/base/lossless-topics.ts';
 import type { BrokerDescription } from '../../src/schema/commands/commands.ts';
 import { run } from '../e2e/program.ts';
@@ -52,6 +53,11 @@ export async function readinessProblem(nodes: KafkaNodes): Promise<string | null
 /** Lets a topic keep its leaders on a sick broker. */
 export async function chooseLossless(nodes: KafkaNodes, topic: string): Promise<void> {
   await operate(nodes, 'configs', 'alter', '--broker-defaults', '--add-config', `${LOSSLESS_TOPICS}=${topic}`);
+}
+
+/** Lets these topics leave a sick broker early, whatever their producers are. */
+export async function chooseEarlyFailover(nodes: KafkaNodes, pattern: string): Promise<void> {
+  await operate(nodes, 'configs', 'alter', '--broker-defaults', '--add-config', `${EARLY_FAILOVER_TOPICS}=${pattern}`);
 }
 
 /** Makes the controller forget the broker's last failure. It would take the next one for a relapse, or for the load. */

@@ -6,7 +6,7 @@ export const CALM: Figures = {
   lost: 0,
   lostInFailure: 0,
   lostAtReturn: 0,
-  unsaved: 0,
+  storedTwice: 0,
   longestAtMs: 0,
   stalledPercent: 0,
   failed: 0,

@@ -74,19 +74,18 @@ export interface Goals {
   readonly wholeWaitMs?: number;
   /** By how much the first wait may be longer than on Kafka. */
   readonly overKafkaMs?: number;
-  readonly overKafkaPercent?: number;
-  /** By how much the latency of the case's own load may exceed that on Kafka. */
+  /** The first wait as a share of Kafka's. */
+  readonly waitPercent?: number;
+  /** The latency of the case's own load as a share of that on Kafka. */
   readonly loadMeanPercent?: number;
   readonly loadP99Percent?: number;
   /** From the mend until all replicas are in sync. */
   readonly inSyncMs?: number;
   readonly fencings?: number;
-  /** Acknowledged messages. */
+  /** Messages with any `acks`. */
   readonly lost?: number;
-  /** Those that the failure has cost, and that are in no saved tail. */
-  readonly unsaved?: number;
-  /** The same as a share of Kafka's. */
-  readonly unsavedPercent?: number;
+  /** The lost messages with acks=1 as a share of Kafka's. */
+  readonly lostAcks1Percent?: number;
 }
 
 /** A fault that does no harm on Kafka's controllers while nothing else happens. */
@@ -129,16 +128,18 @@ export interface Case extends Partial<Setup> {
   readonly hasSingleReplicas?: boolean;
   /** Each disk writes its dirty pages at this interval, as Linux does by default. */
   readonly writebackMs?: number;
-  /**
-   * Leaderships move earlier than on Kafka, which can cost the messages with acks=1 that no follower had. Says whether
-   * the node can save those.
-   */
-  readonly tails?: 'saved' | 'unreadable';
+  /** The case is drawn. Each run is compared with one on Kafka, and an application may wait this much longer. */
+  readonly drawnMarginMs?: number;
   /** Nothing fails, so no more leaderships may move than on Kafka. */
   readonly isOnlyLoad?: boolean;
   /** On combined nodes, Kafka has no such process, so nothing fails there. Quorate's producers may wait this long. */
   readonly unmatchedWaitMs?: number;
+  /** They hold for all producers. */
   readonly goals?: Goals;
+  /** They hold where all producers are idempotent, or all topics are in `quorate.early.failover.topics`. */
+  readonly earlyGoals?: Goals;
+  /** They hold everywhere else. There Quorate does not act before Kafka would. */
+  readonly lateGoals?: Goals;
 }
 
 /** Longer than a session, so that Kafka's controllers act too. */
@@ -150,9 +151,11 @@ export const SHORT_TIMEOUTS: Pick<Setup, 'javaSettings' | 'librdkafkaSettings'> 
   javaSettings: ['request.timeout.ms=1500', 'socket.connection.setup.timeout.ms=2000'],
   librdkafkaSettings: ['socket.timeout.ms=1500', 'socket.connection.setup.timeout.ms=2000'],
 };
-const NOTHING_UNSAVED: Goals = { unsaved: 0 };
-const SIDELINING = { ...LASTING, tails: 'saved', goals: { ...NOTHING_UNSAVED, waitMs: 5_000 } } as const;
-const AS_ON_KAFKA: Goals = { overKafkaPercent: 10 };
+const SIDELINING = { ...LASTING, earlyGoals: { waitMs: 5_000 } } as const;
+export const AS_ON_KAFKA: Goals = { waitPercent: 110 };
+/** As a share of Kafka's figure. */
+export const LESS_PERCENT = 99;
+const NO_GOALS = { earlyGoals: {}, lateGoals: {} } as const;
 const ONE_THREAD = ['num.io.threads=1'];
 
 export const frozenJvm = ({ node }: Target): readonly Failure[] => [{ kind: 'frozen-jvm', node }];
@@ -169,20 +172,28 @@ const SHORT_STOPS = [1, 2, 2.5].flatMap((seconds): readonly Case[] => {
 });
 
 const HANGS: readonly Case[] = [
-  { name: 'frozen-jvm', title: 'a JVM is frozen', ...SIDELINING, role: 'follower', failures: frozenJvm },
+  {
+    name: 'frozen-jvm',
+    title: 'a JVM is frozen',
+    ...LASTING,
+    lengthMs: 14_000,
+    role: 'follower',
+    failures: frozenJvm,
+    earlyGoals: { waitMs: 6_000 },
+    lateGoals: { waitPercent: LESS_PERCENT, lostAcks1Percent: 10 },
+  },
   { name: 'hung-disk', title: 'a file system is frozen', ...SIDELINING, role: 'follower', failures: hungDisk },
 ];
 
 const NETWORK_FAILURES: readonly Case[] = [
   blockedPort('replica-port', 'replicas', LISTENER_PORTS.REPLICAS),
-  { ...blockedPort('client-port', 'clients', LISTENER_PORTS.CLIENTS), goals: NOTHING_UNSAVED },
+  { ...blockedPort('client-port', 'clients', LISTENER_PORTS.CLIENTS), earlyGoals: {} },
   {
     name: 'cut-link',
     title: 'the link between two brokers is cut',
-    ...LASTING,
+    ...SIDELINING,
     // `zone-link-active` cuts a link of the active controller.
     role: 'follower',
-    goals: SIDELINING.goals,
     failures: ({ node, peer }) => [{ kind: 'cut-link', node, peer }],
   },
 ];
@@ -213,29 +224,22 @@ const LOST_MACHINE: Case = {
 
 export const CASES: readonly Case[] = [
   ...SHORT_STOPS,
-  {
-    name: 'pause-5',
-    title: 'a JVM pauses for 5 s',
-    lengthMs: 5_000,
-    failures: frozenJvm,
-    tails: 'saved',
-    goals: NOTHING_UNSAVED,
-  },
+  { name: 'pause-5', title: 'a JVM pauses for 5 s', lengthMs: 5_000, failures: frozenJvm },
   ...HANGS,
-  ...variants(HANGS, 'active', "on the active controller's node", { role: 'active', goals: NOTHING_UNSAVED }),
+  ...variants(HANGS, 'active', "on the active controller's node", { role: 'active', ...NO_GOALS }),
   ...variants(HANGS, 'single', 'beside a topic with one replica', { hasSingleReplicas: true }),
   ...variants(HANGS, 'after-pauses', 'after pauses of the two other brokers', { earlierPausesMs: 4000 }),
   ...variants(HANGS, 'wide', 'at 5,000 messages a second on 300 partitions', {
     moreLoads: [WIDE],
     slower: 3,
-    goals: NOTHING_UNSAVED,
+    ...NO_GOALS,
   }),
   ...NETWORK_FAILURES,
   ...variants([...HANGS, ...NETWORK_FAILURES], 'lossless', 'beside a lossless topic', { load: LOSSLESS }),
   LOST_MACHINE,
   ...variants([LOST_MACHINE], 'tuned', 'and the clients have short timeouts', {
     ...SHORT_TIMEOUTS,
-    goals: { waitMs: 5_000 },
+    earlyGoals: { waitMs: 5_000 },
   }),
   {
     name: 'lost-packets',
@@ -249,7 +253,7 @@ export const CASES: readonly Case[] = [
     title: "a node's link carries 200 kbit a second",
     lengthMs: LASTING_MS,
     failures: ({ node }) => [{ kind: 'slow-link', node, kilobitsPerSecond: 200 }],
-    goals: AS_ON_KAFKA,
+    goals: { waitPercent: 105 },
   },
   {
     name: 'slow-tls',
@@ -257,7 +261,6 @@ export const CASES: readonly Case[] = [
     lengthMs: 25_000,
     failures: ({ node }) => [{ kind: 'slow-jvm', node, processors: 0.1 }],
     firstPauseMs: 10_000,
-    tails: 'saved',
     isSecured: true,
   },
   {
@@ -271,6 +274,7 @@ export const CASES: readonly Case[] = [
     title: 'a JVM is killed',
     ...FATAL,
     failures: ({ node }) => [{ kind: 'killed-jvm', node }],
+    goals: { waitMs: 3_000 },
   },
   {
     name: 'killed-node',
@@ -336,7 +340,7 @@ export const CASES: readonly Case[] = [
     failures: () => NODE_IDS.map((node) => ({ kind: 'capped-disk', node, bytesPerSecond: 20 * 2 ** 20 })),
     load: LARGE,
     writebackMs: 30_000,
-    goals: { loadMeanPercent: 20, loadP99Percent: 20, fencings: 0 },
+    goals: { loadMeanPercent: 120, loadP99Percent: 120, fencings: 0 },
   },
 ];
 

@@ -42,8 +42,6 @@ interface Responses {
   readonly take: readonly Sent[];
   /** Takes any number of topics. Returns the keys of their messages since the last `read`. */
   readonly read: readonly string[];
-  /** Takes no topic, but a file with batches. Returns the keys of their messages. */
-  readonly segment: readonly string[];
   /** Takes no topic. Creates the topics of the coordinators. */
   readonly coordinators: Coordinators;
   /** Takes a size, and a group and a transactional id for each log of a coordinator. Fills those logs. */
@@ -85,7 +83,7 @@ export class Clients {
   /** The loads that a group reads. */
   #applications: readonly Load[] = [];
   /** By load. A read runs ahead of the results, so a case also needs what the last one has read. */
-  readonly #read = new Map<string, Set<number>>();
+  readonly #read = new Map<string, Map<number, number>>();
 
   /** The processes end with the machines. */
   static async start(nodes: KafkaNodes, options: ClientOptions): Promise<Clients> {
@@ -120,7 +118,9 @@ export class Clients {
 
   /** `node`: the leader, if the load has only one. */
   async createTopic(load: Load, node: NodeId): Promise<void> {
-    const replicas = this.#leadersOf(load, node).map((leader) => replicasFrom(leader, this.#nodes.layout).join(':'));
+    const replicasOf = (leader: NodeId): string =>
+      replicasFrom(leader, this.#nodes.layout).slice(0, load.replicas).join(':');
+    const replicas = this.#leadersOf(load, node).map(replicasOf);
     await this.java.execute('create', topicOf(load), replicas.join(), ...load.topicConfigs);
   }
 
@@ -138,7 +138,7 @@ export class Clients {
       (batch * partitions) / steps,
       intervalMs / steps,
     ];
-    this.#read.set(name, new Set());
+    this.#read.set(name, new Map());
     await this.#processOf(load).execute('start', name, ...shape, ...settings, ...this.#settingsOf(load));
   }
 
@@ -170,23 +170,14 @@ export class Clients {
     return Promise.all(loads.map((load) => this.#processOf(load).execute('take', load.name, untilMs)));
   }
 
-  /** Reads the topics to their ends, apart from the groups. Returns for each load the numbers of all its messages. */
-  async read(loads: readonly Load[]): Promise<readonly ReadonlySet<number>[]> {
+  /** Reads the topics to their ends, apart from the groups. Returns for each load how often each message is stored. */
+  async read(loads: readonly Load[]): Promise<readonly ReadonlyMap<number, number>[]> {
     for (const key of await this.java.execute('read', ...loads.map(topicOf))) {
       const [name = '', number] = key.split(':');
-      this.#read.get(name)?.add(Number(number));
+      const copies = this.#read.get(name);
+      copies?.set(Number(number), (copies.get(Number(number)) ?? 0) + 1);
     }
-    return loads.map(({ name }) => this.#read.get(name) ?? new Set());
-  }
-
-  /** The numbers of the load's messages that the nodes have saved before a truncation. */
-  async readTails(load: Load): Promise<ReadonlySet<number>> {
-    const isOfLoad = (name: string): boolean => name.endsWith('.tail.log') && name.includes(`.${topicOf(load)}-`);
-    const dirs = brokersOf(this.#nodes.layout).flatMap((node) => this.#nodes.logDirs(node));
-    const files = dirs.flatMap((dir) => readdirSync(dir).flatMap((name) => (isOfLoad(name) ? join(dir, name) : [])));
-    const keys = await Promise.all(files.map((file) => this.java.execute('segment', file)));
-    const pairs = keys.flat().map((key) => key.split(':'));
-    return new Set(pairs.flatMap(([name, number]) => (name === load.name ? Number(number) : [])));
+    return loads.map(({ name }) => this.#read.get(name) ?? new Map());
   }
 
   async #createCoordinators(anyTopic: string, oldLogMiB: number): Promise<void> {

@@ -1,13 +1,13 @@
 /** The cases that need what a cloud has: devices that hang, load balancers, or distance. */
 import { FILE_SYSTEMS } from '../disk.ts';
-import { type Case, frozenJvm, LASTING_MS, variants } from './cases.ts';
+import { AS_ON_KAFKA, type Case, frozenJvm, LASTING_MS, variants } from './cases.ts';
 import { FLOOD } from './loads.ts';
 
 const HUNG_DEVICES = FILE_SYSTEMS.map(
   (device): Case => ({
     name: `hung-${device}`,
     title: `a device with ${device} hangs at 2 MB a second`,
-    // The page cache takes up to 16 s of the load. The rest of the hang is twice as long as the goal.
+    // The page cache takes up to 16 s of the load. The rest of the hang is much longer than the goal.
     lengthMs: 28_000,
     role: 'follower',
     device,
@@ -15,8 +15,8 @@ const HUNG_DEVICES = FILE_SYSTEMS.map(
     // A follower calls fsync at the first batch of a new topic. In a steady load, it waits for no flush.
     loadAheadMs: 4_000,
     failures: ({ node }) => [{ kind: 'hung-device', node }],
-    tails: 'unreadable',
-    goals: { waitMs: 6_000 },
+    earlyGoals: { waitMs: 7_000 },
+    lateGoals: AS_ON_KAFKA,
   }),
 );
 
@@ -33,7 +33,6 @@ export const CLOUD_CASES: readonly Case[] = [
     role: 'follower',
     hasLoadBalancers: true,
     failures: frozenJvm,
-    tails: 'saved',
     goals: { inSyncMs: 30_000 },
   },
   {
@@ -56,6 +55,5 @@ export const CLOUD_CASES: readonly Case[] = [
     title: 'nodes are 60 ms apart, and a JVM is frozen',
     role: 'follower',
     failures: frozenJvm,
-    tails: 'saved',
   },
 ];

@@ -6,7 +6,7 @@ import { NODE_IDS, type NodeId } from '../addresses.ts';
 import { finallyOrAtExit } from '../at-exit.ts';
 import { HEAP_MIB, KafkaNodes, type NodeOptions } from '../kafka-nodes.ts';
 import { hasControllersInRacks, rackMatesOf, rackOf } from '../node-properties.ts';
-import { chooseLossless, operate } from '../operator-commands.ts';
+import { chooseEarlyFailover, chooseLossless, operate } from '../operator-commands.ts';
 import { blamedIn } from './blame.ts';
 import type { Setup, Stage, Target } from './cases.ts';
 import { Clients } from './clients.ts';
@@ -134,6 +134,12 @@ export class Cluster {
       steps: stepsIn(newLines, fromMs, toMs),
       inSyncMs: this.#recovery.inSyncSinceMs - mendedMs,
     };
+  }
+
+  /** For all later episodes. */
+  nameAllTopics(): Promise<void> {
+    this.#note('all topics are named for an early fail-over');
+    return chooseEarlyFailover(this.#nodes, '*');
   }
 
   async #load(): Promise<void> {
@@ -289,12 +295,10 @@ export class Cluster {
     toMs: number,
   ): Promise<Outcome['figures']> {
     const read = await this.#clients.read(loads);
-    const saved = await Promise.all(loads.map((load) => this.#clients.readTails(load)));
     const traces = loads.map((load, at) => ({
       name: load.name,
       sent: sent[at] ?? [],
-      inTopic: read[at] ?? new Set<number>(),
-      inTails: saved[at] ?? new Set<number>(),
+      inTopic: read[at] ?? new Map<number, number>(),
       hasGroup: this.#options.loads.includes(load),
       isTransactional: load.mode === 'transactions',
     }));

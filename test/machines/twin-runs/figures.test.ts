@@ -1,12 +1,16 @@
 import { expect, test } from 'vitest';
 import { figuresOf, type Sent, type Trace, waitLines } from './figures.ts';
 
-function traceOf(sent: readonly Sent[], more: Partial<Trace> = {}): Trace {
-  const inTopic = new Set(sent.map(([number]) => number));
-  return { sent, inTopic, inTails: new Set(), hasGroup: true, isTransactional: false, ...more };
+function once(numbers: readonly number[]): Map<number, number> {
+  return new Map(numbers.map((number) => [number, 1]));
 }
 
-test('counts losses, failures and waits until the recovery, and the percentile and the rate in a fixed time', () => {
+function traceOf(sent: readonly Sent[], more: Partial<Trace> = {}): Trace {
+  const inTopic = once(sent.map(([number]) => number));
+  return { sent, inTopic, hasGroup: true, isTransactional: false, ...more };
+}
+
+test('counts losses, repetitions, failures and waits until the recovery, and the percentile and the rate in a fixed time', () => {
   const sent: readonly Sent[] = [
     // Acknowledged before the failure, and lost by it.
     [0, 0, 990, true, 0, 0],
@@ -18,13 +22,13 @@ test('counts losses, failures and waits until the recovery, and the percentile a
     [5, 4000, 4800, true, 0, 0],
     [6, 5000, 5010, true, 0, 0],
   ];
-  const trace = traceOf(sent, { inTopic: new Set([1, 2, 4, 5]), inTails: new Set([0, 1]), hasGroup: false });
+  const trace = traceOf(sent, { inTopic: once([1, 2, 4]).set(5, 2), hasGroup: false });
   expect(figuresOf(trace, 1000, 3000)).toEqual({
     acknowledged: 5,
     lost: 2,
     lostInFailure: 1,
     lostAtReturn: 1,
-    unsaved: 0,
+    storedTwice: 1,
     failed: 1,
     torn: 0,
     longestMs: 800,
@@ -64,7 +68,7 @@ test.each([
   { read: [0, 2], torn: 1 },
 ])('a transaction without a result has $torn torn ones if the topic has $read', ({ read, torn }) => {
   const sent = [0, 1, 2].map((at): Sent => [at, 1100, 1200, false, at, 0]);
-  expect(figuresOf(traceOf(sent, { isTransactional: true, inTopic: new Set(read) }), 1000, 3000).torn).toBe(torn);
+  expect(figuresOf(traceOf(sent, { isTransactional: true, inTopic: once(read) }), 1000, 3000).torn).toBe(torn);
 });
 
 test('has no wait for a producer that has sent nothing', () => {

@@ -22,10 +22,10 @@ export interface Figures {
   readonly lost: number;
   /** Those of them that were sent before the leaderships could return. */
   readonly lostInFailure: number;
-  /** Those of these that are in no saved tail. */
-  readonly unsaved: number;
   /** The other lost ones. */
   readonly lostAtReturn: number;
+  /** The topic has them more than once. */
+  readonly storedTwice: number;
   /** Sends, or whole transactions. */
   readonly failed: number;
   /** Transactions of which the topic has some messages, but not all. */
@@ -64,11 +64,11 @@ export interface Outcome {
   readonly stuck?: readonly string[];
 }
 
-/** What became of the messages of one load. The sets have their numbers. */
+/** What became of the messages of one load. */
 export interface Trace {
   readonly sent: readonly Sent[];
-  readonly inTopic: ReadonlySet<number>;
-  readonly inTails: ReadonlySet<number>;
+  /** How often the topic has each message, by its number. */
+  readonly inTopic: ReadonlyMap<number, number>;
   readonly hasGroup: boolean;
   readonly isTransactional: boolean;
 }
@@ -78,7 +78,7 @@ export interface Trace {
  * from `fromMs` to `toMs`.
  */
 export function figuresOf(trace: Trace, fromMs: number, toMs: number): Figures {
-  const { sent, inTails, isTransactional } = trace;
+  const { sent, isTransactional } = trace;
   const affected = sent.filter((one) => endOf(one) >= fromMs);
   const acknowledged = affected.filter(([, , , isAcknowledged]) => isAcknowledged);
   // The failure can also cost a message that was acknowledged just before it.
@@ -92,8 +92,8 @@ export function figuresOf(trace: Trace, fromMs: number, toMs: number): Figures {
     acknowledged: acknowledged.length,
     lost: lost.length,
     lostInFailure: lostInFailure.length,
-    unsaved: lostInFailure.filter(([number]) => !inTails.has(number)).length,
     lostAtReturn: lost.length - lostInFailure.length,
+    storedTwice: sent.filter((one) => isStoredTwice(one, trace)).length,
     // A transaction has one message in each partition.
     failed: failed.filter((one) => !isTransactional || partitionOf(one) === 0).length,
     torn: isTransactional ? countTorn(trace) : 0,
@@ -107,7 +107,7 @@ export function figuresOf(trace: Trace, fromMs: number, toMs: number): Figures {
   };
 }
 
-/** A line for each lost or failed message, and for the first message of each long wait of a partition. */
+/** A line for each lost, repeated or failed message, and for the first message of each long wait of a partition. */
 export function waitLines(name: string, trace: Trace): readonly string[] {
   const waitsUntilMs = new Map<number, number>();
   return trace.sent.flatMap((one) => {
@@ -115,7 +115,8 @@ export function waitLines(name: string, trace: Trace): readonly string[] {
     const line = (end: string): string =>
       `${new Date(dueMs).toISOString().slice(11, -1)} ${name} partition ${partition}: result after ${doneMs - dueMs} ms, ${end}`;
     if (!isAcknowledged) return line('FAILED');
-    if (isLost(one, trace)) return line(`message ${number} ${trace.inTails.has(number) ? 'SAVED' : 'LOST'}`);
+    if (isLost(one, trace)) return line(`message ${number} LOST`);
+    if (isStoredTwice(one, trace)) return line(`message ${number} STORED TWICE`);
     if (endOf(one) - Math.max(dueMs, waitsUntilMs.get(partition) ?? 0) < LONG_WAIT_MS) return [];
     waitsUntilMs.set(partition, endOf(one));
     return line(`complete after ${waitOf(one)} ms`);
@@ -138,6 +139,10 @@ function countTorn({ sent, inTopic }: Trace): number {
 
 function isLost([number, , , isAcknowledged, , committedMs]: Sent, { inTopic, hasGroup }: Trace): boolean {
   return isAcknowledged && (!inTopic.has(number) || (hasGroup && committedMs === 0));
+}
+
+function isStoredTwice([number]: Sent, { inTopic }: Trace): boolean {
+  return (inTopic.get(number) ?? 0) > 1;
 }
 
 function endOf([, , doneMs, , , committedMs]: Sent): number {

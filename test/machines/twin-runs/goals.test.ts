@@ -3,7 +3,7 @@ import { CALM } from './calm-figures.ts';
 import type { Goals } from './cases.ts';
 import type { Figures, Outcome } from './figures.ts';
 import { goalResults } from './goals.ts';
-import { LOSSLESS, STEADY_LOADS } from './loads.ts';
+import { BUSY_IDEMPOTENT, LOSSLESS, type Load, STEADY_LOADS } from './loads.ts';
 
 const LOADS = [...STEADY_LOADS, LOSSLESS];
 
@@ -23,9 +23,23 @@ function verdict(goals: Goals, quorate: readonly Outcome[], kafka: readonly Outc
     .join();
 }
 
-test('the goal for the wait holds for every kind of producer, except in a lossless topic', () => {
-  const exempt = LOADS.filter(({ name }) => verdict({ waitMs: 5000 }, [run({ outageMs: 5001 }, name)]) === 'reached');
-  expect(exempt).toEqual([LOSSLESS]);
+test('the goal for the wait holds for every kind of producer', () => {
+  for (const { name } of LOADS) expect(verdict({ waitMs: 5000 }, [run({ outageMs: 5001 }, name)])).toBe('missed');
+});
+
+test('the early goals hold only for idempotent producers, or where all topics are named and none is lossless', () => {
+  const goals = { earlyGoals: { waitMs: 1 }, lateGoals: { waitMs: 9000 } };
+  const isEarly = (loads: readonly Load[], namesAllTopics: boolean): boolean =>
+    goalResults(goals, loads, { kafka: [], quorate: [run({})], namesAllTopics })[0]?.verdict === 'missed';
+  expect(STEADY_LOADS.filter((load) => isEarly([load], false)).map(({ name }) => name)).toEqual([
+    'java-default',
+    'java-transactions',
+    'java-mixed-default',
+    'librdkafka-idempotent',
+    'librdkafka-transactions',
+  ]);
+  expect([isEarly(BUSY_IDEMPOTENT, false), isEarly(STEADY_LOADS, false)]).toEqual([true, false]);
+  expect([isEarly(STEADY_LOADS, true), isEarly(LOADS, true)]).toEqual([true, false]);
 });
 
 test.for([
@@ -34,7 +48,7 @@ test.for([
 ] as const)('%s counts only the producer that makes the load', ([goal, figure]) => {
   const verdictAt = (factor: number, load: string): string | undefined => {
     const twins = { kafka: [run({})], quorate: [run({ [figure]: factor * CALM[figure] }, load)] };
-    return goalResults({ goals: { [goal]: 20 } }, STEADY_LOADS, twins)[0]?.verdict;
+    return goalResults({ goals: { [goal]: 120 } }, STEADY_LOADS, twins)[0]?.verdict;
   };
   const [other = '', own = ''] = STEADY_LOADS.slice(-2).map(({ name }) => name);
   expect([verdictAt(1.2, own), verdictAt(1.21, own), verdictAt(9, other)]).toEqual(['reached', 'missed', 'reached']);
@@ -47,7 +61,7 @@ test('a time is the median of the runs, and a run without the figure misses the 
 
 test.each<[Goals, number, number]>([
   [{ overKafkaMs: 300 }, 2300, 2800],
-  [{ overKafkaPercent: 10 }, 2200, 2750],
+  [{ waitPercent: 110 }, 2200, 2750],
 ])("%j counts from Kafka's median, and is unclear up to its slowest run", (goals, reachedMs, unclearMs) => {
   const verdicts = [reachedMs, reachedMs + 1, unclearMs, unclearMs + 1].map((waitMs) =>
     verdict(goals, waits(waitMs), waits(1500, 2000, 2500)),
@@ -57,8 +71,12 @@ test.each<[Goals, number, number]>([
 });
 
 test('one run with a fencing or a loss misses its goal, whatever Kafka does', () => {
-  const [calm, bad] = [run({}), { ...run({ lost: 1, unsaved: 1 }), fencings: 1 }];
-  const goals = { fencings: 0, lost: 0, unsaved: 0 };
-  expect(verdict(goals, [calm, bad, calm], [bad, bad])).toBe('missed,missed,missed');
-  expect(verdict(goals, [calm, run({ lost: 1, unsaved: 1 }, 'java-acks0')])).toBe('reached,reached,reached');
+  const [calm, bad] = [run({}), { ...run({ lost: 1 }, 'java-acks0'), fencings: 1 }];
+  expect(verdict({ fencings: 0, lost: 0 }, [calm, bad, calm], [bad, bad])).toBe('missed,missed');
+});
+
+test("a share of Kafka's losses counts only messages with acks=1", () => {
+  const losing = (lost: number, load?: string): string =>
+    verdict({ lostAcks1Percent: 10 }, [run({ lost }, load)], [run({ lost: 50 })]);
+  expect([losing(5), losing(6), losing(6, 'java-acks0')]).toEqual(['reached', 'missed', 'reached']);
 });

@@ -2,8 +2,8 @@
 import { quantile } from '../../../bench/table.ts';
 import type { Case, Goals } from './cases.ts';
 import type { Figures, Outcome } from './figures.ts';
-import { acksOf, LOSSLESS, type Load } from './loads.ts';
-import { type Twins, valuesOf } from './verdict.ts';
+import { acksOf, type Load } from './loads.ts';
+import { mayActEarly, type Twins, valuesOf } from './verdict.ts';
 
 export interface GoalResult {
   /** `unclear`: the goal is missed, but Kafka's own runs differ by more than that. */
@@ -24,17 +24,12 @@ interface Rule {
   limitOf?(goal: number, kafka: number): number;
 }
 
-/** A lossless topic waits for as long as on Kafka, and loses what it would there. */
 function figuresIn(run: Outcome, loads: readonly Load[], figure: keyof Figures): readonly number[] {
-  return loads.filter(({ name }) => name !== LOSSLESS.name).flatMap((load) => valuesOf([run], load, figure));
+  return loads.flatMap((load) => valuesOf([run], load, figure));
 }
 
-function loss(title: string, figure: keyof Figures): Rule {
-  const figureOf: Rule['figureOf'] = (run, loads) => {
-    const withAcks = loads.filter((load) => acksOf(load) !== '0');
-    return figuresIn(run, withAcks, figure).reduce((sum, one) => sum + one, 0);
-  };
-  return { title, run: 'worst', figureOf };
+function lostIn(run: Outcome, loads: readonly Load[]): number {
+  return figuresIn(run, loads, 'lost').reduce((sum, one) => sum + one, 0);
 }
 
 const WAIT: Rule = {
@@ -44,7 +39,7 @@ const WAIT: Rule = {
   figureOf: (run, loads) => Math.max(...figuresIn(run, loads, 'outageMs')),
 };
 
-const percentOver = (goal: number, kafka: number): number => kafka + (kafka * goal) / 100;
+const percentOf = (goal: number, kafka: number): number => (kafka * goal) / 100;
 
 /** A case's own load comes after the steady ones. */
 function latencyOfLoad(name: string, figure: keyof Figures): Rule {
@@ -53,11 +48,9 @@ function latencyOfLoad(name: string, figure: keyof Figures): Rule {
     title: `the ${name} of the producer that makes the load (ms)`,
     run: 'median',
     figureOf,
-    limitOf: percentOver,
+    limitOf: percentOf,
   };
 }
-
-const UNSAVED = loss('messages that the failure has cost, and that are not saved', 'unsaved');
 
 const RULES: Readonly<Record<keyof Goals, Rule>> = {
   waitMs: WAIT,
@@ -68,7 +61,7 @@ const RULES: Readonly<Record<keyof Goals, Rule>> = {
     figureOf: (run, loads) => Math.max(...figuresIn(run, loads, 'longestMs')),
   },
   overKafkaMs: { ...WAIT, limitOf: (goal, kafka) => kafka + goal },
-  overKafkaPercent: { ...WAIT, limitOf: percentOver },
+  waitPercent: { ...WAIT, limitOf: percentOf },
   loadMeanPercent: latencyOfLoad('mean latency', 'meanMs'),
   loadP99Percent: latencyOfLoad('p99', 'p99Ms'),
   inSyncMs: {
@@ -77,18 +70,27 @@ const RULES: Readonly<Record<keyof Goals, Rule>> = {
     figureOf: ({ inSyncMs = Number.NaN }) => inSyncMs,
   },
   fencings: { title: 'fencings', run: 'worst', figureOf: ({ fencings }) => fencings },
-  lost: loss('lost messages', 'lost'),
-  unsaved: UNSAVED,
-  unsavedPercent: { ...UNSAVED, run: 'median', limitOf: (goal, kafka) => (kafka * goal) / 100 },
+  lost: { title: 'lost messages', run: 'worst', figureOf: lostIn },
+  lostAcks1Percent: {
+    title: 'lost messages with acks=1',
+    run: 'median',
+    figureOf: (run, loads) =>
+      lostIn(
+        run,
+        loads.filter((load) => acksOf(load) === '1'),
+      ),
+    limitOf: percentOf,
+  },
 };
 
 /** Leaves out a goal for which a side has no run. */
 export function goalResults(
-  { goals = {} }: Pick<Case, 'goals'>,
+  { goals, earlyGoals, lateGoals }: Pick<Case, 'goals' | 'earlyGoals' | 'lateGoals'>,
   loads: readonly Load[],
   twins: Twins,
 ): readonly GoalResult[] {
-  return (Object.entries(goals) as [keyof Goals, number][]).flatMap(([name, goal]) => {
+  const all = { ...goals, ...(mayActEarly(loads, twins) ? earlyGoals : lateGoals) };
+  return (Object.entries(all) as [keyof Goals, number][]).flatMap(([name, goal]) => {
     const { title, run, figureOf, limitOf, isWait = false } = RULES[name];
     const [kafka = [], quorate = []] = [twins.kafka, twins.quorate].map((runs) =>
       runs.map((one) => figureOf(one, loads)),

@@ -4,6 +4,7 @@ import type { Layout } from '../node-properties.ts';
 import { CALM } from './calm-figures.ts';
 import type { Outcome } from './figures.ts';
 import { applyKnownLimit, type CaseVerdict, KNOWN_FAILURES } from './known-failures.ts';
+import { STEADY_LOADS } from './loads.ts';
 
 const MISSED = 'goal missed';
 
@@ -13,7 +14,7 @@ function runs(waitsMs: readonly number[]): readonly Outcome[] {
 
 function slowLink(quorateMs: readonly number[], kafkaMs = [13_300], others: readonly string[] = []): CaseVerdict {
   const twins = { quorate: runs(quorateMs), kafka: runs(kafkaMs) };
-  return applyKnownLimit('slow-link', 'combined', twins, { waits: [MISSED], others });
+  return applyKnownLimit({ name: 'slow-link', loads: STEADY_LOADS, twins }, 'combined', { waits: [MISSED], others });
 }
 
 test('a wait up to the recorded figure passes, and the missed goal is named as a known failure', () => {
@@ -44,8 +45,19 @@ test.each<[string, Layout]>([
   ['slow-link', 'six-brokers'],
 ])('%s in the layout %s has no known failure', (name, layout) => {
   const twins = { quorate: runs([15_600]), kafka: runs([13_300]) };
-  const verdict = applyKnownLimit(name, layout, twins, { waits: [MISSED], others: [] });
+  const verdict = applyKnownLimit({ name, loads: STEADY_LOADS, twins }, layout, { waits: [MISSED], others: [] });
   expect(verdict).toEqual({ problems: [MISSED], knownFailures: [] });
+});
+
+test('a failure of an early measure is not known where Quorate may take none', () => {
+  const problems = (namesAllTopics: boolean): readonly string[] => {
+    const twins = { quorate: runs([14_600]), kafka: runs([13_900]), namesAllTopics };
+    return applyKnownLimit({ name: 'cut-link', loads: STEADY_LOADS, twins }, 'combined', {
+      waits: [MISSED],
+      others: [],
+    }).problems;
+  };
+  expect([problems(true), problems(false)]).toEqual([[], [MISSED]]);
 });
 
 test.each(KNOWN_FAILURES)("the tests' README has the figures of $name", ({ name, quorateMs, kafkaMs }) => {

@@ -58,7 +58,6 @@ export const LARGE_CASES: readonly Case[] = [
       rackMatesOf(target.node).flatMap((node) =>
         ALL_NODE_IDS.filter((peer) => rackOf(peer) !== rackOf(node)).map((peer) => ({ kind: 'cut-link', node, peer })),
       ),
-    tails: 'saved',
   },
   {
     ...IN_RACKS,
@@ -69,7 +68,6 @@ export const LARGE_CASES: readonly Case[] = [
       replicasFrom(node, 'racks')
         .slice(1, 2)
         .map((peer) => ({ kind: 'cut-link', node, peer })),
-    tails: 'saved',
   },
   { ...WITH_MUCH_DATA, name: 'log-recovery', title: 'a node crashes, and recovers large logs', incident: 'recovery' },
   {

@@ -23,11 +23,15 @@ export interface Load {
   readonly leaders: 'all' | 'one';
   /** Default: 1. */
   readonly partitionsPerLeader?: number;
+  /** Of each partition. Default: 3. */
+  readonly replicas?: 2;
   readonly topicConfigs: readonly string[];
 }
 
 const ACKS_1 = 'acks=1';
 const ACKS_0 = 'acks=0';
+const IDEMPOTENT = 'enable.idempotence=true';
+const NOT_IDEMPOTENT = 'enable.idempotence=false';
 const SMALL = {
   client: 'java',
   mode: 'paced',
@@ -46,16 +50,36 @@ const TRANSACTIONS = { ...SMALL, mode: 'transactions', producers: 3, intervalMs:
 export const STEADY_LOADS: readonly Load[] = [
   { ...SMALL, name: 'java-acks1', settings: [ACKS_1] },
   { ...SMALL, name: 'java-default' },
-  { ...SMALL, name: 'java-not-idempotent', settings: ['enable.idempotence=false'] },
+  { ...SMALL, name: 'java-not-idempotent', settings: [NOT_IDEMPOTENT] },
   { ...TRANSACTIONS, name: 'java-transactions', intervalMs: 500 },
   { ...SMALL, name: 'java-acks0', settings: [ACKS_0] },
   { ...SMALL, name: 'java-mixed-default', topic: 'mixed' },
   { ...SMALL, client: 'librdkafka', name: 'librdkafka-acks1', settings: [ACKS_1] },
   { ...SMALL, client: 'librdkafka', name: 'librdkafka-default' },
-  { ...SMALL, client: 'librdkafka', name: 'librdkafka-idempotent', settings: ['enable.idempotence=true'] },
+  { ...SMALL, client: 'librdkafka', name: 'librdkafka-idempotent', settings: [IDEMPOTENT] },
   { ...TRANSACTIONS, client: 'librdkafka', name: 'librdkafka-transactions' },
   { ...SMALL, client: 'librdkafka', name: 'librdkafka-acks0', settings: [ACKS_0] },
   { ...SMALL, client: 'librdkafka', name: 'librdkafka-mixed-acks1', topic: 'mixed', settings: [ACKS_1] },
+];
+
+const BOTH_TRANSACTIONS = STEADY_LOADS.filter(({ mode }) => mode === 'transactions');
+
+/** 2,100 messages a second on three brokers, with every `acks`. Large batches keep two cores from an overload. */
+export const BUSY_MIXED: readonly Load[] = [
+  { ...SMALL, name: 'java-acks1', intervalMs: 50, batch: 10, settings: [ACKS_1] },
+  { ...SMALL, name: 'java-acks0', batch: 25, settings: [ACKS_0] },
+  { ...SMALL, name: 'java-default', batch: 25 },
+  { ...SMALL, client: 'librdkafka', name: 'librdkafka-acks1', batch: 25, settings: [ACKS_1] },
+  { ...SMALL, client: 'librdkafka', name: 'librdkafka-acks0', batch: 25, settings: [ACKS_0] },
+  { ...SMALL, client: 'librdkafka', name: 'librdkafka-default', batch: 25 },
+  ...BOTH_TRANSACTIONS,
+];
+
+/** As many messages, all from idempotent producers. */
+export const BUSY_IDEMPOTENT: readonly Load[] = [
+  { ...SMALL, name: 'java-default', intervalMs: 50, batch: 20 },
+  { ...SMALL, client: 'librdkafka', name: 'librdkafka-idempotent', batch: 75, settings: [IDEMPOTENT] },
+  ...BOTH_TRANSACTIONS,
 ];
 
 /** 5,000 messages a second on 300 partitions. A batch for each message would overload two cores. */
@@ -109,6 +133,11 @@ export const LOSSLESS: Load = { ...SMALL, name: 'lossless-acks1', settings: [ACK
 export function acksOf({ settings }: Load): '0' | '1' | 'all' {
   if (settings.includes(ACKS_0)) return '0';
   return settings.includes(ACKS_1) ? '1' : 'all';
+}
+
+export function isIdempotent(load: Load): boolean {
+  if (load.mode === 'transactions' || load.settings.includes(IDEMPOTENT)) return true;
+  return load.client === 'java' && acksOf(load) === 'all' && !load.settings.includes(NOT_IDEMPOTENT);
 }
 
 export function topicOf({ name, topic = name }: Load): string {

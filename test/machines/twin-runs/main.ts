@@ -47,7 +47,8 @@ function possiblePartOf(options: Options): Options {
   };
   const { loads, cases, user, program } = options;
   const javaLoads = loads.filter(({ client }) => client === 'java');
-  const lacksPython = javaLoads.length < loads.length && lacks('SKIPPED: librdkafka', librdkafkaProblem());
+  const pythonProblem = librdkafkaProblem();
+  const lacksPython = javaLoads.length < loads.length && lacks('SKIPPED: librdkafka', pythonProblem);
   const needsRoot =
     user !== 'root' && lacks('The nodes run as root', ordinaryUserProblem({ canTrace: user === 'ptrace' }, program));
   const problems: Readonly<Record<string, string | null>> = {
@@ -56,7 +57,8 @@ function possiblePartOf(options: Options): Options {
     'much-data': diskLimitProblem(),
     'busy-disks': diskLimitProblem(),
   };
-  const problemOf = ({ name, size, device = null, roundTripMs = 0 }: Case): string | null => {
+  const problemOf = ({ name, size, device = null, roundTripMs = 0, moreLoads = [] }: Case): string | null => {
+    if (pythonProblem !== null && moreLoads.some(({ client }) => client === 'librdkafka')) return pythonProblem;
     if (device !== null) return deviceProblem(device);
     return roundTripMs > 0 ? delayProblem() : (problems[size ?? name] ?? null);
   };
@@ -95,9 +97,9 @@ async function tryRun(options: Options): Promise<boolean> {
     print(`The run FAILED. Its files are in ${dir}`);
     return false;
   }
-  const neededOnKafka = options.cases.every(({ hiddenFault }) => hiddenFault !== undefined) ? 1 : 2;
+  const neededOnKafka = options.cases.every(({ drawnMarginMs }) => drawnMarginMs !== undefined) ? 1 : 2;
   const hasCompared =
-    options.runs.kafka >= neededOnKafka && options.runs.quorate > 0 && schedule.length > 0 && options.loads.length > 0;
+    options.runs.kafka >= neededOnKafka && options.runs.quorate > 0 && results.some(({ loads }) => loads.length > 0);
   if (knownFailures.length > 0) print('Quorate was worse than Kafka only in known failures, and within their limits.');
   else print(hasCompared ? 'Quorate was no worse than Kafka.' : 'No problem was found, but nothing was compared.');
   if (options.logDir === null) rmSync(dir, { recursive: true });

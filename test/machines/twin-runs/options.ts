@@ -11,10 +11,13 @@ import { FAST, type Load, STEADY_LOADS } from './loads.ts';
 import { drawPair } from './pairs.ts';
 import { RESTART_CASES } from './restart-cases.ts';
 import type { ScheduleOptions } from './schedule.ts';
+import { drawSingle } from './singles.ts';
 import { ZONE_CASES } from './zone-cases.ts';
 
 const USERS = ['ordinary', 'ptrace', 'root'] as const;
 const PROMOTIONS = ['rounds', 'always', 'never'] as const;
+/** Whether all topics are named, for each series of Quorate's runs. */
+const NAMINGS = { none: [false], all: [true], both: [false, true] } as const;
 const ALL_CASES = [...CASES, ...CLOUD_CASES, ...ZONE_CASES, ...LARGE_CASES, ...RESTART_CASES];
 const PRODUCERS = [...STEADY_LOADS, FAST];
 
@@ -23,12 +26,15 @@ export const USAGE: string = `usage: npm test -- twins [options] [CASE…]
 ${ALL_CASES.map(({ name, title }) => `      ${name.padEnd(25)}${title}`).join('\n')}
   --restarts           the rolling restarts are the default
   --pairs LIST         in place of cases, the pairs of faults with these numbers, such as 1-40 or 7,9
+  --singles LIST       the same for single faults that Kafka sits out; they have their own producers
   --producers LIST     default: all but the last
 ${PRODUCERS.map(({ name }) => `      ${name}`).join('\n')}
   --slower N           those producers send N times as rarely
+  --early-topics WHICH those in quorate.early.failover.topics: none (the default) or all;
+                       both: Quorate runs each case in both ways, and the runs on Kafka count for both
   --controllers WHICH  quorate, kafka or both (the default); a comparison needs two runs on Kafka
   --runs N             of each case (default: 1)
-  --kafka-runs N       the same for Kafka's controllers (default: --runs, but 2 or more except for pairs)
+  --kafka-runs N       the same for Kafka's controllers (default: --runs, but 2 or more except for pairs and singles)
   --once LIST          these of the cases run only once, last, and only on Quorate
   --layout LAYOUT      combined: three such nodes (the default, except for pairs); separate: three controllers and three plain brokers;
                        six-brokers, four-brokers or six-plain-brokers: these and three controllers in three racks
@@ -57,6 +63,8 @@ export interface Options extends ScheduleOptions {
   readonly named: readonly ('cases' | 'loads')[];
   /** 0: these controllers do not run. */
   readonly runs: Readonly<Record<Controllers, number>>;
+  /** For each series of Quorate's runs, whether all topics are in `quorate.early.failover.topics`. */
+  readonly namings: readonly boolean[];
   /** The names of the cases that are not compared. */
   readonly once: readonly string[];
   readonly layout: Layout;
@@ -81,6 +89,8 @@ export function parseOptions(args: string[]): Options {
       cases: { type: 'string' },
       restarts: { type: 'boolean', default: false },
       pairs: { type: 'string' },
+      singles: { type: 'string' },
+      'early-topics': { type: 'string', default: 'none' },
       producers: { type: 'string' },
       slower: { type: 'string' },
       'old-logs': { type: 'string' },
@@ -112,8 +122,10 @@ export function parseOptions(args: string[]): Options {
     throw new TypeError(`--release needs a version such as ${KAFKA_VERSION}, not ${values.release}`);
   const controllers = oneOf('--controllers', values.controllers, [...CONTROLLERS, 'both']);
   const runs = positiveInteger('--runs', values.runs);
-  const pairs = values.pairs === undefined ? null : values.pairs.split(',').flatMap(numbersIn).map(drawPair);
-  const usualKafkaRuns = controllers === 'both' && pairs === null ? Math.max(2, runs) : runs;
+  const pairs = numbersIn('--pairs', values.pairs)?.map(drawPair) ?? null;
+  const singles = numbersIn('--singles', values.singles)?.map(drawSingle) ?? null;
+  const drawn = pairs ?? singles;
+  const usualKafkaRuns = controllers === 'both' && drawn === null ? Math.max(2, runs) : runs;
   const kafkaRuns = positiveInteger('--kafka-runs', values['kafka-runs'] ?? `${usualKafkaRuns}`);
   const cases = [values.cases ?? [], positionals].flat().join() || undefined;
   const usualCases = values.restarts ? RESTART_CASES : CASES;
@@ -122,13 +134,18 @@ export function parseOptions(args: string[]): Options {
   const layout = oneOf('--layout', values.layout ?? (pairs === null ? 'combined' : 'six-brokers'), LAYOUTS);
   if (pairs !== null && (cases !== undefined || !hasControllersInRacks(layout)))
     throw new TypeError('--pairs needs a layout with controllers in racks, and no cases');
-  const chosen = pairs ?? select('--cases', cases, cases === undefined ? usualCases : ALL_CASES, ({ name }) => name);
+  if (singles !== null && (pairs ?? cases ?? values.producers ?? values.slower) !== undefined)
+    throw new TypeError('--singles allows no cases, --pairs, --producers or --slower');
+  const chosen = drawn ?? select('--cases', cases, cases === undefined ? usualCases : ALL_CASES, ({ name }) => name);
   const names = chosen.map(({ name }) => name);
   return {
     cases: chosen,
     once: values.once === undefined ? [] : select('--once', values.once, names, (name) => name),
-    loads,
-    named: (['cases', 'loads'] as const).filter((part) => ({ cases, loads: values.producers })[part] !== undefined),
+    loads: singles === null ? loads : [],
+    named: (['cases', 'loads'] as const).filter(
+      (part) => ({ cases: cases ?? values.singles, loads: values.producers })[part] !== undefined,
+    ),
+    namings: NAMINGS[oneOf('--early-topics', values['early-topics'], ['none', 'all', 'both'])],
     runs: {
       quorate: controllers === 'kafka' ? 0 : runs,
       kafka: controllers === 'quorate' ? 0 : kafkaRuns,
@@ -158,11 +175,13 @@ export function parseOptions(args: string[]): Options {
   };
 }
 
-function numbersIn(range: string): readonly number[] {
-  const [, first = '', last = first] = /^(\d+)(?:-(\d+))?$/.exec(range) ?? [];
-  if (first === '' || Number(last) < Number(first))
-    throw new TypeError(`--pairs needs a number or a range, such as 1-40, not "${range}"`);
-  return Array.from({ length: Number(last) - Number(first) + 1 }, (_, at) => Number(first) + at);
+function numbersIn(option: string, list: string | undefined): readonly number[] | undefined {
+  return list?.split(',').flatMap((range) => {
+    const [, first = '', last = first] = /^([1-9]\d*)(?:-(\d+))?$/.exec(range) ?? [];
+    if (first === '' || Number(last) < Number(first))
+      throw new TypeError(`${option} needs a number or a range, such as 1-30, not "${range}"`);
+    return Array.from({ length: Number(last) - Number(first) + 1 }, (_, at) => Number(first) + at);
+  });
 }
 
 function oneOf<const T extends string>(option: string, text: string, all: readonly T[]): T {

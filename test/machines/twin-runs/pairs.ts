@@ -4,9 +4,11 @@ import { NODE_IDS, type NodeId } from '../addresses.ts';
 import type { Failure } from '../failure.ts';
 import { brokersOf, votersOf, zoneOf } from '../node-properties.ts';
 import { REPLICA_PASSWORD, REPLICA_USER } from '../replica-login.ts';
-import { cuts, cutZoneLink, isolateZone } from '../zone-failures.ts';
-import { type Case, frozenJvm, type HiddenFault, LASTING_MS, ROLES, type Target } from './cases.ts';
+import { cuts } from '../zone-failures.ts';
+import { type Case, type HiddenFault, LASTING_MS, ROLES, type Target } from './cases.ts';
+import { type Event, INTERRUPTIONS } from './interruptions.ts';
 
+const MARGIN_MS = 3000;
 const NO_LIMIT = 2 ** 31 - 1;
 /** Around the time from which Quorate calls a broker sick. */
 const HICCUP_MS = [1500, 3000] as const;
@@ -48,22 +50,6 @@ const HIDDEN_FAULTS: readonly ((draw: Draw) => HiddenFault)[] = [
   () => ({ title: 'a firewall keeps the brokers from a standby controller', failures: firewallBeforeStandby }),
 ];
 
-type Event = Pick<Case, 'title' | 'failures' | 'role'>;
-
-/** Each can be a hiccup, or last. */
-const INTERRUPTIONS: readonly Event[] = [
-  { title: 'a JVM is frozen', failures: frozenJvm },
-  { title: 'a file system is frozen', failures: ({ node }) => [{ kind: 'hung-disk', node }] },
-  { title: 'the link between two brokers is cut', failures: ({ node, peer }) => cuts([node], [peer]) },
-  {
-    title: 'the peer cannot reach the active controller',
-    role: 'active',
-    failures: ({ peer, voter }) => cuts([peer], [voter]),
-  },
-  { title: 'the link between two zones is cut', failures: ({ node, peer, layout }) => cutZoneLink(node, peer, layout) },
-  { title: 'a zone is cut off', failures: ({ node, layout }) => isolateZone(node, layout) },
-];
-
 const CRASHES: readonly Event[] = [
   { title: 'a JVM is killed', failures: ({ node }) => [{ kind: 'killed-jvm', node }] },
   {
@@ -85,6 +71,7 @@ export function drawPair(number: number): Case {
     name: `pair-${number}`,
     title: `${hiddenFault.title}, and ${event.title}`,
     hiddenFault,
+    drawnMarginMs: MARGIN_MS,
     lengthMs: isHiccup ? draw.between(...HICCUP_MS) : LASTING_MS,
     hasReplicaLogin: true,
     hasFixedCoordinators: true,

@@ -10,6 +10,7 @@ const TITLES: Readonly<Record<(typeof COLUMNS)[number], string>> = {
   acknowledged: 'acknowledged',
   lostInFailure: 'lost',
   lostAtReturn: 'lost at the return',
+  storedTwice: 'stored twice',
   failed: 'failed',
   longestMs: 'longest wait (ms)',
   meanMs: 'mean (ms)',
@@ -36,14 +37,21 @@ function sumOf(figure: keyof Figures, counts: (load: Load) => boolean): Count {
 }
 
 const COUNTS: Readonly<Record<string, Count>> = {
-  lost: sumOf('lostInFailure', (load) => acksOf(load) !== '0'),
-  'of them not saved': sumOf('unsaved', (load) => acksOf(load) !== '0'),
-  'lost at the return': sumOf('lostAtReturn', (load) => acksOf(load) !== '0'),
+  'lost acks=all': sumOf('lost', (load) => acksOf(load) === 'all'),
+  'lost acks=1': sumOf('lost', (load) => acksOf(load) === '1'),
   'lost acks=0': sumOf('lost', (load) => acksOf(load) === '0'),
+  'of all these at the return': sumOf('lostAtReturn', () => true),
+  'stored twice': sumOf('storedTwice', () => true),
   'failed sends': sumOf('failed', ({ mode }) => mode !== 'transactions'),
   'failed transactions': sumOf('failed', ({ mode }) => mode === 'transactions'),
   'needless loads': (_, { needlessLoads = 0 }) => needlessLoads,
+  moves: (_, { moves }) => moves,
+  fencings: (_, { fencings }) => fencings,
 };
+
+export function resultName({ name, twins }: Result): string {
+  return twins.namesAllTopics ? `${name}, all topics named` : name;
+}
 
 /** A cell has one figure for each run. */
 export function tableLines(loads: readonly Load[], twins: Twins): readonly string[] {
@@ -60,8 +68,7 @@ export function tableLines(loads: readonly Load[], twins: Twins): readonly strin
   ];
 }
 
-export function findingText({ load, measure, value, limit, isExcused }: Finding): string {
-  if (isExcused) return `${load} lost ${value} messages, with acks=0 or in a saved tail`;
+export function findingText({ load, measure, value, limit }: Finding): string {
   return `${load}: ${TITLES[measure]} is ${cell([value])}, and the limit is ${cell([limit])}`;
 }
 
@@ -71,30 +78,35 @@ export function runText(loads: readonly Load[], run: Outcome): string {
     .map(([name, { longestMs, longestAtMs }]) => `${name} ${seconds(longestMs)} s (from ${seconds(longestAtMs)})`);
   const counts = Object.entries(COUNTS).map(([title, count]) => `${title} ${count(loads, run)}`);
   const steps = Object.entries(run.steps ?? {}).map(([event, atMs]) => `${event} at ${seconds(atMs)}`);
-  const changes = [`${run.moves} moves`, `${run.fencings} fencings`, ...steps, ...stalls(loads, [run])];
+  const changes = [...steps, ...stalls(loads, [run])];
   return [slowest, [`${seconds(outageOf(run))} s without the return`], counts, changes]
+    .filter((parts) => parts.length > 0)
     .map((parts) => parts.join(', '))
     .join('; ');
 }
 
-/** A row for each case and kind of controllers. The counts are sums over the runs. */
+/** A row for each case and kind of controllers. A count has one figure for each run. */
 export function summaryLines(results: readonly Result[]): readonly string[] {
-  const rows = results.flatMap(({ name, loads, twins }) =>
-    CONTROLLERS.filter((side) => twins[side].length > 0).map((side) => {
-      const runs = twins[side];
-      const waits = runs.map((run) => slowestFirst(run)[0]?.[1].longestMs ?? Number.NaN);
-      const counts = Object.values(COUNTS).map((count) => `${runs.reduce((sum, run) => sum + count(loads, run), 0)}`);
-      return [
-        name,
-        side,
-        seconds(quantile(waits, 0.5)),
-        waits.map(seconds).join(' '),
-        seconds(quantile(runs.map(outageOf), 0.5)),
-        ...counts,
-        ...stalls(loads, runs),
-      ];
-    }),
-  );
+  const rows = results.flatMap((result, at) => {
+    const { name, loads, twins } = result;
+    // The two results of one case share their runs on Kafka.
+    const sides = CONTROLLERS.toReversed().filter((side) => side === 'quorate' || results[at - 1]?.name !== name);
+    return sides
+      .filter((side) => twins[side].length > 0)
+      .map((side) => {
+        const runs = twins[side];
+        const waits = runs.map((run) => slowestFirst(run)[0]?.[1].longestMs ?? Number.NaN);
+        return [
+          side === 'quorate' ? resultName(result) : name,
+          side,
+          seconds(quantile(waits, 0.5)),
+          waits.map(seconds).join(' '),
+          seconds(quantile(runs.map(outageOf), 0.5)),
+          ...Object.values(COUNTS).map((count) => cell(runs.map((run) => count(loads, run)))),
+          ...stalls(loads, runs),
+        ];
+      });
+  });
   return aligned([
     ['case', 'controllers', 'median (s)', 'slowest application (s)', 'without the return (s)', ...Object.keys(COUNTS)],
     ...rows,

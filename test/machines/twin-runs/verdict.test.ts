@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 import type { Layout } from '../node-properties.ts';
 import { CALM } from './calm-figures.ts';
 import { CASES } from './cases.ts';
-import { CLOUD_CASES } from './cloud-cases.ts';
 import type { Figures, Outcome } from './figures.ts';
 import { LOSSLESS, STEADY_LOADS } from './loads.ts';
 import { brokenPromises, findingsOf, needlessLoads, needlessMoves } from './verdict.ts';
@@ -13,22 +12,22 @@ interface Setup {
   readonly name?: string;
   readonly load?: string;
   readonly layout?: Layout;
+  readonly namesAllTopics?: boolean;
 }
 
 /** The measures that are beyond their limits. */
 function verdict(kafka: readonly Run[], quorate: readonly Run[], setup: Setup = {}): readonly string[] {
-  const { name = 'pause-2', load = 'java-acks1', layout = 'combined' } = setup;
+  const { name = 'pause-2', load = 'java-acks1', layout = 'combined', namesAllTopics = false } = setup;
   const outcome = ({ moves = 0, ...own }: Run): Outcome => ({
     figures: { [load]: { ...CALM, ...own } },
     moves,
     fencings: 0,
   });
   const loads = [...STEADY_LOADS, LOSSLESS].filter((one) => one.name === load);
-  const [rules] = [...CASES, ...CLOUD_CASES].filter((one) => one.name === name);
+  const [rules] = CASES.filter((one) => one.name === name);
   if (rules === undefined || loads.length === 0) throw new Error(`there is no ${name} or no ${load}`);
-  return findingsOf(rules, layout, loads, { kafka: kafka.map(outcome), quorate: quorate.map(outcome) }).map(
-    ({ measure, isExcused }) => (isExcused ? `${measure}, excused` : measure),
-  );
+  const twins = { kafka: kafka.map(outcome), quorate: quorate.map(outcome), namesAllTopics };
+  return findingsOf(rules, layout, loads, twins).map(({ measure }) => measure);
 }
 
 test('accepts figures that are equal or better', () => {
@@ -37,10 +36,13 @@ test('accepts figures that are equal or better', () => {
   expect(verdict([slow, slow], [{}])).toEqual([]);
 });
 
-test('rejects a single lost message or failed send in any run, if Kafka has none', () => {
-  expect(verdict([{}, {}], [{}, { lostInFailure: 1 }, {}])).toEqual(['lostInFailure']);
-  expect(verdict([{}, {}], [{}, {}, { failed: 1 }])).toEqual(['failed']);
-});
+test.for(['java-acks1', 'java-acks0', 'librdkafka-default'])(
+  'rejects a single harmed message of %s in any run, if Kafka has none',
+  (load) => {
+    for (const measure of ['lostInFailure', 'lostAtReturn', 'storedTwice', 'failed'])
+      expect(verdict([{}, {}], [{}, { moves: 8, [measure]: 1 }, {}], { load })).toEqual([measure]);
+  },
+);
 
 test("allows as much beyond Kafka's worst run as its runs differ", () => {
   const kafka = [
@@ -78,49 +80,37 @@ test('allows the loss of messages in flight only if leaders have moved on Kafka 
 test('never allows a loss with acks=all', () => {
   const kafka = [{ lostInFailure: 5, moves: 8 }, { lostInFailure: 1 }];
   for (const load of ['java-default', 'librdkafka-default', 'java-transactions'])
-    expect(verdict(kafka, [{ lostInFailure: 1 }], { name: 'cut-link', load })).toEqual(['lostInFailure']);
+    expect(verdict(kafka, [{ lostInFailure: 1 }], { load, namesAllTopics: true })).toEqual(['lostInFailure']);
 });
 
-test('excuses a saved loss with acks=1 only where leaderships move earlier than on Kafka', () => {
-  const saved = (name: string): readonly string[] => verdict([{}, {}], [{ lostInFailure: 20 }], { name });
-  for (const name of ['frozen-jvm', 'hung-disk', 'replica-port'])
-    expect(saved(name)).toEqual(['lostInFailure, excused']);
-  for (const name of ['pause-2.5', 'cut-link', 'lost-machine', 'crash', 'slow-link'])
-    expect(saved(name)).toEqual(['lostInFailure']);
-  expect(verdict([{}, {}], [{ failed: 1, longestMs: 9000 }], { name: 'cut-link' })).toEqual(['failed', 'longestMs']);
+test('never allows an idempotent producer to store a message twice', () => {
+  const kafka = [{ storedTwice: 5, moves: 8 }, { storedTwice: 1 }];
+  expect(verdict(kafka, [{ storedTwice: 1 }], { load: 'java-default', namesAllTopics: true })).toEqual(['storedTwice']);
+  expect(verdict(kafka, [{ storedTwice: 1 }], { load: 'java-not-idempotent' })).toEqual([]);
 });
 
-test('excuses no loss that is in no saved tail', () => {
-  const runs = [{ lostInFailure: 20 }, { lostInFailure: 9, unsaved: 1 }];
-  expect(verdict([{}, {}], runs, { name: 'cut-link' })).toEqual(['lostInFailure']);
-});
-
-test('lets a hung device lose the messages with acks=1 of four seconds', () => {
-  const losing = (count: number): readonly string[] =>
-    verdict([{}, {}], [{ lostInFailure: count, unsaved: count }], { name: 'hung-xfs' });
+test.for(['java-acks1', 'java-acks0'])('lets a named topic of %s lose its messages of four seconds', (load) => {
+  const losing = (lostInFailure: number): readonly string[] =>
+    verdict([{}, {}], [{ lostInFailure }], { load, namesAllTopics: true });
   expect([losing(240), losing(241)]).toEqual([[], ['lostInFailure']]);
 });
 
-test('only reports a loss with acks=0', () => {
-  expect(verdict([{}, {}], [{ lostInFailure: 9, unsaved: 9 }], { load: 'java-acks0' })).toEqual([
-    'lostInFailure, excused',
+test('excuses no loss of a lossless topic, even if all topics are named', () => {
+  expect(verdict([{}, {}], [{ lostInFailure: 1 }], { load: LOSSLESS.name, namesAllTopics: true })).toEqual([
+    'lostInFailure',
   ]);
 });
 
-test('rejects a loss with acks=all, a failed send and a needless load without a run on Kafka', () => {
-  const figures = { 'java-acks1': { ...CALM, lost: 1, failed: 1 }, 'java-default': { ...CALM, lost: 1 } };
+test('rejects broken promises and a needless load without a run on Kafka', () => {
+  const harmed = { ...CALM, lost: 1, storedTwice: 1 };
+  const figures = { 'java-acks1': { ...harmed, failed: 1 }, 'java-default': harmed };
   const twins = { kafka: [], quorate: [{ figures, moves: 0, fencings: 0, needlessLoads: 2 }] };
   expect(brokenPromises(STEADY_LOADS, twins)).toEqual([
     'java-acks1 has failed sends',
     'java-default lost messages with acks=all',
+    'java-default is idempotent, but stored messages twice',
   ]);
   expect(needlessLoads(twins)).toEqual(['2 transaction logs were loaded without a move, and the limit is 0']);
-});
-
-test('excuses no loss of a lossless topic', () => {
-  expect(verdict([{}, {}], [{ lostInFailure: 1 }], { name: 'replica-port-lossless', load: LOSSLESS.name })).toEqual([
-    'lostInFailure',
-  ]);
 });
 
 test('allows three seconds for a paused server where Kafka has no such process', () => {
@@ -149,7 +139,10 @@ test('a mere load may move no more leaderships than on Kafka', () => {
 });
 
 test("lets the return of the leaderships lose the messages in flight, beyond what Kafka's election loses", () => {
-  const kafka = [{ lostAtReturn: 2 }, { lostAtReturn: 2 }];
+  const kafka = [
+    { moves: 8, lostAtReturn: 2 },
+    { moves: 8, lostAtReturn: 2 },
+  ];
   expect(verdict(kafka, [{ moves: 8, lostAtReturn: 8 }])).toEqual([]);
   expect(verdict(kafka, [{ moves: 8, lostAtReturn: 9 }])).toEqual(['lostAtReturn']);
   expect(verdict(kafka, [{ moves: 8, lostAtReturn: 1 }], { load: 'java-default' })).toEqual(['lostAtReturn']);

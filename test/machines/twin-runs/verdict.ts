@@ -6,23 +6,33 @@ import { quantile } from '../../../bench/table.ts';
 import type { Layout } from '../node-properties.ts';
 import type { Case } from './cases.ts';
 import type { Figures, Outcome } from './figures.ts';
-import { acksOf, LOSSLESS, type Load } from './loads.ts';
+import { acksOf, isIdempotent, LOSSLESS, type Load } from './loads.ts';
 
 /** After any change of leaders, a follower or a client may back off for a second. */
 const WAIT_MARGIN_MS = 1000;
 /** The margin of the rate, and of long waits, as a share of Kafka's figure. */
 const MARGIN_SHARE = 0.25;
-/** Each change of leaders can cost the messages with acks=1 that are on their way, on Kafka too. */
+/** A change of leaders costs or repeats the messages that are on their way. Chance decides how many, on Kafka too. */
 const MOVE_MARGIN_MS = 100;
-/** A broker at a hung device can take messages that no follower gets, until its clients are locked out. */
-const UNREADABLE_TAIL_MS = 4000;
+/** A sick broker takes messages that no follower gets, until its clients are locked out. */
+const LAST_MESSAGES_MS = 4000;
 
-export const MEASURES = ['lostInFailure', 'lostAtReturn', 'failed', 'longestMs', 'p99Ms', 'rate'] as const;
+export const MEASURES = [
+  'lostInFailure',
+  'lostAtReturn',
+  'storedTwice',
+  'failed',
+  'longestMs',
+  'p99Ms',
+  'rate',
+] as const;
 export type Measure = (typeof MEASURES)[number];
 
 export interface Twins {
   readonly kafka: readonly Outcome[];
   readonly quorate: readonly Outcome[];
+  /** In Quorate's runs, `quorate.early.failover.topics` is `*`. */
+  readonly namesAllTopics?: boolean;
 }
 
 export interface Finding {
@@ -31,11 +41,17 @@ export interface Finding {
   /** Quorate's figure. NaN: a run has none. */
   readonly value: number;
   readonly limit: number;
-  /** A loss with acks=0, or in a saved tail. It is only reported. */
-  readonly isExcused: boolean;
 }
 
-type Rules = Pick<Case, 'tails' | 'unmatchedWaitMs'>;
+type Rules = Pick<Case, 'unmatchedWaitMs'>;
+
+/** The figures that count harmed messages. */
+export type Harm = 'lost' | 'lostInFailure' | 'lostAtReturn' | 'storedTwice';
+
+/** Whether Quorate may act against a sick broker before its session ends. */
+export function mayActEarly(loads: readonly Load[], twins: Twins): boolean {
+  return loads.every((load) => isIdempotent(load) || isNamed(load, twins));
+}
 
 /** The figures that are beyond their limits. */
 export function findingsOf(rules: Rules, layout: Layout, loads: readonly Load[], twins: Twins): readonly Finding[] {
@@ -46,19 +62,20 @@ export function findingsOf(rules: Rules, layout: Layout, loads: readonly Load[],
     MEASURES.flatMap((measure) => {
       const kafka = valuesOf(twins.kafka, load, measure);
       const value = summaryOf(measure, valuesOf(twins.quorate, load, measure));
-      const lossOfAcks = isLoss(measure) ? acksOf(load) : null;
-      const marginMs = lossOfAcks === '1' ? lossMarginMs(rules, load, measure, twins) : 0;
-      const margin = marginMs > 0 ? Math.ceil((Math.max(...valuesOf(twins.kafka, load, 'rate')) * marginMs) / 1000) : 0;
-      // Kafka's own loss is no excuse where the promise is that nothing is lost.
-      const limit = lossOfAcks === 'all' ? 0 : limitOf(measure, kafka, unmatchedWaitMs) + margin;
+      const limit = isHarm(measure) ? harmLimit(measure, load, twins) : limitOf(measure, kafka, unmatchedWaitMs);
       const isWithin = measure === 'rate' ? value >= limit : value <= limit;
-      const mayBeSaved = measure === 'lostInFailure' && rules.tails !== undefined && load.name !== LOSSLESS.name;
-      const isSaved =
-        lossOfAcks === '1' && mayBeSaved && Math.max(...valuesOf(twins.quorate, load, 'unsaved')) <= limit;
-      const isExcused = (isSaved || lossOfAcks === '0') && !Number.isNaN(value);
-      return isWithin ? [] : [{ load: load.name, measure, value, limit, isExcused }];
+      return isWithin ? [] : [{ load: load.name, measure, value, limit }];
     }),
   );
+}
+
+/** How many of the load's messages a run on Quorate may lose, or store twice. */
+export function harmLimit(harm: Harm, load: Load, twins: Twins): number {
+  // Kafka's own harm is no excuse where the promise is that there is none.
+  if (harm === 'storedTwice' ? isIdempotent(load) : acksOf(load) === 'all') return 0;
+  const marginMs = harmMarginMs(load, twins);
+  const margin = Math.ceil((Math.max(...valuesOf(twins.kafka, load, 'rate')) * marginMs) / 1000);
+  return countLimitOf(valuesOf(twins.kafka, load, harm)) + margin;
 }
 
 /** Says so if a mere load has moved more leaderships on Quorate than in any run on Kafka. */
@@ -81,6 +98,9 @@ export function brokenPromises(loads: readonly Load[], { quorate }: Twins): read
     valuesOf(quorate, load, measure).some((count) => count > 0);
   return loads.flatMap((load) => [
     ...(acksOf(load) === 'all' && has(load, 'lost') ? [`${load.name} lost messages with acks=all`] : []),
+    ...(isIdempotent(load) && has(load, 'storedTwice')
+      ? [`${load.name} is idempotent, but stored messages twice`]
+      : []),
     ...(acksOf(load) !== '0' && has(load, 'failed') ? [`${load.name} has failed sends`] : []),
   ]);
 }
@@ -98,7 +118,7 @@ export function valuesOf(runs: readonly Outcome[], { name }: Load, measure: keyo
 /** One run with a loss or a failed send counts. One slow run does not, if most runs are faster. */
 function summaryOf(measure: Measure, values: readonly number[]): number {
   if (values.some(Number.isNaN)) return Number.NaN;
-  if (isLoss(measure) || measure === 'failed') return Math.max(...values);
+  if (isHarm(measure) || measure === 'failed') return Math.max(...values);
   return measure === 'rate'
     ? -quantile(
         values.map((value) => -value),
@@ -110,19 +130,27 @@ function summaryOf(measure: Measure, values: readonly number[]): number {
 function limitOf(measure: Measure, kafka: readonly number[], unmatchedWaitMs: number): number {
   const [min, max] = [Math.min(...kafka), Math.max(...kafka)];
   const noise = max - min;
-  if (isLoss(measure) || measure === 'failed') return max + noise;
+  if (measure === 'failed') return countLimitOf(kafka);
   if (measure === 'rate') return min - noise - MARGIN_SHARE * min;
   return Math.max(unmatchedWaitMs, max + noise + Math.max(WAIT_MARGIN_MS, MARGIN_SHARE * max));
 }
 
-/** For how long the failure or the return may lose messages with acks=1, beyond Kafka's figure. */
-function lossMarginMs({ tails }: Rules, load: Load, measure: Measure, { kafka, quorate }: Twins): number {
-  const hasMoved = (runs: readonly Outcome[]): boolean => runs.some(({ moves }) => moves > 0);
-  if (measure === 'lostAtReturn') return hasMoved(quorate) ? MOVE_MARGIN_MS : 0;
-  if (tails === 'unreadable' && load.name !== LOSSLESS.name) return UNREADABLE_TAIL_MS;
-  return hasMoved(kafka) ? MOVE_MARGIN_MS : 0;
+function countLimitOf(kafka: readonly number[]): number {
+  const [min, max] = [Math.min(...kafka), Math.max(...kafka)];
+  return max + (max - min);
 }
 
-function isLoss(measure: Measure): boolean {
-  return measure === 'lostInFailure' || measure === 'lostAtReturn';
+/** The messages of this time may come to harm, beyond Kafka's figure. */
+function harmMarginMs(load: Load, twins: Twins): number {
+  if (isNamed(load, twins)) return LAST_MESSAGES_MS;
+  return twins.kafka.some(({ moves }) => moves > 0) ? MOVE_MARGIN_MS : 0;
+}
+
+/** The config has no effect on a lossless topic. */
+function isNamed({ name }: Load, { namesAllTopics = false }: Twins): boolean {
+  return namesAllTopics && name !== LOSSLESS.name;
+}
+
+function isHarm(measure: Measure): measure is Measure & Harm {
+  return measure === 'lostInFailure' || measure === 'lostAtReturn' || measure === 'storedTwice';
 }

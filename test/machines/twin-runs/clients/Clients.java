@@ -1,8 +1,5 @@
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.*;
 import java.time.Duration;
 import java.util.*;
 import java.util.concurrent.*;
@@ -11,7 +8,6 @@ import org.apache.kafka.clients.consumer.*;
 import org.apache.kafka.clients.producer.*;
 import org.apache.kafka.common.*;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.serialization.*;
 
 /**
@@ -63,7 +59,6 @@ public class Clients {
       case "progress" -> { return applications.get(words[1]).progressMs(); }
       case "take" -> { return applications.get(words[1]).take(Long.parseLong(words[2])); }
       case "read" -> { return read(Arrays.asList(words).subList(1, words.length)); }
-      case "segment" -> { return keysIn(Path.of(words[1])); }
       case "store" -> store(words[1], Integer.parseInt(words[2]), new byte[Integer.parseInt(words[3])]);
       case "count" -> { return count(words[1]); }
       case "grow" -> grow(Integer.parseInt(words[1]));
@@ -174,16 +169,6 @@ public class Clients {
       for (var one : partitions) readUpTo.put(one, consumer.position(one));
     }
     return keys.toString();
-  }
-
-  static List<String> keysIn(Path segment) throws Exception {
-    var keys = new ArrayList<String>();
-    for (var batch : MemoryRecords.readableRecords(ByteBuffer.wrap(Files.readAllBytes(segment))).batches()) {
-      batch.ensureValid();
-      if (batch.isControlBatch()) continue;
-      for (var record : batch) keys.add("\"" + StandardCharsets.UTF_8.decode(record.key()) + "\"");
-    }
-    return keys;
   }
 
   String balance(boolean mayElect) throws InterruptedException {
