@@ -26,8 +26,13 @@ public class Workload {
       "request.timeout.ms", REQUEST_TIMEOUT_MS, "delivery.timeout.ms", GIVE_UP_MS, "max.block.ms", GIVE_UP_MS,
       "socket.connection.setup.timeout.ms", REQUEST_TIMEOUT_MS, "socket.connection.setup.timeout.max.ms", GIVE_UP_MS);
 
-  /** Only one node has `single`. A node that holds a last replica is spared, so the other two show the full cure. */
-  static final NewTopic TRIPLES = topic("triples", 6, 3, 2), PAIRS = topic("pairs", 3, 2, 1), SINGLE = topic("single", 1, 1, 1),
+  /**
+   * Quorate takes no early measure that leaves one replica of `pairs`, and it spares the node that has `single`. Both
+   * begin without node 3, so that one shows the early measures.
+   */
+  static final NewTopic TRIPLES = topic("triples", 6, 3, 2),
+      PAIRS = placedTopic("pairs", Map.of(0, List.of(1, 2), 1, List.of(2, 1), 2, List.of(2, 1))),
+      SINGLE = placedTopic("single", Map.of(0, List.of(1))),
       TRANSACTIONS = topic("transactions", 3, 3, 2), COPIES = topic("copies", 3, 3, 2);
   static final NewTopic[] TOPICS = {TRIPLES, PAIRS, SINGLE, TRANSACTIONS, COPIES};
 
@@ -90,9 +95,17 @@ public class Workload {
     return new NewTopic(name, partitions, (short) replicas).configs(Map.of("min.insync.replicas", "" + minIsr));
   }
 
+  static NewTopic placedTopic(String name, Map<Integer, List<Integer>> replicas) {
+    return new NewTopic(name, replicas).configs(Map.of("min.insync.replicas", "1"));
+  }
+
+  static int partitionCount(NewTopic topic) {
+    return topic.replicasAssignments() == null ? topic.numPartitions() : topic.replicasAssignments().size();
+  }
+
   static List<TopicPartition> partitionsOf(NewTopic... topics) {
     var partitions = new ArrayList<TopicPartition>();
-    for (var topic : topics) for (int i = 0; i < topic.numPartitions(); i++) partitions.add(new TopicPartition(topic.name(), i));
+    for (var topic : topics) for (int i = 0; i < partitionCount(topic); i++) partitions.add(new TopicPartition(topic.name(), i));
     return partitions;
   }
 

@@ -7,7 +7,7 @@ import { pause } from '../../../e2e/until.ts';
 import type { NodeId } from '../../addresses.ts';
 import { readMetadataLog } from '../../metadata-log.ts';
 import { brokersOf } from '../../node-properties.ts';
-import { promotionProblem } from '../../operator-commands.ts';
+import { chooseEarlyFailover, promotionProblem } from '../../operator-commands.ts';
 import { findAnomalies } from '../anomalies.ts';
 import { nodesByRole } from '../faults.ts';
 import { Injector } from '../injector.ts';
@@ -33,6 +33,8 @@ export class TransactionRun {
   /** Returns the problems of the run. */
   static async check(bed: TestBed, incidents: readonly (readonly Fault[])[]): Promise<readonly string[]> {
     const run = new TransactionRun(bed, await Clients.start(bed));
+    // Its messages with acks=1 are not checked. They would keep Quorate from all early measures.
+    if (bed.controllers === 'quorate') await chooseEarlyFailover(bed.nodes, 'mixed');
     let active = await run.#awaitRecovery();
     bed.begin();
     for (const faults of incidents) active = await run.#runIncident(faults, active);
