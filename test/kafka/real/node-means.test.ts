@@ -4,14 +4,12 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { must } from '../../../src/base/assert.ts';
-import { succeeded } from '../../../src/base/error.ts';
 import { hasTls, probePort } from '../../../src/brokers/probe/probe-port.ts';
 import { AdminClient } from '../../../src/client/admin-client.ts';
 import { loadKafkaBroker } from '../../../src/config/kafka/kafka-broker.ts';
 import { KAFKA_VERSION, kafkaClassPath } from '../../../src/jvm/kafka-release.ts';
 import type { BrokerListener } from '../../../src/metadata/records.ts';
-import { LogEndReader } from '../../../src/node/broker-data/logs/log-ends.ts';
-import { TailStore } from '../../../src/node/broker-data/tails/tail-store.ts';
+import { LogReader } from '../../../src/node/broker-data/logs/log-reader.ts';
 import { BrokerSupervisor } from '../../../src/node/supervisor/broker/broker-supervisor.ts';
 import { kafkaProgram } from '../../../src/node/supervisor/broker/kafka-program.ts';
 import {
@@ -30,18 +28,14 @@ const PROTOCOLS = ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'] as const;
 const JVM = ['-Xmx200m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
 const TIMEOUT_MS = 240_000;
 
-describe.each([
-  [KAFKA_VERSION, 'org.apache.kafka.tools.DumpLogSegments'],
-  ['3.9.2', 'kafka.tools.DumpLogSegments'],
-])('a broker of Kafka %s', (version, dumpLog) => {
+describe.each([KAFKA_VERSION, '3.9.2'])('a broker of Kafka %s', (version) => {
   let cluster: KafkaProcesses;
   let supervisor: BrokerSupervisor;
-  let reader: LogEndReader;
+  let reader: LogReader;
+  let admin: AdminClient;
   let listeners: readonly BrokerListener[];
   let [file, dir, jvm] = ['', '', ['']];
   const log = vi.fn();
-  const java = async (...args: readonly string[]): Promise<string> =>
-    (await promisify(execFile)('java', [...jvm, ...args], { maxBuffer: 2 ** 26 })).stdout;
 
   async function startBroker(sockets: SocketShutdown): Promise<void> {
     supervisor = new BrokerSupervisor({
@@ -79,12 +73,14 @@ describe.each([
     ];
     file = cluster.writeFile('server.properties', lines.join('\n'));
     await quorate('storage', 'format', '-t', cluster.clusterId, '-c', file);
-    reader = new LogEndReader([dir], log);
+    reader = new LogReader([dir], log);
+    admin = AdminClient.connect({ bootstrap: [cluster.controllers] });
     await startBroker(await chooseSocketShutdown());
   }, TIMEOUT_MS);
 
   afterAll(async () => {
     reader?.close();
+    await admin?.close();
     await supervisor?.kill();
     await cluster?.destroy();
   });
@@ -106,48 +102,25 @@ describe.each([
     await cluster.createTopic(protocol.toLowerCase());
     await until(async () => {
       const offset = (await supervisor.metadataOffset(listener, null)) ?? 0;
-      const [end] = await reader.read([{ topic: '__cluster_metadata', partition: 0 }]);
-      return offset > before && offset + 1 === end?.endOffset;
-    }, "the offset of the last record in the broker's metadata log");
+      return offset > before && offset + 1 === (await admin.describeQuorum()).highWatermark;
+    }, 'the offset of the last record of the metadata');
     expect(await probe()).toBe('closed');
     supervisor.letIn();
     expect(await probe()).toBe('broker');
     expect(log.mock.calls.filter(([, event]) => event === 'probe-failed')).toEqual([]);
   });
 
-  test('writes a tail that is saved, dumped and sent again without a change', async () => {
-    const bootstrap = `127.0.0.1:${listeners[0]?.port}`;
-    const messages = (...args: readonly string[]): Promise<string> =>
-      java('test/kafka/real/TailMessages.java', bootstrap, ...args);
-    for (const topic of ['my.orders', 'copy']) await cluster.createTopic(topic);
-    await messages('write', 'my.orders');
-    const admin = AdminClient.connect({ bootstrap: [cluster.controllers] });
-    const { topics } = await admin
-      .execute({ kind: 'DescribeTopics', topics: [{ name: 'my.orders' }] })
-      .finally(() => admin.close());
-    const orders = {
-      topic: 'my.orders',
-      topicId: succeeded(must(topics[0], 'the topic exists')).topicId,
-      partition: 0,
-    };
-    expect(await reader.read([{ ...orders, topic: 'copy' }])).toEqual([]);
-    expect(await reader.read([orders, { topic: 'copy', partition: 0 }])).toMatchObject([
-      { endOffset: 60, plainEndOffset: 50 },
-      { endOffset: 0 },
-    ]);
-    const store = new TailStore([dir], log, reader);
-    await store.save([{ ...orders, fromOffset: 5 }]);
-    await store.idle;
-    const files = store.found?.files ?? [];
-    expect(files).toHaveLength(2);
-    expect((await java(dumpLog, '--print-data-log', '--files', files.join())).match(/isvalid: true/g)).toHaveLength(55);
-    const config = cluster.writeFile('producer.properties', `bootstrap.servers=${bootstrap}`);
-    await java('examples/resend-tail/ResendTail.java', config, 'copy', '0', ...files);
-    const lines = (await messages('read', 'my.orders', 'copy')).trim().split('\n');
-    expect([lines.length, lines.slice(60)]).toEqual([105, lines.slice(5, 50)]);
+  test('writes logs that show a producer without idempotence, also in an earlier segment', async () => {
+    const topics = ['my.mixed', 'idempotent', 'empty'];
+    for (const topic of topics) await cluster.createTopic(topic);
+    // Ten of these messages fill a segment.
+    const writes = ['my.mixed:1:1', 'my.mixed:all:12', 'idempotent:all:12'];
+    const program = ['test/kafka/real/LargeMessages.java', `127.0.0.1:${listeners[0]?.port}`];
+    await promisify(execFile)('java', [...jvm, ...program, ...writes]);
+    expect(await reader.read(null)).toEqual({ plainTopics: ['my.mixed'], isComplete: true });
   });
 
-  test('starts beside saved tails, and shows its offset between the sweeps of the agent', async () => {
+  test('shows its offset between the sweeps of the agent', async () => {
     await supervisor.stop();
     await startBroker(agentShutdown('a test'));
     const listener = must(listeners[1], 'there is a listener with TLS');

@@ -49,7 +49,7 @@ describe.skipIf(PROBLEM !== null)('clients of a fenced leader', { timeout: 400_0
   beforeAll(async () => {
     nodes = await FrozenLeader.start(2 * OUTAGE_MS);
     const commands = await Promise.all(LIBRARIES.map((library) => commandOf(library, nodes.cluster.dir)));
-    await nodes.untilReady();
+    await nodes.prepare();
     // Each group loses its coordinator too.
     await nodes.quorate('topics create --topic __consumer_offsets --replica-assignment 3:1:2,3:2:1,3:1:2');
     for (const [at, library] of LIBRARIES.entries()) {

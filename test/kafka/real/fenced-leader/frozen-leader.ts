@@ -2,6 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { must } from '../../../../src/base/assert.ts';
+import { EARLY_FAILOVER_TOPICS } from '../../../../src/base/brokers/early-gate.ts';
 import type { BrokerDescription } from '../../../../src/schema/commands/commands.ts';
 import { until } from '../../../e2e/until.ts';
 import { MigratingCluster, RARE_SNAPSHOTS, STEP_MS } from '../migrating-cluster.ts';
@@ -21,13 +22,15 @@ export class FrozenLeader {
     for (const id of cluster.ids) cluster.launchQuorate(id);
   }
 
-  untilReady(): Promise<void> {
+  /** Also names all topics for an early fail-over. Most libraries are not idempotent by default. */
+  async prepare(): Promise<void> {
     const { cluster } = this;
-    return until(
+    await until(
       () => cluster.ids.every((id) => cluster.log(id).includes('"kafka-broker-ready"')),
       'the brokers',
       STEP_MS,
     );
+    await this.quorate(`configs alter --broker-defaults --add-config ${EARLY_FAILOVER_TOPICS}=*`);
   }
 
   quorate(line: string): Promise<string> {

@@ -2,6 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { kafkaProblem } from '../../../../src/jvm/kafka-release.ts';
 import { until } from '../../../e2e/until.ts';
+import { readMetadataLog } from '../../../machines/metadata-log.ts';
+import { findOutages } from '../../../machines/random-failures/transactions/outages.ts';
 import { readMessages, writeMessages } from '../messages.ts';
 import { STEP_MS } from '../migrating-cluster.ts';
 import { destroyAfterTest, MIGRATION_TIMEOUT } from '../migration-fixture.ts';
@@ -17,19 +19,19 @@ describe.skipIf(kafkaProblem() !== null)('a hand-back that begins beside a fence
     const { cluster } = nodes;
     const migration = new RollingMigration(cluster);
     destroyAfterTest(cluster);
-    await nodes.untilReady();
-    await nodes.quorate('configs alter --broker-defaults --add-config quorate.lossless.topics=lossless');
-    await nodes.quorate(`topics create --topic lossless --replica-assignment ${FROZEN}:2:1`);
+    await nodes.prepare();
     await nodes.quorate(`topics create --topic single --replica-assignment ${FROZEN}`);
     const brokers = cluster.brokers.split(',');
-    for (const topic of ['lossless', 'single']) await writeMessages(brokers, topic, [`${topic} before`]);
+    await writeMessages(brokers, 'single', ['before']);
 
     await cluster.stop(1);
-    await nodes.freeze(2);
+    await nodes.freeze(1);
     const wakeUpAfterTheQuorum = async (): Promise<void> => {
       await until(() => cluster.log(2).includes('"stand-in-started"'), "the end of Quorate's quorum", STEP_MS);
-      // No controller can elect a leader now, so the partition must have got one before.
-      await writeMessages(brokers.slice(1, 2), 'lossless', ['lossless while frozen']);
+      // No controller can change a partition now, so this one must have lost its leader before.
+      const hasNoLeader = (): boolean =>
+        findOutages(readMetadataLog([cluster.logDir(2)])).some(({ partition }) => partition === 'single-0');
+      await until(hasNoLeader, 'broker 2 to know that the partition has lost its leader');
       // The command ends only when all brokers have noticed the change.
       nodes.signal('SIGCONT');
     };
@@ -38,9 +40,7 @@ describe.skipIf(kafkaProblem() !== null)('a hand-back that begins beside a fence
     await migration.untilHandBackSettled();
     for (const id of [2, FROZEN]) await migration.handBackRolling(id);
     expect(await migration.untilHandBackSettled()).toContain('The hand-back is done.');
-    await writeMessages(brokers, 'single', ['single after']);
-    expect(await readMessages(brokers, ['lossless', 'single'])).toEqual(
-      new Set(['lossless before', 'lossless while frozen', 'single before', 'single after']),
-    );
+    await writeMessages(brokers, 'single', ['after']);
+    expect(await readMessages(brokers, ['single'])).toEqual(new Set(['before', 'after']));
   });
 });

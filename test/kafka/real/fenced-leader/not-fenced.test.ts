@@ -22,7 +22,7 @@ describe.skipIf(kafkaProblem() !== null)('the consumer of KafkaJS', { timeout: 6
       const nodes = await FrozenLeader.start(2 * OUTAGE_MS, [`quorate.sickBrokers.reportOnly=${!fenced}`]);
       const { cluster } = nodes;
       destroyAfterTest(cluster);
-      await nodes.untilReady();
+      await nodes.prepare();
       await nodes.quorate('topics create --topic __consumer_offsets --replica-assignment 1:2,2:1,1:2');
       await nodes.quorate('topics create --topic orders --replica-assignment 3,1,2');
       const program = new ClientProgram(
