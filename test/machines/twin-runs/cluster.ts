@@ -32,6 +32,7 @@ const HIDDEN_AHEAD_MS = 3000;
 const HIDDEN_AFTER_MS = 15_000;
 /** Each broker has sent a heartbeat to a new active controller by then. */
 const FIND_CONTROLLER_MS = 2500;
+const MAX_TRANSFERS = 3;
 const STOP_TIMEOUT_MS = 60_000;
 const PARTITIONS_PER_MIB = 10;
 const SINGLE_REPLICAS = 'single-replicas';
@@ -170,11 +171,7 @@ export class Cluster {
       await this.#recovery.warmUp();
       await this.#clients.take(loads);
     }
-    if (wantedController !== undefined && wantedController !== this.#recovery.activeController) {
-      await operate(this.#nodes, 'quorum', 'transfer-leader', '--to', `${wantedController}`);
-      await pause(FIND_CONTROLLER_MS);
-      await this.#recovery.untilWhole();
-    }
+    if (wantedController !== undefined) await this.#makeActive(wantedController);
     const target = this.#nextTarget(episode);
     const paused = earlierPausesMs > 0 ? NODE_IDS.filter((node) => node !== target.node) : [];
     const hit = (episode.failures?.(target) ?? []).flatMap((one) => ('peer' in one ? [one.node, one.peer] : one.node));
@@ -189,6 +186,16 @@ export class Cluster {
     if (load !== undefined) await this.#clients.createTopic(load, target.node);
     if (hasMuchData) await this.#stored.evict();
     return target;
+  }
+
+  /** On a busy host, another controller can win the election that follows a transfer. */
+  async #makeActive(controller: number): Promise<void> {
+    for (let transfers = 0; this.#recovery.activeController !== controller; transfers++) {
+      if (transfers === MAX_TRANSFERS) throw new Error(`controller ${controller} does not stay the active one`);
+      await operate(this.#nodes, 'quorum', 'transfer-leader', '--to', `${controller}`);
+      await pause(FIND_CONTROLLER_MS);
+      await this.#recovery.untilWhole();
+    }
   }
 
   #nextTarget({ role, choice, keepsVictim = false }: Episode): Target {
