@@ -186,7 +186,7 @@ export const LOG_EVENTS = {
   'node-cut-off':
     'The node cannot reach the active controller, as in a network partition, and its broker is fenced or isolated. It disconnects the clients for a fixed time, so that they turn to other brokers.',
   'node-report-failed':
-    'This node cannot report what its probes show, because its credentials, its permissions or its cluster id are wrong. The controllers then notice fewer failures of its broker.',
+    'This node cannot report what its probes show, because its credentials, its permissions, its `node.id` or its cluster id are wrong. The controllers then notice fewer failures of its broker.',
   'node-restarting': 'The node stops for a rolling restart, and then starts again: what has changed on its machine.',
   'notify-failed': 'systemd could not be told that the controller is ready or alive.',
   'partitions-created': 'Partitions were added to topics.',

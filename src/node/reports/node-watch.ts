@@ -13,6 +13,7 @@
 import type { SecureContext } from 'node:tls';
 import { TICK_MS } from '../../base/brokers/watch-times.ts';
 import type { Log } from '../../base/log.ts';
+import type { Uuid } from '../../base/uuid.ts';
 import { type Address, parseAddress } from '../../config/address.ts';
 import type {
   BrokerSighting,
@@ -51,6 +52,8 @@ import { type KnownControllers, Reporter } from './reporter.ts';
 /** The Kafka broker that a node runs. */
 export interface OwnBroker extends BrokerConnections {
   readonly dirs: readonly string[];
+  /** Empty: they have not been read yet. */
+  readonly directoryIds: readonly Uuid[];
   /** The one of them that has only the metadata; null: all have messages. */
   readonly metadataOnlyDir: string | null;
   /** Of the listeners that it binds. */
@@ -265,6 +268,7 @@ export class NodeWatch {
       nodeId: this.#options.nodeId,
       clusterId: this.#options.clusterId(),
       hasBroker: this.#options.broker !== null,
+      directoryIds: this.#options.broker?.directoryIds,
       rack: this.#options.rack,
       isOverloaded: this.#isEnabled && this.#overload.isOverloaded,
       ...(this.#busyDisk?.isBusy && this.#options.broker?.runningEpoch() !== null && { hasBusyDisk: true }),

@@ -45,6 +45,12 @@ const PASSING: ReadonlySet<string> = new Set([
   'OVERLOADED',
   'REQUEST_TIMED_OUT',
 ]);
+/** An operator must correct these. */
+const MISTAKES: ReadonlySet<Failure['code']> = new Set([
+  'CLUSTER_AUTHORIZATION_FAILED',
+  'DUPLICATE_BROKER_REGISTRATION',
+  'INCONSISTENT_CLUSTER_ID',
+]);
 
 /** What a node knows of the controllers without asking them. */
 export interface KnownControllers {
@@ -210,8 +216,7 @@ export class Reporter {
       controller.backoffMs = Math.min(2 * controller.backoffMs || BACKOFF_MS.first, BACKOFF_MS.max);
       controller.notBeforeMs = this.#options.nowMs() + controller.backoffMs;
     }
-    const isMistake = why.code === 'CLUSTER_AUTHORIZATION_FAILED' || why.code === 'INCONSISTENT_CLUSTER_ID';
-    if (isMistake && !this.#hasLoggedRejection) {
+    if (MISTAKES.has(why.code) && !this.#hasLoggedRejection) {
       this.#hasLoggedRejection = true;
       this.#options.log('warn', 'node-report-failed', { address, error: why.message });
     }

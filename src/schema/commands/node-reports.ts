@@ -1,7 +1,20 @@
 /** The command with which a node reports what it sees of its disks, its broker and other brokers. */
 
+import type { Uuid } from '../../base/uuid.ts';
 import type { BrokerListener } from '../../metadata/records.ts';
-import { absentAs, bool, enumOf, nodeId, optional, repeated, string, uint32, uint64, wrappedList } from '../fields.ts';
+import {
+  absentAs,
+  bool,
+  enumOf,
+  nodeId,
+  optional,
+  repeated,
+  string,
+  uint32,
+  uint64,
+  uuid,
+  wrappedList,
+} from '../fields.ts';
 import { type LimitUse, limitUse, limitUses } from '../machine-limits.ts';
 import { message } from '../message.ts';
 import { listener } from './broker-listener.ts';
@@ -85,6 +98,8 @@ export interface ReportNodeCommand {
   readonly clusterId?: string | undefined;
   /** Whether the node runs the broker with its id. */
   readonly hasBroker: boolean;
+  /** Those of its broker, which tell two nodes with one id apart. Left out or empty: they are not known. */
+  readonly directoryIds?: readonly Uuid[] | undefined;
   /** `broker.rack` of a node with only a controller. Left out: it names none. */
   readonly rack?: string | undefined;
   /** Left out: the node has a controller, or runs release 0.7 or older. */
@@ -233,6 +248,7 @@ export const reportNode = change<ReportNodeCommand, ReportNodeReply>('ReportNode
     nodeId: [1, nodeId],
     clusterId: [53, absentAs(undefined, string)],
     hasBroker: [2, bool],
+    directoryIds: [59, absentAs(undefined, wrappedList(uuid))],
     rack: [54, absentAs(undefined, string)],
     setup: [55, absentAs(undefined, nodeSetup)],
     isOverloaded: [3, bool],

@@ -1,6 +1,7 @@
 /** ReportNode: passes each part of a node's report to its subject, and joins their orders. It writes nothing. */
 
 import { failure } from '../../../base/error.ts';
+import type { BrokerRegistration } from '../../../metadata/brokers.ts';
 import { runningRestart } from '../../../metadata/restart-job.ts';
 import type { ReportNodeCommand } from '../../../schema/commands/commands.ts';
 import { failed, type Outcome, replyOnly } from '../../outcome.ts';
@@ -20,6 +21,11 @@ export function reportNode(decision: Decision, report: ReportNodeCommand): Outco
     return failed(failure('INCONSISTENT_CLUSTER_ID', `${what}; check the addresses of the node's controllers`));
   }
   const own = hasBroker ? state.brokers.get(nodeId) : undefined;
+  if (own !== undefined && isOfAnotherNode(decision, own, report)) {
+    const what = `broker ${nodeId} runs on a node with other directories`;
+    const wayOut = 'if this node replaces that one, wait until its session has ended; otherwise change node.id';
+    return failed(failure('DUPLICATE_BROKER_REGISTRATION', `${what}; ${wayOut}`));
+  }
   const isMember = own !== undefined || decision.isController(nodeId);
   // A controller cannot restart a broker that only shares its id.
   const isWholeNode = state.brokers.get(nodeId) === undefined ? decision.isController(nodeId) : hasBroker;
@@ -35,6 +41,17 @@ export function reportNode(decision: Decision, report: ReportNodeCommand): Outco
     ...(own && kept && { kept: keptOrders(decision, nodeId, kept) }),
     intervalMs: intervalMsFor(decision, report),
   });
+}
+
+/** What a second node with the broker's id sees says nothing about that broker, and no order is meant for it. */
+function isOfAnotherNode(
+  { sessions, now }: Decision,
+  { brokerId, logDirs }: BrokerRegistration,
+  { directoryIds = [] }: ReportNodeCommand,
+): boolean {
+  if (directoryIds.length === 0 || logDirs.length === 0 || logDirs.some((id) => directoryIds.includes(id)))
+    return false;
+  return sessions.isLive(brokerId, now.monotonicMs);
 }
 
 /** A node that sees nothing wrong must still get its orders soon. */

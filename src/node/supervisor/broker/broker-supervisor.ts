@@ -87,6 +87,7 @@ export class BrokerSupervisor {
   #child: BrokerProcess | null = null;
   /** The ids of the directories that the running process has locked; null: it has not finished its start. */
   #locked: readonly Uuid[] | null = null;
+  #directoryIds: readonly Uuid[] = [];
   #restart: NodeJS.Timeout | null = null;
   #stopped: Promise<void> | null = null;
   #stall: string | null = null;
@@ -134,6 +135,11 @@ export class BrokerSupervisor {
 
   get listenerNames(): readonly string[] {
     return this.#options.broker.listeners.map(({ name }) => name);
+  }
+
+  /** Of the directories, as they were at the last start. */
+  get directoryIds(): readonly Uuid[] {
+    return this.#directoryIds;
   }
 
   get dirs(): readonly string[] {
@@ -368,7 +374,8 @@ export class BrokerSupervisor {
     if (!listens || child !== this.#child || !this.#state.isStarting) return;
     this.#state.noteListening(this.#options.registration(), performance.now());
     if (!this.#state.isStarting) {
-      this.#locked = brokerDirectoryIds(this.#options.broker);
+      this.#directoryIds = brokerDirectoryIds(this.#options.broker);
+      this.#locked = this.#directoryIds;
       void child?.checkSockets();
     }
     this.#publish();
@@ -411,6 +418,7 @@ export class BrokerSupervisor {
   /** A child may have ended during its start because a broker that was started by hand has the directories. */
   #reportIfGone(): void {
     const { broker, onGone } = this.#options;
-    if (brokerHolder(broker) === null) onGone(brokerDirectoryIds(broker));
+    this.#directoryIds = brokerDirectoryIds(broker);
+    if (brokerHolder(broker) === null) onGone(this.#directoryIds);
   }
 }
