@@ -45,6 +45,7 @@ async function watching() {
       runningPid: () => node.pid,
       runningEpoch: () => node.epoch,
       endHung: (reason) => node.ended.push(reason),
+      directoryIds: [],
       metadataOnlyDir: null,
       listenerNames: [],
       canLockOut: true,
