@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process';
 import { createServer } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { TICK_MS } from '../../../src/base/brokers/watch-times.ts';
+import { ONE_UUID } from '../../../src/base/uuid.ts';
 import { NodeWatch } from '../../../src/node/reports/node-watch.ts';
 import { LimitWatch } from '../../../src/node/watch/limits/limit-watch.ts';
 import { unreadyStall } from '../../../src/node/watch/own-stall.ts';
@@ -45,7 +46,7 @@ async function watching() {
       runningPid: () => node.pid,
       runningEpoch: () => node.epoch,
       endHung: (reason) => node.ended.push(reason),
-      directoryIds: [],
+      directoryIds: [ONE_UUID],
       metadataOnlyDir: null,
       listenerNames: [],
       canLockOut: true,
@@ -92,9 +93,10 @@ async function watching() {
   return { broker, controllers, node, events, reply, tick, untilPrompt };
 }
 
-test('names its cluster in each report', async () => {
+test('names its cluster and its directories in each report', async () => {
   const { controllers } = await watching();
   expect(new Set(controllers.reports.map(({ clusterId }) => clusterId))).toEqual(new Set(['the-cluster']));
+  expect(new Set(controllers.reports.flatMap(({ directoryIds }) => directoryIds))).toEqual(new Set([ONE_UUID]));
 });
 
 test('asks the standby controllers when the active one is silent, and locks clients out if its broker is replaced', async () => {

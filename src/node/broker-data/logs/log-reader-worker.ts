@@ -8,10 +8,13 @@ import { must } from '../../../base/assert.ts';
 import { messageOf } from '../../../base/error.ts';
 import { surviveDiagnosticSignals } from '../../../jvm/diagnostic-signals.ts';
 import type { ReaderRequest, ReaderResponse } from './log-queries.ts';
-import { queryDirectory } from './query-directory.ts';
+import { type KnownLogs, queryDirectory } from './query-directory.ts';
 
 /** Results are sent this often. That shows progress, and a read that hangs holds back only the last ones. */
 const SEND_INTERVAL_MS = 10;
+
+/** Each thread reads one directory. */
+const known: KnownLogs = new Map();
 
 type Reader = (request: ReaderRequest) => void;
 
@@ -56,7 +59,7 @@ function* responsesTo({ id, dir, topics }: ReaderRequest): Generator<ReaderRespo
   };
   yield response(false);
   try {
-    for (const result of queryDirectory(dir, topics)) {
+    for (const result of queryDirectory(dir, topics, known)) {
       if (result.kind === 'plain') plainTopics.push(result.topic);
       if (result.kind === 'failed') error ??= result.error;
       if (performance.now() - sentMs >= SEND_INTERVAL_MS) yield response(false);

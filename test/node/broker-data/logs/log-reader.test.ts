@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, type Mock, onTestFinished, test, vi } from 'vitest';
 import { LogReader } from '../../../../src/node/broker-data/logs/log-reader.ts';
-import { queryDirectory } from '../../../../src/node/broker-data/logs/query-directory.ts';
+import { type KnownLogs, queryDirectory } from '../../../../src/node/broker-data/logs/query-directory.ts';
 import { until } from '../../../e2e/until.ts';
 import { scratchForEachTest } from '../../../fixtures/scratch.ts';
 import { NO_PRODUCER, writeSegment } from './written-segments.ts';
@@ -14,8 +14,11 @@ const dir = scratchForEachTest();
 const folder = join(dir, 'a-0');
 const idempotent = (count: number): number[] => new Array<number>(count).fill(7);
 
-function hasPlainBatch(): boolean {
-  const kinds = Array.from(queryDirectory(dir, ['a']), ({ kind }) => kind);
+/** `stepMs`: how far the clock advances whenever the search looks at it. */
+function hasPlainBatch(known: KnownLogs = new Map(), stepMs = 0): boolean {
+  let nowMs = 1;
+  using _clock = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += stepMs));
+  const kinds = Array.from(queryDirectory(dir, ['a'], known), ({ kind }) => kind);
   expect(kinds).not.toContain('failed');
   return kinds.includes('plain');
 }
@@ -75,6 +78,22 @@ test.each([
   const path = `${writeSegment(folder, [NO_PRODUCER, ...idempotent(later)], { gapMs })}.log`;
   if (!isInUse) utimesSync(path, 1, 1);
   expect(hasPlainBatch()).toBe(isFound);
+});
+
+test('gives up the search in the last minute when its time is over', () => {
+  writeSegment(folder, [NO_PRODUCER, ...idempotent(1_000)]);
+  expect([1, 10].map((stepMs) => hasPlainBatch(new Map(), stepMs))).toEqual([true, false]);
+});
+
+test('reads a log again only if it has changed, or has such a batch', () => {
+  const known: KnownLogs = new Map();
+  const plainAfter = (...producerIds: readonly number[]): boolean => {
+    utimesSync(`${writeSegment(folder, producerIds)}.log`, 1, 1);
+    return hasPlainBatch(known);
+  };
+  // Kafka never changes a batch in place. Here that shows that it is not read.
+  expect([plainAfter(1), plainAfter(NO_PRODUCER)]).toEqual([false, false]);
+  expect([plainAfter(1, NO_PRODUCER), plainAfter(1, NO_PRODUCER)]).toEqual([true, true]);
 });
 
 test.skipIf(process.platform !== 'linux')('leaves the access time of a segment alone', () => {
