@@ -1,6 +1,7 @@
 /** Runs a plan once, with the watch for sick brokers on or off, and notes what applications and operators would see. */
 import { describePartition } from '../sickness/committed.ts';
 import { HeldClients } from '../sickness/held-clients.ts';
+import type { Outcome } from '../sickness/messages.ts';
 import { FIRST_FAULT_MS } from '../sickness/plan.ts';
 import { DESCRIBE_MS, describeSick, LOOK_MS, schedulePlan } from '../sickness/run-sickness.ts';
 import { serviceOf } from '../sickness/service.ts';
@@ -11,6 +12,10 @@ import type { ComparisonPlan } from './plan.ts';
 const HAND_OVERS_MS = [5_600, 5_950, 6_300, 6_650, 7_000, 7_350, 7_700];
 /** A run goes on after the last mend until the cluster is whole, but at least and at most for this long. */
 const AFTER_MEND_MS = { min: 12_000, max: 150_000 };
+/** The logs have messages before the first fault. */
+const FIRST_MESSAGE_MS = 9_000;
+/** For the last election, and for the producers to find the new leaders. */
+const RETURN_MS = 1_500;
 
 /** A node notices that it is isolated at most this much later than the controller. */
 const SEND_AWAY_MS = 1_500;
@@ -29,6 +34,8 @@ export interface ObservedRun extends Pick<Observations, 'waits' | 'removals' | '
   readonly start: string;
   /** What was still wrong at the end; null: nothing. */
   readonly leftOver: string | null;
+  /** By partition, after all leaderships have returned. */
+  readonly outcomes: ReadonlyMap<string, Outcome>;
 }
 
 class Observations {
@@ -84,7 +91,7 @@ export function observeRun(plan: ComparisonPlan, mode: 'on' | 'off', print: (lin
   world.machines.setSpeeds();
   const mendedMs = schedulePlan(world);
   for (const atMs of HAND_OVERS_MS) timeline.at(atMs, 'hand-over', 0, () => handOver(world, plan.site.firstActive));
-  playUntil(world, FIRST_FAULT_MS - LOOK_MS);
+  produceBetween(world, FIRST_MESSAGE_MS, FIRST_FAULT_MS - LOOK_MS);
   const start = [
     `controller ${world.active?.id}`,
     ...[...committed.view.partitions.values()].map(describePartition),
@@ -106,7 +113,17 @@ export function observeRun(plan: ComparisonPlan, mode: 'on' | 'off', print: (lin
     const leftOver = whatIsWrong(world) ?? sick;
     if (leftOver !== null && nowMs < mendedMs + AFTER_MEND_MS.max) continue;
     const { waits, removals, leaderless, heldEarlyIds } = seen;
-    return { world, start, waits, removals, leaderless, heldEarlyIds, leftOver };
+    // This stands for the regular election of preferred leaders, which is minutes away.
+    world.machines.operate({ kind: 'ElectLeaders', electionType: 'PREFERRED', partitions: null });
+    produceBetween(world, nowMs + LOOK_MS, nowMs + RETURN_MS);
+    return { world, start, waits, removals, leaderless, heldEarlyIds, leftOver, outcomes: world.messages.outcomes() };
+  }
+}
+
+function produceBetween(world: SicknessWorld, fromMs: number, toMs: number): void {
+  for (let nowMs = fromMs; nowMs <= toMs; nowMs += LOOK_MS) {
+    playUntil(world, nowMs);
+    world.messages.produce();
   }
 }
 

@@ -1,18 +1,17 @@
 /** Everything that a seed decides before its two runs: the site, the topics, and the incidents. */
 import { type Random, SeededRandom } from '../../../src/base/random.ts';
+import { drawClients } from '../sickness/clients.ts';
 import {
   type Fault,
   type FaultKind,
   FIRST_FAULT_MS,
   HUNG_DEVICES,
   type Plan,
-  SHAPES,
   SICKNESSES,
   type Site,
-  topicOf,
   VOTERS,
-  withTransactions,
 } from '../sickness/plan.ts';
+import { SHAPES, topicOf, withTransactions } from '../sickness/topics.ts';
 import { between, chance, pick, shuffled } from '../world/random-streams.ts';
 
 export const NODE_INCIDENTS = [
@@ -41,6 +40,8 @@ const DISTANT_FACTOR = 100;
 /** When incidents begin. The first range is an interval of heartbeats. */
 const FIRST_WITHIN_MS = 2_000;
 const OTHERS_WITHIN_MS = 25_000;
+/** One seed in so many has a topic with two replicas, and `drawPauseAndDeath`. */
+const PAIR_EVERY = 10;
 
 /** One cause, and the faults that it consists of. They begin and end together. */
 export interface Incident {
@@ -56,21 +57,23 @@ export interface ComparisonPlan extends Omit<Plan, 'faults' | 'mode'> {
 export function drawPlan(seed: number): ComparisonPlan {
   const random = new SeededRandom(seed, 'comparison');
   const site = drawSite(random);
-  const hasAcks1 = chance(random, 0.4);
-  return {
+  const nodes = site.zones.flat().sort((a, b) => a - b);
+  const clients = drawClients(seed, nodes, chance(random, 0.6));
+  const hasPair = seed % PAIR_EVERY === 3;
+  const plan: ComparisonPlan = {
+    ...clients,
     seed,
     story: 'chaos',
-    nodes: site.zones.flat().sort((a, b) => a - b),
+    nodes,
     racks: site.zones.length,
     endAfterMs: 0,
     hasElr: chance(random, 0.5),
     silentNodes: [],
     firewalledNodes: [],
-    savingFails: seed % 5 === 2,
     topics: withTransactions([
       ...SHAPES.filter((_, at) => at === 0 || chance(random, 0.1)).map((shape) => topicOf('idempotent', shape)),
-      ...(hasAcks1 ? [topicOf('acks1', SHAPES[0])] : []),
-      ...(hasAcks1 && chance(random, 0.3) ? [topicOf('lossless', SHAPES[0])] : []),
+      ...clients.topics,
+      ...(hasPair ? [topicOf('idempotent', SHAPES[3])] : []),
     ]),
     busyTopics: [],
     site,
@@ -78,6 +81,24 @@ export function drawPlan(seed: number): ComparisonPlan {
       drawIncident(site, at === 0 ? FIRST_WITHIN_MS : OTHERS_WITHIN_MS, random),
     ),
   };
+  return hasPair ? { ...plan, incidents: drawPauseAndDeath(site, seed % (2 * PAIR_EVERY) !== 3, random) } : plan;
+}
+
+/**
+ * A follower pauses for less than a session, and its leader's node dies just before it wakes up. `isLong`: it is away
+ * for more than a session, and the node dies when the follower could be in sync again.
+ */
+function drawPauseAndDeath({ replicas }: Site, isLong: boolean, random: Random): readonly Incident[] {
+  const [leader = 0, follower = 0] = pick(random, replicas);
+  const atMs = FIRST_FAULT_MS + random.nextInt(FIRST_WITHIN_MS);
+  const pauseMs = isLong ? between(random, 10_000, 14_000) : between(random, 4_000, 6_500);
+  const kind = isLong ? pick(random, ['frozenBroker', 'hungDisks', 'noNetwork'] as const) : 'frozenBroker';
+  const deathMs = atMs + pauseMs + (isLong ? 6_000 : -800);
+  const faults: readonly Fault[] = [
+    { kind, node: follower, peer: 0, atMs, durationMs: pauseMs },
+    { kind: 'lostMachine', node: leader, peer: 0, atMs: deathMs, durationMs: between(random, 9_000, 20_000) },
+  ];
+  return faults.map((fault) => ({ kind: fault.kind, faults: [fault] }));
 }
 
 function drawSite(random: Random): Site {

@@ -24,8 +24,8 @@ test('a few more torn transactions are a known failure, which names its goal and
   ]);
 });
 
-test('the sums pass if they are equal, or if only more messages with acks=1 are lost', () => {
-  const counts = { seeds: 100, 'waitedMs.on': 1, 'waitedMs.off': 1, 'lostMessages.on': 9, 'lostMessages.off': 1 };
+test('the sums pass if they are equal, or if only named topics lose more messages', () => {
+  const counts = { seeds: 100, 'waitedMs.on': 1, 'waitedMs.off': 1, 'lostInNamedTopics.on': 9 };
   expect(higherSums(countersOf(counts))).toEqual([]);
 });
 

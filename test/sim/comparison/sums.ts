@@ -1,6 +1,8 @@
 /** Adds up what the runs cost with the watch and without it, and checks the seeds with several incidents together. */
 import type { Counters } from '../counters.ts';
 import { limitForCount } from '../known-failures.ts';
+import { isNamed } from '../sickness/clients.ts';
+import type { Outcome } from '../sickness/messages.ts';
 import type { ObservedRun } from './observed-run.ts';
 
 /** With fewer seeds that have several incidents, chance decides the sums. */
@@ -10,11 +12,13 @@ const COSTS = {
   /** The longest wait of each partition. */
   waitedMs: ({ waits }: ObservedRun) => sum([...waits.values()].map(({ forMs }) => forMs)),
   tornTransactions: ({ world }: ObservedRun) => sum([...world.transactions.torn.values()]),
-  /** With acks=1, and in no saved tail. */
-  lostMessages: ({ world }: ObservedRun) => sum(world.messages.losses.map(({ unsavedMs }) => unsavedMs.length)),
+  lostMessages: (run: ObservedRun) =>
+    sum(outcomesOf(run, false).map(({ lost, stranded }) => lost.length + stranded.length)),
+  storedTwice: (run: ObservedRun) => sum(outcomesOf(run, false).map(({ storedTwice }) => storedTwice.length)),
+  lostInNamedTopics: (run: ObservedRun) => sum(outcomesOf(run, true).map(({ lost }) => lost.length)),
 } as const;
 
-/** Producers with acks=1 have accepted that a change of leaders loses their last messages. */
+/** Messages are checked in each seed, by `losses.ts`. */
 const CHECKED: readonly (keyof typeof COSTS)[] = ['waitedMs', 'tornTransactions'];
 
 /** A known failure: in the recorded run, the watch tore 73 transactions, against 59 without it. */
@@ -46,6 +50,10 @@ export function higherSums(counters: Counters): readonly HigherSum[] | null {
     const limit = limitForCount(off * KNOWN_RATIO_OF_TORN);
     return { line: `${line}; the goal is ${off}, and the limit is ${limit}`, isKnown: on <= limit };
   });
+}
+
+function outcomesOf({ world, outcomes }: ObservedRun, areNamed: boolean): readonly Outcome[] {
+  return [...outcomes.values()].filter(({ topic }) => isNamed(world.plan, topic) === areNamed);
 }
 
 function sum(values: readonly number[]): number {

@@ -1,8 +1,10 @@
 /**
  * Says where a run with the watch for sick brokers is worse than the same run without it. After the watch has acted on
- * one incident, the next can hit the brokers that remain. So runs with several incidents are checked by `sums.ts`.
+ * one incident, the next can hit the brokers that remain. So the waits of several incidents are checked by `sums.ts`.
  */
 import { Violation } from '../oracles/oracle.ts';
+import type { Harm } from '../sickness/messages.ts';
+import { extraHarm } from './losses.ts';
 import type { ObservedRun, Wait } from './observed-run.ts';
 
 const INVARIANTS = {
@@ -10,7 +12,8 @@ const INVARIANTS = {
   D2: 'the watch does not take a broker out of service again and again',
   D3: 'after a single incident, no partition waits longer than without the watch, but for a fail-over and a load balancer',
   D4: 'a single incident tears no transaction in a partition that stays whole without the watch',
-  D5: 'a single incident costs a lossless topic no message that it keeps without the watch',
+  D5: 'no message is lost, or left only on a dead node, because of the watch, unless its topic is named',
+  D7: 'no message is stored twice because of the watch, unless its topic is named',
 } as const;
 
 /** A hang that ends just after the limit pays for a lock-out and a change of leaders. */
@@ -27,12 +30,14 @@ export interface LongerWait extends Wait {
 /** At most one violation of each invariant, in the order above. */
 export function compareRuns(on: ObservedRun, off: ObservedRun, incidents: number): readonly Violation[] {
   const isSingle = incidents === 1;
+  const extra = (harm: Harm): string | null => extraHarm(harm, on.world.plan, on.outcomes, off.outcomes);
   const found: Record<keyof typeof INVARIANTS, string | null> = {
     D1: off.leftOver === null ? on.leftOver : null,
     D2: extraRemovals(on, off, incidents),
     D3: isSingle ? unexplainedWait(on, off) : null,
     D4: isSingle ? extraTear(on, off) : null,
-    D5: isSingle ? extraLoss(on, off) : null,
+    D5: extra('lost') ?? extra('stranded'),
+    D7: extra('storedTwice'),
   };
   return (Object.keys(INVARIANTS) as (keyof typeof INVARIANTS)[]).flatMap((id) => {
     const what = found[id];
@@ -68,20 +73,4 @@ function unexplainedWait(on: ObservedRun, off: ObservedRun): string | null {
 function extraTear(on: ObservedRun, off: ObservedRun): string | null {
   const name = [...on.world.transactions.torn.keys()].find((each) => !off.leaderless.has(each));
   return name === undefined ? null : `a marker for ${name} is dropped`;
-}
-
-/** A message that was not acknowledged counts as kept, because its producer sends it again. */
-function extraLoss(on: ObservedRun, off: ObservedRun): string | null {
-  const lostAnyway = new Set(
-    off.world.messages.losses.flatMap(({ partition, sentMs }) => sentMs.map((ms) => `${partition.name} ${ms}`)),
-  );
-  for (const { partition, sentMs, writer, atMs } of on.world.messages.losses) {
-    const { name, leader, producers, replicas, isr } = partition;
-    // Both runs return leaderships by the same election, but not at the same moment.
-    if (leader === replicas[0] && isr.includes(writer)) continue;
-    const count = sentMs.filter((ms) => !lostAnyway.has(`${name} ${ms}`)).length;
-    if (producers === 'lossless' && count > 0)
-      return `at ${Math.round(atMs)} ms, ${name} moves from ${writer} to ${leader} and loses ${count} messages`;
-  }
-  return null;
 }

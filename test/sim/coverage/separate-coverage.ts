@@ -4,6 +4,7 @@ import type { SeparateProfile } from '../cli/profiles.ts';
 import { NODE_INCIDENTS, ZONE_INCIDENTS } from '../comparison/plan.ts';
 import { FAULTS as KEPT_FAULTS } from '../kept/plan.ts';
 import { FAULTS } from '../restart/plan.ts';
+import { PLAIN_PRODUCERS, READ_FAULTS } from '../sickness/clients.ts';
 import { LOADS, SICKNESSES } from '../sickness/plan.ts';
 import { HIDDEN_FAULTS, INCIDENTS } from '../zones/plan.ts';
 
@@ -12,6 +13,13 @@ export interface SeparateCoverage {
   readonly seeds: number;
   readonly counts: Readonly<Record<string, number>>;
 }
+
+const GATE_CASES = Object.fromEntries([
+  ...['open', 'closed'].map((state) => [`gate.${state}`, 15]),
+  ...PLAIN_PRODUCERS.map((producers) => [`topic.${producers}`, 10]),
+  ...['lossless', 'named', 'allNamed'].map((kind) => [`topic.${kind}`, 2]),
+  ...READ_FAULTS.map((kind) => [`reads.${kind}`, 1]),
+]);
 
 export const SEPARATE_COVERAGE: Readonly<Record<SeparateProfile, SeparateCoverage>> = {
   sickness: {
@@ -34,18 +42,22 @@ export const SEPARATE_COVERAGE: Readonly<Record<SeparateProfile, SeparateCoverag
       'invariant.M38: a partition loses its leader': 3,
       'marker.dropped': 2,
       'marker.retriedAtFencedLeader': 30,
-      'tails.notSaved': 1,
+      ...GATE_CASES,
       lockOut: 20,
       order: 2,
     },
   },
   comparison: {
     seeds: 100,
-    counts: Object.fromEntries([...NODE_INCIDENTS, ...ZONE_INCIDENTS].map((kind) => [`incident.${kind}`, 3])),
+    counts: {
+      ...GATE_CASES,
+      ...Object.fromEntries([...NODE_INCIDENTS, ...ZONE_INCIDENTS].map((kind) => [`incident.${kind}`, 2])),
+    },
   },
   zones: {
     seeds: 100,
     counts: Object.fromEntries([
+      ...Object.entries(GATE_CASES),
       ...INCIDENTS.map((kind) => [`incident.${kind}`, 1]),
       ...HIDDEN_FAULTS.map((kind) => [`hidden.${kind}`, 3]),
     ]),

@@ -131,7 +131,7 @@ export class RestartInvariants {
     const stays = (other: number): boolean => !group.includes(other) && !truth.isOffNetwork(other);
     const voters = VOTERS.filter((one) => stays(one) && controllers.get(one)?.isUp && !controllers.get(one)?.isPaused);
     if (2 * voters.length <= VOTERS.length) return `only the voters ${voters} remain`;
-    const harmed = [...committed.view.partitions.values()].find(({ replicas, isr, minIsr }) => {
+    const harmed = [...committed.view.partitions.values()].find(({ replicas, isr, topic: { minIsr } }) => {
       const remaining = isr.filter((other) => stays(other) && brokers.get(other)?.canAppend);
       return replicas.length > minIsr && isr.includes(id) && remaining.length < minIsr;
     });

@@ -1,6 +1,7 @@
 /** Everything that a seed decides before a rolling restart: the cluster, the job, its obstacle, and the faults. */
 import { SeededRandom } from '../../../src/base/random.ts';
-import { type Fault, type FaultKind, FIRST_FAULT_MS, type Plan, type PlannedTopic } from '../sickness/plan.ts';
+import { type Fault, type FaultKind, FIRST_FAULT_MS, type Plan } from '../sickness/plan.ts';
+import type { PlannedTopic } from '../sickness/topics.ts';
 import { between, chance, pick, shuffled } from '../world/random-streams.ts';
 
 export const FAULTS: readonly FaultKind[] = [
@@ -75,6 +76,8 @@ export function drawPlan(seed: number): RestartPlan {
     hasElr,
     silentNodes: [],
     firewalledNodes: [],
+    earlyTopics: [],
+    readFault: null,
     topics,
     faults,
     busyTopics: hasMany ? ['c'] : [],

@@ -1,11 +1,12 @@
 /** The committed metadata, replayed from what any controller knows to be committed. */
+import { must } from '../../../src/base/assert.ts';
 import type { Uuid } from '../../../src/base/uuid.ts';
 import type { FollowSink } from '../../../src/engine/driver/ports.ts';
 import { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import { offsetSpan } from '../../../src/metadata/records.ts';
 import { decodeBatch, readBatchHeader } from '../../../src/schema/bytes/batch.ts';
 import { allPartitions } from '../oracles/oracle.ts';
-import type { PlannedTopic } from './plan.ts';
+import type { PlannedTopic } from './topics.ts';
 
 export interface PartitionView {
   readonly name: string;
@@ -18,10 +19,7 @@ export interface PartitionView {
   readonly leader: number;
   readonly leaderEpoch: number;
   readonly partitionEpoch: number;
-  /** Its leader takes writes with this many replicas in sync. */
-  readonly minIsr: number;
-  readonly producers: PlannedTopic['producers'];
-  readonly hasTransactions: boolean;
+  readonly topic: PlannedTopic;
 }
 
 /** The metadata at one offset. It never changes. */
@@ -78,10 +76,12 @@ export class Committed {
   #viewNow(): View {
     const rows = this.state.partitions;
     const partitions = allPartitions(this.state).map(({ topic, partition, row }): PartitionView => {
-      const planned = this.#topics.find(({ name }) => name === topic.name);
-      const { minIsr = 1, producers = 'idempotent', hasTransactions = false } = planned ?? {};
+      const planned = must(
+        this.#topics.find(({ name }) => name === topic.name),
+        'only planned topics are created',
+      );
       return {
-        ...{ name: `${topic.name}-${partition}`, topicId: topic.id, partition, minIsr, producers, hasTransactions },
+        ...{ name: `${topic.name}-${partition}`, topicId: topic.id, partition, topic: planned },
         ...{ replicas: rows.replicasOf(row), isr: rows.isrOf(row), elr: rows.elrOf(row), leader: rows.leaderOf(row) },
         ...{ leaderEpoch: rows.leaderEpochOf(row), partitionEpoch: rows.partitionEpochOf(row) },
       };

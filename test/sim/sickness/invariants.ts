@@ -10,12 +10,13 @@ import type {
   Reply,
 } from '../../../src/schema/commands/commands.ts';
 import { Violation } from '../oracles/oracle.ts';
+import { isGuarded } from './clients.ts';
 import { describePartition, type PartitionView, type View } from './committed.ts';
 import type { KafkaBroker } from './kafka-broker.ts';
-import type { Loss } from './messages.ts';
-import { type Fault, FIRST_FAULT_MS, rackOf, SESSION_MS, throttlesWrites } from './plan.ts';
-import { mustWork, serviceOf } from './service.ts';
+import { type Fault, FIRST_FAULT_MS, rackOf, SESSION_MS } from './plan.ts';
+import { serviceOf } from './service.ts';
 import type { SicknessWorld } from './sickness-world.ts';
+import { CURE_MS, cureMsOf } from './time-limits.ts';
 import { separates } from './truth.ts';
 
 const INVARIANTS = {
@@ -28,9 +29,9 @@ const INVARIANTS = {
   W7: 'with one sick broker, every partition that can work soon works again',
   W8: 'after the mend, every broker returns',
   W9: 'no controller ends',
-  W10: 'a move from a sick leader loses only messages that no follower in sync had, and no lossless topic moves',
+  W10: 'a lossless topic, or one with producers without idempotence that is not named, keeps its leaders and clients as on Kafka',
   W11: 'the leader epoch increases only with another leader or other replicas, or to drop a follower that is cut off',
-  W12: 'what a move from a sick leader cuts off is in a saved tail, if that is fenced, and its node can read and save that',
+  W12: 'the watch leaves no partition with one replica in sync that acknowledges acks=all alone',
   W13: 'clients return only to a broker that knows which leaderships it has lost',
   W14: 'a working broker has its clients back within 3 s of the last reply to its node, or 10 s if that is cut off',
   W15: 'a fenced broker leads only until its session ends',
@@ -48,19 +49,11 @@ const STALE_MS = 2_000;
 const PROBE_MS = 1_000;
 /** Clients wait for this long while leaders and followers learn of a change. */
 const CHANGE_MS = 500;
-/** Until partitions work again: 3 s to detect a fault, 1.5 s for logs that cannot be read, and a fail-over. */
-const CURE_MS = 6_000;
-/** The same where a broker has lost the active controller, so that its session must end first. */
-const CURE_AFTER_SESSION_MS = 12_000;
-/** If a hung device lets some writes through, its hang counts only after two slow probes, of up to a second each. */
-const THROTTLED_MS = 2_000;
 const LET_IN_MS = 3_000;
 /** A node that is cut off sends its clients away for this long. */
 const SENT_AWAY_MS = 10_000;
 /** The 30 s for which a broker must stay well, and the time in which the nodes notice that it is. */
 const RELEASE_MS = 35_000;
-/** In a larger cluster, a node that sees no delay may report too late for a comparison. The manual names that limit. */
-const MAX_PROMPT_NODES = 50;
 /** For this long after its fault, a broker may still count as sick. */
 const AFTERMATH_MS = 10_000;
 
@@ -128,8 +121,9 @@ export class Invariants {
       if (service === 'prompt') this.#promptMs.set(partition.name, nowMs);
       if (plan.story === 'oneSick') this.#checkFencedLeader(partition);
       const [fault] = plan.faults;
-      if (plan.story !== 'oneSick' || fault === undefined || !mustWork(partition, fault)) continue;
-      if (nowMs < fault.atMs + this.#cureMsOf(fault) || nowMs > fault.atMs + fault.durationMs) continue;
+      if (plan.story !== 'oneSick' || fault === undefined) continue;
+      if (nowMs < fault.atMs + cureMsOf(this.#world, partition, fault) || nowMs > fault.atMs + fault.durationMs)
+        continue;
       this.#world.counters.add('check.W7');
       if (nowMs - (this.#promptMs.get(partition.name) ?? 0) > CHANGE_MS)
         this.fail('W7', `${describePartition(partition)} is not prompt`);
@@ -152,17 +146,16 @@ export class Invariants {
       trace(change);
       const isSame = old.leader === next.leader && old.replicas.every((id) => next.replicas.includes(id));
       if (isSame && old.leaderEpoch !== next.leaderEpoch && !this.#dropsCutOff(old, next)) this.fail('W11', change);
-      const loss = this.#world.messages.truncate(next);
+      this.#world.messages.noteChange(old, next);
       if (this.#hasOtherCause(old, next, before)) continue;
-      if (old.producers === 'lossless' && old.leader !== next.leader) this.fail('W10', change);
+      this.#checkGate(old, next, change);
       const isFenced = after.brokers.get(old.leader)?.fenced === true;
       if (old.leader !== next.leader && !isFenced) this.#checkUnfencedMove(old.leader, change);
       if (this.#isAtBrokenLink(old)) this.#checkCure(old, next, change);
-      else if (loss !== null) this.#checkLoss(old, loss, isFenced, change);
       this.#noteAction(change);
       const worked = this.#hasWorked(old) || this.#nowMs - (this.#interruptedMs.get(name) ?? 0) < STALE_MS;
       if (worked) this.#world.counters.add('check.W1');
-      if (worked && (next.leader < 0 || next.isr.length < next.minIsr)) this.fail('W1', change);
+      if (worked && (next.leader < 0 || next.isr.length < next.topic.minIsr)) this.fail('W1', change);
     }
   }
 
@@ -177,8 +170,15 @@ export class Invariants {
 
   /** Call this just before the lock-out begins. */
   noteLockOut({ id }: KafkaBroker): void {
-    for (const partition of this.#world.committed.view.partitions.values())
-      if (partition.leader === id && this.#hasWorked(partition)) this.#interruptedMs.set(partition.name, this.#nowMs);
+    const { committed, plan } = this.#world;
+    // With several faults, a lock-out may be left over from an earlier one. The comparison checks what that costs.
+    const isEarly = plan.story !== 'chaos' && !this.#isGone(id, committed.view);
+    for (const partition of committed.view.partitions.values()) {
+      if (partition.leader !== id) continue;
+      if (this.#hasWorked(partition)) this.#interruptedMs.set(partition.name, this.#nowMs);
+      if (isEarly && isGuarded(plan, partition.topic))
+        this.fail('W10', `node ${id} locks out the clients of ${describePartition(partition)}`);
+    }
     this.#world.trace(`node ${id} locks clients out`);
     this.#world.counters.add('lockOut');
     this.#noteAction(`node ${id} locks clients out`);
@@ -254,31 +254,15 @@ export class Invariants {
     if (silentMs > SESSION_MS + CURE_MS + STALE_MS) this.fail('W15', describePartition(partition));
   }
 
-  #checkLoss(
-    { isr }: PartitionView,
-    { writer, count, isSaved, holders }: Loss,
-    isFenced: boolean,
-    change: string,
-  ): void {
-    const { plan, truth, counters } = this.#world;
-    const what = `${count} messages are lost: ${change}`;
-    const faults = truth.recent(AFTERMATH_MS);
-    // A second cause may keep any node from reading its logs in time.
-    if (new Set(faults.map(({ atMs }) => atMs)).size !== 1) return;
-    const canReport = (id: number): boolean =>
-      plan.nodes.length <= MAX_PROMPT_NODES &&
-      !plan.silentNodes.includes(id) &&
-      !faults.some(
-        ({ kind, node, peer, sides }) =>
-          node === id || (kind === 'cutLink' && peer === id) || sides?.flat().includes(id),
-      );
-    counters.add('check.W10');
-    const holder = holders.find((id) => isr.includes(id) && canReport(id));
-    if (holder !== undefined) this.fail('W10', `${what}, although broker ${holder} had more`);
-    const isReadable = !truth.isDeviceHung(writer) && !truth.has(writer, 'lostMachine');
-    if (plan.story !== 'oneSick' || plan.savingFails === true || !isReadable || !isFenced) return;
+  /** Call this for a change that Kafka's controller would not have made. */
+  #checkGate(old: PartitionView, next: PartitionView, change: string): void {
+    const { plan, counters } = this.#world;
+    const movesLeader = old.leader !== next.leader;
+    if (movesLeader) counters.add('check.W10');
+    if (movesLeader && isGuarded(plan, old.topic)) this.fail('W10', change);
+    if (old.topic.minIsr > 1 || next.isr.length >= old.isr.length) return;
     counters.add('check.W12');
-    if (!isSaved) this.fail('W12', what);
+    if (next.isr.length === 1) this.fail('W12', change);
   }
 
   #checkUnfencedMove(id: number, change: string): void {
@@ -287,12 +271,6 @@ export class Invariants {
     if (plan.story !== 'oneSick' || this.wasCutOff(id)) return;
     counters.add('check.W21');
     if (brokers.get(id)?.isLockedOut === true) this.fail('W21', change);
-  }
-
-  #cureMsOf({ kind, node, peer }: Fault): number {
-    const { plan, active } = this.#world;
-    if (kind === 'cutLink' && [node, peer].includes(active?.id ?? 0)) return CURE_AFTER_SESSION_MS;
-    return CURE_MS + (kind === 'hungXfs' && throttlesWrites(plan) ? THROTTLED_MS : 0);
   }
 
   /** Whether links are the only fault, and all replicas in sync reach the active controller. */

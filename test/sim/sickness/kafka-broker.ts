@@ -13,6 +13,7 @@ import { EMPTY_VIEW, type PartitionView, type View } from './committed.ts';
 import { LeaderSearch } from './leader-search.ts';
 import { rackOf } from './plan.ts';
 import type { SicknessWorld } from './sickness-world.ts';
+import { waitsForFollowers } from './topics.ts';
 
 const TICK_MS = 100;
 const HEARTBEAT_MS = 2_000;
@@ -98,8 +99,8 @@ export class KafkaBroker {
   }
 
   /** Whether this broker leads the partition, and `followerId` keeps up with it now. */
-  isCopiedBy(followerId: number, { name, leaderEpoch, producers }: PartitionView): boolean {
-    if (producers !== 'idempotent' && this.#world.truth.has(this.id, 'slowFollowers')) return false;
+  isCopiedBy(followerId: number, { name, leaderEpoch, topic }: PartitionView): boolean {
+    if (!waitsForFollowers(topic) && this.#world.truth.has(this.id, 'slowFollowers')) return false;
     const follower = this.#world.brokers.get(followerId);
     if (!this.canAppend || this.isLockedOut || follower?.canAppend !== true) return false;
     const known = follower.view.partitions.get(name);
@@ -119,7 +120,6 @@ export class KafkaBroker {
     this.isLockedOut = true;
     this.lockOuts++;
     this.#world.connections.resetAllTo(this.id);
-    this.#world.messages.discardRequests(this.id);
   }
 
   letIn(): void {
@@ -188,7 +188,7 @@ export class KafkaBroker {
     const { truth, committed, active } = this.#world;
     if (this.#search?.step() === false || active === null) return;
     if (!truth.areLinked(this.id, active.id)) return;
-    if (truth.has(this.id, 'hungDisks') || truth.isDeviceHung(this.id)) return;
+    if (truth.has(this.id, 'hungDisks', 'lateFetch') || truth.isDeviceHung(this.id)) return;
     // Kafka flushes its quorum-state before it turns to another leader.
     if (this.#controller !== active.id && truth.has(this.id, 'writeback')) return;
     if (truth.isCongested(this.id, active.id)) return;

@@ -108,6 +108,7 @@ export class Machines {
       case 'blockedPort':
       case 'blockedClientPort':
       case 'blockedProbes':
+      case 'lateFetch':
       case 'overload':
       case 'longQueue':
       case 'slowFollowers':
@@ -136,6 +137,7 @@ export class Machines {
           for (const mend of mends) mend();
         };
       }
+      case 'lateReports':
       case 'noNetwork':
         return this.#cut(node, others);
       case 'resetNetwork':
@@ -154,6 +156,7 @@ export class Machines {
       case 'lostMachine': {
         const heal = this.#cut(node, others);
         this.#killNode(node, true);
+        world.messages.noteDeath(node);
         return () => {
           heal();
           this.startNode(node);
@@ -161,6 +164,7 @@ export class Machines {
       }
       case 'crashedNode':
         this.#killNode(node, false);
+        world.messages.noteDeath(node);
         return () => this.startNode(node);
       case 'stoppedNode':
         this.restartNode(node, durationMs);

@@ -1,117 +1,119 @@
-/** The producers with acks=1. A leader acknowledges each message at once, and its followers copy it a moment later. */
-import type { ComparedLog, ComparedLogEnd, LogTail } from '../../../src/schema/commands/commands.ts';
+/** The messages of all partitions. Producers send them, followers copy them, and in the end they are counted. */
 import { chance } from '../world/random-streams.ts';
 import type { PartitionView } from './committed.ts';
-import { isOpenToClients } from './service.ts';
+import { type Message, PartitionLogs } from './partition-logs.ts';
+import { Producer } from './producer.ts';
 import type { SicknessWorld } from './sickness-world.ts';
+import { type PlannedTopic, TRANSACTION_STATE, waitsForFollowers } from './topics.ts';
 
 /** How often a follower has caught up when the next message comes. Each follower lags by itself. */
 const CAUGHT_UP_SHARE = 0.35;
 
-interface Logs {
-  /** The last leader, also while the partition has none. */
-  writer: number;
-  /** By broker. */
-  readonly ends: Map<number, number>;
-  /** The writer's log. A message is known by the time at which it was sent. */
-  readonly sentMs: number[];
-  /** The requests in the sockets of a paused writer. It acknowledges them when it wakes up, even too late. */
-  queued: number[];
-  saved: { readonly from: number; readonly to: number } | null;
+/** `stranded`: it was acknowledged with acks=all, and only a node that has died had it. */
+export type Harm = 'lost' | 'stranded' | 'storedTwice';
+
+/** What has become of one partition's messages. */
+export interface Outcome extends Readonly<Record<Harm, readonly Message[]>> {
+  readonly topic: PlannedTopic;
+  /** When a leader that worked has handed the partition back to its preferred replica. */
+  readonly returnsMs: readonly number[];
 }
 
-/** The acknowledged messages that a change of leaders drops. */
-export interface Loss {
-  readonly writer: number;
-  readonly count: number;
-  readonly isSaved: boolean;
-  /** The followers that had some of them. */
-  readonly holders: readonly number[];
-  /** When each of them was sent. */
-  readonly sentMs: readonly number[];
-  /** The same for those that are in no saved tail. */
-  readonly unsavedMs: readonly number[];
+interface Traffic {
+  readonly topic: PlannedTopic;
+  readonly logs: PartitionLogs;
+  readonly producer: Producer;
+  readonly stranded: Set<Message>;
+  readonly returnsMs: number[];
+  /** Also while the partition has none. */
+  lastLeader: number;
 }
 
 export class Messages {
-  /** All losses so far, with the partition as the change has left it. */
-  readonly losses: (Loss & { readonly partition: PartitionView; readonly atMs: number })[] = [];
   readonly #world: SicknessWorld;
-  readonly #logs = new Map<string, Logs>();
+  /** By partition. */
+  readonly #traffic = new Map<string, Traffic>();
 
   constructor(world: SicknessWorld) {
     this.#world = world;
   }
 
-  /** Sends one message to each partition. */
+  /** Sends one message to each partition. Call this ten times a second. */
   produce(): void {
-    const { committed, brokers, streams, timeline } = this.#world;
+    const { committed, brokers, streams } = this.#world;
     for (const partition of committed.view.partitions.values()) {
-      if (partition.producers === 'idempotent') continue;
-      // These are drawn for every message, so that the same ones lag in both runs of a comparison.
-      const fetches = partition.replicas.map(() =>
-        chance(streams.stream(`lags of ${partition.name}`), CAUGHT_UP_SHARE),
-      );
-      const leader = brokers.get(partition.leader);
-      if (leader === undefined || leader.isLockedOut) continue;
-      const logs: Logs = this.#logs.get(partition.name) ?? {
-        writer: leader.id,
-        ends: new Map(),
-        sentMs: [],
-        queued: [],
-        saved: null,
-      };
-      this.#logs.set(partition.name, logs);
-      // A leader that no client reaches gets no message, and its followers catch up.
-      const isSent = isOpenToClients(this.#world, leader.id);
-      if (isSent) logs.queued.push(timeline.nowMs);
-      if (!leader.canAppend) continue;
-      const end = logs.sentMs.push(...logs.queued);
-      for (const [at, id] of partition.replicas.entries())
-        if ((!isSent || fetches[at] === true) && leader.isCopiedBy(id, partition)) logs.ends.set(id, end);
-      logs.ends.set(leader.id, end);
-      logs.queued = [];
+      const { name, topic, replicas } = partition;
+      if (topic.name === TRANSACTION_STATE) continue;
+      const { logs, producer } = this.#trafficOf(partition);
+      const leaders = replicas.flatMap((id) => {
+        const broker = brokers.get(id);
+        const known = broker?.view.partitions.get(name);
+        return broker !== undefined && known?.leader === id ? { broker, known, before: logs.endAt(id) } : [];
+      });
+      producer.step(partition);
+      for (const id of replicas) {
+        // This is drawn for every message, so that the same ones lag in both runs of a comparison.
+        const isCaughtUp = waitsForFollowers(topic) || chance(streams.stream(`lags of ${name}`), CAUGHT_UP_SHARE);
+        for (const { broker, known, before } of leaders)
+          if (id !== broker.id && broker.isCopiedBy(id, known))
+            logs.copy(id, isCaughtUp ? logs.endAt(broker.id) : before);
+      }
     }
   }
 
-  /** The broker's connections are reset, so the requests in them get no acknowledgement. */
-  discardRequests(brokerId: number): void {
-    for (const logs of this.#logs.values()) if (logs.writer === brokerId) logs.queued = [];
-  }
-
   endOf(brokerId: number, partitionName: string): number {
-    return this.#logs.get(partitionName)?.ends.get(brokerId) ?? 0;
+    return this.#traffic.get(partitionName)?.logs.endAt(brokerId)?.endOffset ?? 0;
   }
 
-  endAt(brokerId: number, log: ComparedLog): ComparedLogEnd {
-    const endOffset = this.endOf(brokerId, `${log.topic}-${log.partition}`);
-    return { ...log, endOffset, endEpoch: 0, plainEndOffset: endOffset, plainEpoch: 0 };
+  /** The topics of which the broker has a batch without a producer id. */
+  plainTopicsAt(brokerId: number): readonly string[] {
+    const plain = this.#traffic
+      .values()
+      .filter(({ topic, logs }) => topic.producers !== 'idempotent' && logs.endAt(brokerId) !== null);
+    return [...new Set(plain.map(({ topic }) => topic.name))];
   }
 
-  save(brokerId: number, { topic, partition, fromOffset }: LogTail): void {
-    const logs = this.#logs.get(`${topic}-${partition}`);
-    if (logs?.writer === brokerId) logs.saved = { from: fromOffset, to: endOf(logs, brokerId) };
+  noteChange(old: PartitionView, next: PartitionView): void {
+    const traffic = this.#traffic.get(next.name);
+    if (traffic === undefined || next.leader < 0 || next.leader === old.leader) return;
+    traffic.lastLeader = next.leader;
+    if (next.leader === next.replicas[0] && next.isr.includes(old.leader))
+      traffic.returnsMs.push(this.#world.timeline.nowMs);
   }
 
-  /** Drops the messages that a new leader lacks; null: there are none. */
-  truncate(partition: PartitionView): Loss | null {
-    const { name, leader } = partition;
-    const logs = this.#logs.get(name);
-    if (logs === undefined || leader < 0 || leader === logs.writer) return null;
-    const { writer, saved } = logs;
-    const from = endOf(logs, leader);
-    const ends = new Map([...logs.ends].map(([id, end]) => [id, Math.min(end, from)]));
-    this.#logs.set(name, { writer: leader, ends, sentMs: logs.sentMs.slice(0, from), queued: [], saved: null });
-    const sentMs = [...logs.sentMs.slice(from), ...logs.queued];
-    if (sentMs.length === 0) return null;
-    const unsavedMs = sentMs.filter((_, at) => saved === null || from + at < saved.from || from + at >= saved.to);
-    const holders = partition.replicas.filter((id) => id !== writer && endOf(logs, id) > from);
-    const loss = { writer, count: sentMs.length, isSaved: unsavedMs.length === 0, holders, sentMs, unsavedMs };
-    this.losses.push({ ...loss, partition, atMs: this.#world.timeline.nowMs });
-    return loss;
+  /** The node has died, and may never return. */
+  noteDeath(nodeId: number): void {
+    for (const { name, topic, replicas } of this.#world.committed.view.partitions.values()) {
+      const traffic = this.#traffic.get(name);
+      if (traffic === undefined || !waitsForFollowers(topic) || replicas.length === 1 || !replicas.includes(nodeId))
+        continue;
+      const { logs, producer, stranded } = traffic;
+      const own = logs.countsAt(nodeId);
+      const others = replicas.filter((id) => id !== nodeId).map((id) => logs.countsAt(id));
+      for (const message of producer.acknowledged)
+        if (own.has(message) && !others.some((log) => log.has(message))) stranded.add(message);
+    }
   }
-}
 
-function endOf({ ends }: Logs, brokerId: number): number {
-  return ends.get(brokerId) ?? 0;
+  /** By partition. A broker recognises the retry of an idempotent producer, so that is never stored twice. */
+  outcomes(): ReadonlyMap<string, Outcome> {
+    const entries = this.#traffic
+      .entries()
+      .map(([name, { topic, logs, producer, stranded, returnsMs, lastLeader }]) => {
+        const counts = logs.countsAt(lastLeader);
+        const lost = producer.acknowledged.filter((message) => !counts.has(message));
+        const repeated = [...counts].flatMap(([message, count]) => (count > 1 ? message : []));
+        const storedTwice = topic.producers === 'idempotent' ? [] : repeated;
+        return [name, { topic, lost, stranded: [...stranded], storedTwice, returnsMs }] as const;
+      });
+    return new Map(entries);
+  }
+
+  #trafficOf({ name, topic, leader }: PartitionView): Traffic {
+    return this.#traffic.getOrInsertComputed(name, () => {
+      const logs = new PartitionLogs();
+      const producer = new Producer(this.#world, topic, logs);
+      return { topic, logs, producer, stranded: new Set(), returnsMs: [], lastLeader: leader };
+    });
+  }
 }

@@ -1,12 +1,13 @@
 /** Everything that a seed decides before a run: the cluster, its topics, and what happens to it when. */
 import { type Random, SeededRandom } from '../../../src/base/random.ts';
 import { between, chance, pick, shuffled } from '../world/random-streams.ts';
+import { drawClients, type GatePlan, isPair } from './clients.ts';
+import { type PlannedTopic, SHAPES, topicOf, withTransactions } from './topics.ts';
 
 export const VOTERS: readonly number[] = [1, 2, 3];
 export const SESSION_MS = 9_000;
 /** By then the cluster is whole, and the nodes have probed each other. */
 export const FIRST_FAULT_MS = 10_000;
-export const TRANSACTION_STATE = '__transaction_state';
 
 /**
  * Failures after which a broker runs, or seems to, but does not work. `hungDisk` spares the disk with the metadata, and
@@ -50,6 +51,10 @@ export type FaultKind =
   | 'congestion'
   /** No packet passes between the two `sides`. */
   | 'cutSides'
+  /** After a cut, the broker's connection for metadata still waits for TCP's next retry. */
+  | 'lateFetch'
+  /** The same for its heartbeats, and for its node's reports. */
+  | 'lateReports'
   /** A firewall keeps the controllers without a broker from the ports of all brokers. */
   | 'blockedProbes'
   /** A firewall drops new connections to the broker's ports, and the old ones work. */
@@ -68,18 +73,6 @@ export interface Fault {
   readonly sides?: readonly [readonly number[], readonly number[]];
   readonly atMs: number;
   readonly durationMs: number;
-}
-
-export interface PlannedTopic {
-  readonly name: string;
-  readonly replicationFactor: number;
-  readonly minIsr: number;
-  /** `lossless`: acks=1, and the operator has chosen Kafka's behaviour for the topic. */
-  readonly producers: 'idempotent' | 'acks1' | 'lossless';
-  /** True: transactions write to it too. */
-  readonly hasTransactions?: boolean;
-  /** True: it allows unclean elections. */
-  readonly isUnclean?: boolean;
 }
 
 /** What happens in a run. Each story has invariants of its own (`invariants.ts`). */
@@ -106,7 +99,7 @@ export interface Site {
   readonly recoveryMs: number;
 }
 
-export interface Plan {
+export interface Plan extends GatePlan {
   readonly seed: number;
   readonly story: Story;
   /** Each has a broker. Without `separateVoters`, the first three also have a controller. */
@@ -119,12 +112,10 @@ export interface Plan {
   /** The setting; 0: the default. */
   readonly endAfterMs: number;
   readonly hasElr: boolean;
-  /** Nodes that send no reports, as those of the former release. */
+  /** Nodes that send no reports, as those that run with Kafka's script. */
   readonly silentNodes: readonly number[];
   /** Nodes whose probes of other brokers a firewall has always refused. */
   readonly firewalledNodes: readonly number[];
-  /** True: no node can save a tail, as on a full disk. */
-  readonly savingFails?: boolean;
   readonly topics: readonly PlannedTopic[];
   readonly faults: readonly Fault[];
   /** If there are any, ten partitions count as many: these topics go first, and the others in steps. */
@@ -132,16 +123,6 @@ export interface Plan {
   /** Only the plans of `../comparison` have one. */
   readonly site?: Site;
 }
-
-/** Replication factor and min.insync.replicas. The first is that of most clusters. */
-export const SHAPES = [
-  [3, 2],
-  [3, 1],
-  [3, 3],
-  [2, 1],
-  [2, 2],
-  [1, 1],
-] as const;
 
 const UNCLEAN_TOPIC: PlannedTopic = { ...topicOf('idempotent', SHAPES[3]), name: 'unclean-r2m1', isUnclean: true };
 
@@ -164,8 +145,9 @@ export function drawPlan(seed: number): Plan {
   const isOdd = chance(random, 0.5);
   const shapes = SHAPES.filter((_, index) => index === 0 || (isOdd && chance(random, 0.4)));
   const some = (): readonly number[] => (story !== 'oneSick' && chance(random, 0.2) ? [pick(random, nodes)] : []);
-  const hasAcks1 = story === 'load' || story === 'pause' || chance(random, 0.5);
+  const clients = drawClients(seed, nodes, story === 'load' || story === 'pause' || chance(random, 0.5));
   const plan: Plan = {
+    ...clients,
     seed,
     story,
     nodes,
@@ -175,36 +157,23 @@ export function drawPlan(seed: number): Plan {
     hasElr: chance(random, 0.5),
     silentNodes: story === 'load' && chance(random, 0.3) ? nodes : some(),
     firewalledNodes: some(),
-    savingFails: seed % 5 === 2,
     topics: withTransactions([
       ...shapes.map((shape) => topicOf('idempotent', shape)),
-      ...(hasAcks1 ? [topicOf('acks1', isOdd ? pick(random, SHAPES) : SHAPES[0])] : []),
-      ...(hasAcks1 && chance(random, 0.4) ? [topicOf('lossless', SHAPES[0])] : []),
+      ...clients.topics,
       ...(story === 'chaos' && seed % 2 === 1 ? [UNCLEAN_TOPIC] : []),
     ]),
     faults: drawFaults(story, nodes, random),
     busyTopics: [],
   };
   if (story === 'slowControllers') return { ...plan, mode: pick(random, ['on', 'off'] as const), silentNodes: [] };
-  if (story === 'chaos' && seed % 20 === 13) return { ...plan, faults: drawRelapses(nodes, random) };
+  // A pair would close the gate, and then no short fault takes a broker out.
+  if (story === 'chaos' && seed % 20 === 13)
+    return { ...plan, topics: plan.topics.filter((topic) => !isPair(topic)), faults: drawRelapses(nodes, random) };
   // The other stories have time limits that leave no room for a head start.
   if (story !== 'chaos' || !chance(random, 0.3)) return plan;
   const more = [1, 2, 3].map((number) => ({ ...topicOf('idempotent', SHAPES[0]), name: `more-${number}` }));
   const topics = [...plan.topics, ...more];
   return { ...plan, topics, busyTopics: shuffled(random, topics).map(({ name }) => name) };
-}
-
-/** Transactions write to all of these topics. */
-export function withTransactions(topics: readonly PlannedTopic[]): readonly PlannedTopic[] {
-  const log = { ...topicOf('idempotent', SHAPES[0]), name: TRANSACTION_STATE };
-  return [...topics.map((topic) => ({ ...topic, hasTransactions: true })), log];
-}
-
-export function topicOf(
-  producers: PlannedTopic['producers'],
-  [replicationFactor, minIsr]: (typeof SHAPES)[number],
-): PlannedTopic {
-  return { name: `${producers}-r${replicationFactor}m${minIsr}`, replicationFactor, minIsr, producers };
 }
 
 /** In some runs, Linux lets a few writes through to a hung device with XFS. */

@@ -1,11 +1,16 @@
-/** What a simulated node can do to its broker: lock clients out, read logs, and save tails. Each takes some time. */
+/** What a simulated node can do to its broker: lock clients out, and read logs. Each takes some time. */
 import type { RemovalMeans } from '../../../src/node/watch/removal-orders.ts';
 import type { SimProcess } from '../world/process.ts';
 import { uniform } from '../world/random-streams.ts';
+import { readFaultAt } from './clients.ts';
 import type { KafkaBroker } from './kafka-broker.ts';
 import type { SicknessWorld } from './sickness-world.ts';
 
 const READ_MS = [5, 150] as const;
+/** A node gives up on a directory that is silent for this long. */
+const READ_TIMEOUT_MS = 500;
+/** Some of these end before the controller gives up, and some after. */
+const LATE_READ_MS = [1_000, 6_000] as const;
 
 export function simulatedMeans(
   world: SicknessWorld,
@@ -18,10 +23,10 @@ export function simulatedMeans(
   // In some chaotic runs, a hung disk blocks reads too.
   const blocksReads = plan.story === 'chaos' && plan.site === undefined && plan.seed % 4 === 0;
   const isBlocked = (): boolean => truth.isDeviceHung(nodeId) || (blocksReads && truth.isDiskHung(nodeId));
-  const read = (run: () => void): void => {
-    const attempt = (): void => (isBlocked() ? read(run) : run());
-    timeline.after(uniform(streams.stream('reads'), ...READ_MS), 'read', nodeId, () => process.run(attempt));
-  };
+  const readFault = readFaultAt(plan, nodeId);
+  const [fromMs, toMs] = readFault === 'late' ? LATE_READ_MS : READ_MS;
+  const later = (delayMs: number, run: () => void): void =>
+    void timeline.after(delayMs, 'read', nodeId, () => process.run(run));
   return {
     ...watch,
     canLockOut: plan.nodes.includes(nodeId),
@@ -41,13 +46,11 @@ export function simulatedMeans(
       };
       timeline.after(1, 'query', nodeId, attempt);
     },
-    readEnds: (logs, done) => read(() => done(logs.map((log) => messages.endAt(nodeId, log)))),
-    saveTails: (tails, done) =>
-      read(() => {
-        const isSaved = plan.savingFails !== true;
-        counters.add(isSaved ? 'tails.saved' : 'tails.notSaved');
-        if (isSaved) for (const tail of tails) messages.save(nodeId, tail);
-        done(isSaved);
+    readLogs: (topics, done) =>
+      later(isBlocked() ? READ_TIMEOUT_MS : uniform(streams.stream('reads'), fromMs, toMs), () => {
+        const isComplete = readFault !== 'unreadable' && !isBlocked();
+        const found = isComplete ? messages.plainTopicsAt(nodeId) : [];
+        done({ plainTopics: found.filter((topic) => topics?.includes(topic) ?? true), isComplete });
       }),
     disconnectFrom(brokers) {
       counters.add('disconnectFrom');

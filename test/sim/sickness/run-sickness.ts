@@ -1,8 +1,10 @@
 /** Runs one plan: builds the cluster, injects the faults, and waits until every broker has returned. */
+import { EARLY_FAILOVER_TOPICS } from '../../../src/base/brokers/early-gate.ts';
 import { isFailure } from '../../../src/base/error.ts';
 import { LOSSLESS_TOPICS } from '../../../src/base/lossless-topics.ts';
 import { isDemoted } from '../../../src/metadata/demotions.ts';
 import type { NewTopic } from '../../../src/schema/commands/commands.ts';
+import { casesOf } from './clients.ts';
 import { describePartition } from './committed.ts';
 import { FIRST_FAULT_MS, hostsOf, type Plan } from './plan.ts';
 import { serviceOf } from './service.ts';
@@ -46,6 +48,7 @@ export function runSickness(plan: Plan, print: (line: string) => void = () => {}
 /** Starts the nodes, and schedules the topics and the faults. Returns the time of the last mend. */
 export function schedulePlan(world: SicknessWorld): number {
   const { plan, timeline, machines } = world;
+  for (const name of casesOf(plan)) world.counters.add(name);
   for (const id of hostsOf(plan)) machines.startNode(id);
   timeline.at(TOPICS_MS, 'topics', 0, () => createTopics(world));
   for (const fault of plan.faults)
@@ -76,7 +79,13 @@ function createTopics(world: SicknessWorld): void {
     return { name, partitions: world.plan.nodes.length, replicationFactor, assignments: null, configs };
   });
   world.submit(world.active?.id ?? 1, { kind: 'CreateTopics', topics, validateOnly: false }, () => {});
-  const configs = [{ name: LOSSLESS_TOPICS, operation: 'SET', value: 'lossless-*' }] as const;
+  const values = [
+    { name: LOSSLESS_TOPICS, value: 'lossless-*' },
+    ...(world.plan.earlyTopics.length > 0
+      ? [{ name: EARLY_FAILOVER_TOPICS, value: world.plan.earlyTopics.join() }]
+      : []),
+  ];
+  const configs = values.map((config) => ({ ...config, operation: 'SET' }) as const);
   const resources = [{ resourceType: 'BROKER', resourceName: '', configs }] as const;
   world.submit(world.active?.id ?? 1, { kind: 'IncrementalAlterConfigs', resources, validateOnly: false }, () => {});
 }

@@ -5,16 +5,16 @@ import { SEPARATE_COVERAGE } from '../coverage/separate-coverage.ts';
 import { drawPlan, HUNG_DEVICES } from './plan.ts';
 import { runSickness } from './run-sickness.ts';
 
-/** A link of the active controller is cut, and a topic has producers with acks=1. */
-const CUT_OFF_SEED = 546;
+/** A link is cut, and only one of two topics without idempotence is named. */
+const CUT_OFF_SEED = 354;
+/** A link between two other brokers is cut, so the controller drops followers. */
+const BROKEN_LINK_SEED = 330;
 /** A device with XFS hangs for more than 30 s, and a topic has producers with acks=1. */
-const HUNG_DEVICE_SEED = 1803;
-/** The same, but Linux lets a few writes through, and the broker still responds. */
-const THROTTLED_SEED = 3053;
-/** The only replica of a partition is lost for longer than a session, so its marker is first retried, then dropped. */
-const TRANSACTIONS_SEED = 51;
-/** The port of a leader is blocked, and its node cannot save the tails. */
-const UNSAVED_SEED = 197;
+const HUNG_DEVICE_SEED = 3944;
+/** Such a device lets a few writes through, the broker still responds, and the gate is open. */
+const THROTTLED_SEED = 15293;
+/** A partition's only replica is frozen for longer than a session, so its marker is first retried, then dropped. */
+const TRANSACTIONS_SEED = 494;
 /** A port is blocked three times, so that its broker must wait for a minute before it leads again. */
 const RELAPSES_SEED = 113;
 /** All seeds together must reach these. Otherwise the runs test less than they seem to. */
@@ -35,7 +35,7 @@ function seedsOfEachKind(): readonly number[] {
 
 test('the controllers keep all invariants about sick brokers', () => {
   const counters = new Counters();
-  const chosen = [CUT_OFF_SEED, HUNG_DEVICE_SEED, THROTTLED_SEED, TRANSACTIONS_SEED, UNSAVED_SEED, RELAPSES_SEED];
+  const chosen = [CUT_OFF_SEED, BROKEN_LINK_SEED, HUNG_DEVICE_SEED, THROTTLED_SEED, TRANSACTIONS_SEED, RELAPSES_SEED];
   for (const seed of [...seedsOfEachKind(), ...chosen]) {
     const world = runSickness(drawPlan(seed));
     expect(world.violation, `seed ${seed}`).toBeNull();

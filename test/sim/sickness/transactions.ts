@@ -5,9 +5,9 @@
  */
 import { between } from '../world/random-streams.ts';
 import type { PartitionView } from './committed.ts';
-import { TRANSACTION_STATE } from './plan.ts';
 import { serviceOf } from './service.ts';
 import type { SicknessWorld } from './sickness-world.ts';
+import { TRANSACTION_STATE } from './topics.ts';
 
 /** The range of times from a transaction's first message to its commit. */
 const OPEN_MS = [100, 3_000] as const;
@@ -34,7 +34,7 @@ export class Transactions {
     const { committed, timeline, streams, plan } = this.#world;
     const { partitions } = committed.view;
     for (const partition of partitions.values()) {
-      if (!partition.hasTransactions) continue;
+      if (partition.topic.hasTransactions !== true) continue;
       const { name } = partition;
       // Most coordinators are on another broker than the partition's leader.
       const log = partitions.get(`${TRANSACTION_STATE}-${(partition.partition + 1) % plan.nodes.length}`);

@@ -14,12 +14,16 @@ import { RunningClock } from '../../../src/node/watch/running-clock.ts';
 import type { ReportNodeCommand, ReportNodeReply, WatchedBroker } from '../../../src/schema/commands/commands.ts';
 import { addressOf } from '../world/network.ts';
 import type { SimProcess } from '../world/process.ts';
+import { readFaultAt } from './clients.ts';
 import { SimulatedDiskProbe } from './disk-probe.ts';
 import { Link } from './link.ts';
 import { votersOf } from './plan.ts';
 import { CLIENT_PORT, simulatedNetwork } from './probe-network.ts';
 import { simulatedMeans } from './removal-means.ts';
 import type { SicknessWorld } from './sickness-world.ts';
+
+/** A node of 0.9.0 skips these fields of a reply. */
+const UNKNOWN_ORDERS = { readLogs: undefined, earlyCutOff: undefined };
 
 /** A node's part in a rolling restart. */
 export interface WatchedRun {
@@ -77,10 +81,10 @@ export class Watch {
         const sentMs = world.timeline.nowMs;
         const onReply = (reply: ReportNodeReply): void => {
           this.#follow(reply);
-          this.#removal.follow(reply, report);
+          this.#removal.follow(this.#hasFormerRelease ? { ...reply, ...UNKNOWN_ORDERS } : reply, report);
           this.#run?.follow(reply, sentMs);
         };
-        return { report, onReply };
+        return { report: this.#hasFormerRelease ? { ...report, canLockOut: undefined } : report, onReply };
       },
     });
     world.repeat(process, TICK_MS, () => this.#tick());
@@ -88,6 +92,10 @@ export class Watch {
 
   get #hasBroker(): boolean {
     return this.#world.plan.nodes.includes(this.#process.nodeId);
+  }
+
+  get #hasFormerRelease(): boolean {
+    return readFaultAt(this.#world.plan, this.#process.nodeId) === 'formerRelease';
   }
 
   #tick(): void {

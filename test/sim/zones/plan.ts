@@ -1,15 +1,9 @@
 /** Everything that a seed decides: separate controllers, brokers in zones, one incident, and maybe a hidden fault. */
 import { type Random, SeededRandom } from '../../../src/base/random.ts';
 import type { ComparisonPlan } from '../comparison/plan.ts';
-import {
-  type Fault,
-  type FaultKind,
-  FIRST_FAULT_MS,
-  SHAPES,
-  type Site,
-  topicOf,
-  withTransactions,
-} from '../sickness/plan.ts';
+import { drawClients } from '../sickness/clients.ts';
+import { type Fault, type FaultKind, FIRST_FAULT_MS, type Site } from '../sickness/plan.ts';
+import { SHAPES, topicOf, withTransactions } from '../sickness/topics.ts';
 import { between, chance, pick, shuffled } from '../world/random-streams.ts';
 
 /** `anyCut` cuts each link between two zones by chance. `cutBroker` cuts one broker off from the active controller. */
@@ -22,19 +16,22 @@ export const HARMLESS = [
   'restartedControllers',
   'blockedProbes',
 ] as const;
-export const INCIDENTS = [...FAILURES, ...HARMLESS, 'flappingLink'] as const;
+/** `cutLargeRack` cuts most of the brokers off from the active controller, for less than a session. */
+export const INCIDENTS = [...FAILURES, ...HARMLESS, 'flappingLink', 'cutLargeRack'] as const;
 export type IncidentKind = (typeof INCIDENTS)[number];
 
 /** On Kafka, these do no harm by themselves. They begin before the incident, and end long after it. */
 export const HIDDEN_FAULTS = ['noNewConnections', 'closedStandby', 'maintenance'] as const;
 export type HiddenFault = (typeof HIDDEN_FAULTS)[number];
-/** `twoSites` has a further zone with only a voter, which breaks the tie. */
-type Layout = 'equal' | 'unequal' | 'twoSites';
+/** `twoSites` has a further zone with only a voter, to break the tie. In `largeRack`, zone 0 has most brokers. */
+type Layout = 'equal' | 'unequal' | 'twoSites' | 'largeRack';
 
 const FIRST_BROKER_ID = 11;
 /** A run with 200 brokers takes about a hundred times as long as one with six. */
 const SIZES = { usual: [3, 4, 5, 6, 6, 6, 7, 8, 9, 12], large: 30, largeEvery: 20, huge: 200, hugeEvery: 250 };
 const SHORT_CUT_MS = 2_000;
+/** After a cut of some seconds, a connection that has missed one retry of TCP waits this long for the next. */
+const RETRY_MS = 700;
 const HIDDEN_MS = { before: 6_000, after: 40_000 };
 const FLAPPING_MS = 600_000;
 
@@ -54,18 +51,26 @@ export function drawPlan(seed: number): ZonesPlan {
   const nodes = Array.from({ length: size }, (_, at) => FIRST_BROKER_ID + at);
   const separateVoters = chance(random, 0.3) ? [1, 2, 3, 4, 5] : [1, 2, 3];
   const racks = isLarge ? 'zones' : pick(random, ['zones', 'zones', 'zones', 'zones', 'none', 'own'] as const);
-  const layout = isLarge ? 'equal' : pick<Layout>(random, ['equal', 'equal', 'equal', 'unequal', 'twoSites']);
+  const drawn = isLarge ? 'equal' : pick<Layout>(random, ['equal', 'equal', 'equal', 'unequal', 'twoSites']);
+  const layout = seed % 25 === 12 ? 'largeRack' : drawn;
   const isSpread = isLarge || chance(random, 0.7);
   const zones = drawZones(layout, nodes, separateVoters, random);
-  const site = { ...drawSite(zones, isSpread, separateVoters, random), hasOwnRacks: racks === 'own' };
+  const candidates = separateVoters.filter((id) => layout !== 'largeRack' || zones[0]?.includes(id) !== true);
+  const site = { ...drawSite(zones, isSpread, candidates, random), hasOwnRacks: racks === 'own' };
   const hidden = !isLarge && seed % 50 !== 7 && chance(random, 0.3) ? pick(random, HIDDEN_FAULTS) : null;
   const isFailure = isLarge || chance(random, hidden === null ? 0.8 : 0.5);
-  const kind = seed % 50 === 7 ? 'flappingLink' : pick<IncidentKind>(random, isFailure ? FAILURES : HARMLESS);
+  const kinds: readonly IncidentKind[] = layout === 'largeRack' ? ['cutLargeRack'] : isFailure ? FAILURES : HARMLESS;
+  const kind = seed % 50 === 7 ? 'flappingLink' : pick(random, kinds);
   const leadMs = hidden === null ? 0 : HIDDEN_MS.before;
   const faults = drawFaults(kind, site, separateVoters, random).map((one) => ({ ...one, atMs: one.atMs + leadMs }));
   const shareWithScript = isLarge ? 0 : pick(random, [0, 0, 0, 0, 0, 0, 0, 0, 0.5, 1]);
   const hasSingleReplicas = !isLarge && chance(random, 0.2);
+  const hasElr = chance(random, 0.5);
+  const silentNodes = nodes.filter(() => chance(random, shareWithScript));
+  const incident = hidden === null ? faults : [drawHidden(hidden, faults, site, random), ...faults];
+  const clients = drawClients(seed, nodes, layout === 'largeRack' || chance(random, 0.5));
   return {
+    ...clients,
     seed,
     story: 'chaos',
     kind,
@@ -79,13 +84,13 @@ export function drawPlan(seed: number): ZonesPlan {
     firewalledNodes: [],
     busyTopics: [],
     racks: racks === 'none' ? 0 : zones.filter((zone) => brokersIn(zone).length > 0).length,
-    hasElr: chance(random, 0.5),
-    silentNodes: nodes.filter(() => chance(random, shareWithScript)),
+    hasElr,
+    silentNodes,
     topics: withTransactions([
-      topicOf('acks1', SHAPES[0]),
-      ...(hasSingleReplicas ? [topicOf('acks1', SHAPES[5])] : []),
+      ...(clients.topics.length > 0 ? clients.topics : [topicOf('idempotent', SHAPES[0])]),
+      ...(hasSingleReplicas ? [topicOf(clients.topics[0]?.producers ?? 'idempotent', SHAPES[5])] : []),
     ]),
-    incidents: [{ kind, faults: hidden === null ? faults : [drawHidden(hidden, faults, site, random), ...faults] }],
+    incidents: [{ kind, faults: incident }],
   };
 }
 
@@ -114,6 +119,7 @@ function drawZones(
   // Some operators number the brokers zone by zone.
   const areInBlocks = chance(random, 0.5);
   const zoneAt = (at: number): number => {
+    if (layout === 'largeRack') return 2 * at <= brokers.length ? 0 : 1 + ((brokers.length - 1 - at) % (count - 1));
     if (layout === 'unequal') return at < count ? at : pick(random, [0, 0, 1]);
     return areInBlocks ? Math.floor((at * count) / brokers.length) : at % count;
   };
@@ -166,6 +172,17 @@ function drawFaults(kind: IncidentKind, site: Site, voters: readonly number[], r
       );
     case 'cutBroker':
       return [cutOne];
+    case 'cutLargeRack': {
+      const [rack = [], ...others] = site.zones;
+      const cutMs = between(random, 4_000, 6_000);
+      const late = (of: FaultKind, node: number): Fault => ({ ...fault(of, node), durationMs: cutMs + RETRY_MS });
+      const reports = brokersIn(rack).map((node) => late('lateReports', node));
+      return [
+        { ...cut(rack, others.flat()), durationMs: cutMs },
+        late('lateFetch', pick(random, brokersIn(rack))),
+        ...reports,
+      ];
+    }
     case 'shortCut':
       return [{ ...pick(random, [cutOne, isolation, cut(zone, second)]), durationMs: SHORT_CUT_MS }];
     case 'shortPause':

@@ -4,6 +4,7 @@ import type { ObservedRun } from '../comparison/observed-run.ts';
 import { type Comparison, runComparison } from '../comparison/run-comparison.ts';
 import { type LongerWait, longerWaits } from '../comparison/verdict.ts';
 import { Violation } from '../oracles/oracle.ts';
+import { isGateOpen } from '../sickness/clients.ts';
 import type { Fault } from '../sickness/plan.ts';
 import { brokersIn, HARMLESS, type ZonesPlan } from './plan.ts';
 
@@ -14,7 +15,7 @@ const INVARIANTS = {
   Z4: 'a broker that runs is fenced before its session has ended only if its node sends its clients away',
 } as const;
 
-/** Where a broker has lost the active controller but not the other brokers, its session must end first. */
+/** A session must end first if the gate is closed, or if a broker has lost only the active controller. */
 const CURE_MS = { usual: 7_000, afterSession: 12_000 };
 
 export function runZones(plan: ZonesPlan, print: (line: string) => void = () => {}): Comparison {
@@ -66,13 +67,16 @@ function mustBeCured(plan: ZonesPlan): boolean {
   const { kind, site, racks, nodes, silentNodes, hidden, isSpread, layout, topics } = plan;
   const isSingle = hidden === null && ['cutZones', 'isolatedZone', 'lostZone', 'cutBroker'].includes(kind);
   const areZonesSmall = layout === 'equal' && site.zones.every((zone) => 2 * brokersIn(zone).length < nodes.length);
-  const isReplicated = isSpread && topics.every(({ replicationFactor }) => replicationFactor === 3);
+  const isReplicated =
+    isSpread && topics.every(({ replicationFactor, minIsr }) => replicationFactor === 3 && minIsr < 3);
   return (
     isSingle && areZonesSmall && isReplicated && racks >= 3 && site.hasOwnRacks !== true && silentNodes.length === 0
   );
 }
 
-function cureMsOf({ kind, site, incidents }: ZonesPlan): number {
+function cureMsOf(plan: ZonesPlan): number {
+  const { kind, site, incidents } = plan;
+  if (!isGateOpen(plan)) return CURE_MS.afterSession;
   const hasActive = incidents.some(({ faults }) =>
     faults.some(({ sides }) => sides?.flat().includes(site.firstActive)),
   );
