@@ -145,7 +145,7 @@ export class NodeWatch {
     };
     const choice = { name: listenerName, ownBrokerId: broker && nodeId };
     this.#brokers = new BrokerProbes(choice, this.#context);
-    this.#clientPorts = new BrokerProbes(choice, this.#context, 'clients');
+    this.#clientPorts = new BrokerProbes(choice, this.#context, this.#brokers);
     this.#listeners = options.openListenerChecks?.(() => clock.nowMs()) ?? null;
     this.#voters = options.openVoterChecks?.(() => clock.nowMs()) ?? null;
     this.#traffic = new TopicTraffic(broker?.dirs ?? [], log, (names) => options.onBusyTopics?.(names));

@@ -90,6 +90,7 @@ export class BrokerProbe {
   /** Since the last response. */
   #rejections = 0;
   #redialMs = PROBE_GAP_MS;
+  #staysSlow = false;
 
   constructor(broker: ProbedBroker, context: BrokerProbeContext) {
     this.broker = broker;
@@ -102,6 +103,16 @@ export class BrokerProbe {
   /** Whether this or an earlier registration has responded at this address. */
   get isKnown(): boolean {
     return this.#isKnown;
+  }
+
+  /** Whether the last response was slow, and not the only slow one of late (invariant 7). */
+  get staysSlow(): boolean {
+    return this.#staysSlow;
+  }
+
+  /** Whether a probe has begun, and has not succeeded yet. */
+  get isWaiting(): boolean {
+    return this.#meter.isWaiting;
   }
 
   /** null: the address says nothing about the broker (invariants 1 and 2). */
@@ -213,7 +224,8 @@ export class BrokerProbe {
     this.#isKnown = true;
     this.#hasResponded = true;
     this.#isUnreachable = false;
-    const gapMs = isSlow && this.#meter.delay(this.#heardMs).slowForMs > 0 ? MAX_REDIAL_MS : this.broker.gapMs;
+    this.#staysSlow = isSlow && this.#meter.delay(this.#heardMs).slowForMs > 0;
+    const gapMs = this.#staysSlow ? MAX_REDIAL_MS : this.broker.gapMs;
     this.#dueMs = this.#heardMs + Math.max(gapMs, Math.min(throttleMs, MAX_THROTTLE_MS));
     this.#context.noteSuccess(this.#meter);
   }

@@ -30,6 +30,10 @@ export class DelayMeter {
     this.#slowMs = slowMs;
   }
 
+  get isWaiting(): boolean {
+    return this.#startedMs !== null;
+  }
+
   noteStart(nowMs: number): void {
     this.#startedMs ??= nowMs;
   }

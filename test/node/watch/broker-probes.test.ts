@@ -5,6 +5,8 @@ import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { TICK_MS } from '../../../src/base/brokers/watch-times.ts';
 import type { BrokerListener, SecurityProtocol } from '../../../src/metadata/records.ts';
 import { BrokerProbes } from '../../../src/node/watch/broker-probes.ts';
+import type { DelayMeter } from '../../../src/node/watch/delay-meter.ts';
+import type { ProbeNetwork } from '../../../src/node/watch/probe-network.ts';
 import { replicaListeners } from '../../../src/node/watch/replica-listeners.ts';
 import { listening } from '../../brokers/mock-broker.ts';
 import { until } from '../../e2e/until.ts';
@@ -141,6 +143,97 @@ test.each([
   tick(1);
   expect(seen()[0]?.isUnreachable).toBe(true);
   expect(seen()[0]?.isRefused).toBeUndefined();
+});
+
+describe('the probe of a port for clients', () => {
+  const [REPLICAS, CLIENTS] = [9094, 9092];
+
+  /** Broker 1 responds at each port after `delaysMs`. */
+  function bothPorts(ownBrokerId: number | null) {
+    const delaysMs = new Map([REPLICAS, CLIENTS].map((port) => [port, 0]));
+    const sent: number[] = [];
+    const opened: number[] = [];
+    const pending = new Set<{ readonly dueMs: number; run(): void }>();
+    const clock = new ManualContext();
+    const schedule = (ms: number, run: () => void): void => void pending.add({ dueMs: clock.nowMs + ms, run });
+    const network: ProbeNetwork = {
+      lookUp: (host, done) => schedule(0, () => done([host])),
+      connect: ({ port }, _ip, events) => {
+        let isClosed = false;
+        const connection = {
+          isConnected: false,
+          isUsed: false,
+          ping: () => {
+            connection.isUsed = true;
+            sent.push(port);
+            schedule(delaysMs.get(port) ?? 0, () => isClosed || events.responded(0));
+          },
+          close: () => {
+            isClosed = true;
+          },
+        };
+        opened.push(port);
+        schedule(0, () => {
+          connection.isConnected = true;
+          events.accepted();
+        });
+        return connection;
+      },
+    };
+    const context = { ...clock, network, noteSuccess: (meter: DelayMeter) => clock.noteSuccess(meter) };
+    const choice = { name: `${REPLICAS}`, ownBrokerId };
+    const replicas = new BrokerProbes(choice, context);
+    const clients = new BrokerProbes(choice, context, replicas);
+    const listeners = [REPLICAS, CLIENTS].map(
+      (port): BrokerListener => ({ name: `${port}`, host: 'kafka-1', port, securityProtocol: 'PLAINTEXT' }),
+    );
+    for (const probes of [replicas, clients]) probes.update([{ brokerId: 1, brokerEpoch: 7, listeners }]);
+    /** Returns the ports that have had requests meanwhile. */
+    const pass = (ms: number): ReadonlySet<number> => {
+      for (const endMs = clock.nowMs + ms; clock.nowMs < endMs; clock.nowMs += TICK_MS) {
+        for (const probes of [replicas, clients]) probes.tick(clock.nowMs);
+        for (const event of pending) if (event.dueMs <= clock.nowMs && pending.delete(event)) event.run();
+      }
+      return new Set(sent.splice(0));
+    };
+    pass(2_000);
+    return { delaysMs, opened, pass, seen: () => clients.sightings(clock.nowMs) };
+  }
+
+  test('rests while the link is slow, and goes on with its connection after the first prompt response', () => {
+    const { delaysMs, opened, pass, seen } = bothPorts(null);
+    delaysMs.set(REPLICAS, 1_000).set(CLIENTS, 1_000);
+    pass(5_000);
+    expect([pass(60_000), seen()]).toEqual([new Set([REPLICAS]), []]);
+    opened.length = 0;
+    delaysMs.set(REPLICAS, 0).set(CLIENTS, 0);
+    expect(pass(1_000 + SLOW_GAP_MS + TICK_MS)).toContain(CLIENTS);
+    expect([seen(), opened]).toMatchObject([[{ waitingMs: 0 }], []]);
+  });
+
+  test('does not rest after a single slow response', () => {
+    const { delaysMs, pass, seen } = bothPorts(null);
+    delaysMs.set(REPLICAS, 2_000);
+    for (let passedMs = 0; passedMs < 4_000; passedMs += TICK_MS) {
+      if (passedMs === 1_000) delaysMs.set(REPLICAS, 0);
+      pass(TICK_MS);
+      expect(seen()).toHaveLength(1);
+    }
+  });
+
+  test('goes on counting a wait that began before the link became slow', () => {
+    const { delaysMs, pass, seen } = bothPorts(null);
+    delaysMs.set(REPLICAS, 1_000).set(CLIENTS, Number.POSITIVE_INFINITY);
+    pass(20_000);
+    expect(seen()[0]?.waitingMs).toBeGreaterThan(19_000);
+  });
+
+  test("does not rest at the node's own broker, which no link leads to", () => {
+    const { delaysMs, pass } = bothPorts(1);
+    delaysMs.set(REPLICAS, 1_000);
+    pass(5_000);
+    expect(pass(5_000)).toContain(CLIENTS);
+  });
 });
 
 test('a refused port is a wait, also for the next registration, until the broker listens again', async () => {

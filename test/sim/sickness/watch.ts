@@ -59,7 +59,7 @@ export class Watch {
       noteSuccess: (meter: DelayMeter) => this.#noteSuccess(meter),
     };
     this.#brokers = new BrokerProbes(choice, context);
-    this.#clientPorts = new BrokerProbes(choice, context, 'clients');
+    this.#clientPorts = new BrokerProbes(choice, context, this.#brokers);
     const voters = votersOf(world.plan);
     const voterAt = (address: string): number => voters.find((id) => addressOf(id) === address) ?? 0;
     this.#reporter = new Reporter({
