@@ -3,6 +3,7 @@
  * missing, and names it.
  */
 
+export type { Closer, ClosingTopics } from './base/brokers/early-gate.ts';
 export type { Epoch, NodeId, Offset, OffsetAndEpoch } from './base/ids.ts';
 export type { BoundUse } from './base/limiter.ts';
 export type { LogDetail, LogLevel } from './base/log.ts';
@@ -191,6 +192,8 @@ export type {
   DestructiveCommand,
   DiskOperation,
   DiskSighting,
+  EarlyFailover,
+  EarlyFailoverState,
   ElectedPartition,
   ElectionForecast,
   ElectionType,

@@ -1,4 +1,5 @@
 /** What the tools around a cluster find different after a migration. `shadow` and `adopt` print this list. */
+import { openingText } from '../base/brokers/gate-texts.ts';
 
 export interface NodeFacts {
   readonly hasBroker: boolean;
@@ -56,6 +57,9 @@ const DIFFERENCES: readonly Difference[] = [
   {
     only: { hasPlugins: true },
     text: "The controller's plug-ins run in a JVM of their own, and their log lines appear as the event plugin-output (docs/plugins.md).",
+  },
+  {
+    text: `A broker that hangs fails over early, within seconds, unless producers without idempotence write to it (docs/doctor.md). ${openingText({ closer: 'NOT_IDEMPOTENT' })}`,
   },
 ];
 

@@ -3,6 +3,7 @@ import { copyFileSync, symlinkSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
+import { KAFKA_VERSION } from '../../src/jvm/kafka-release.ts';
 import { Program } from '../e2e/program.ts';
 import { scratchForEachTest } from '../fixtures/scratch.ts';
 import { readMessages } from '../kafka/real/messages.ts';
@@ -47,4 +48,16 @@ test('the README sends a message, and restores its topic', { timeout: 2 * START_
   await runExample('README.md', 'restore', shell);
   expect(await shell('quorate cluster health --wait 60')).not.toContain('Remark');
   expect(await readMessages(brokers, ['orders'])).toEqual(new Set(['hello']));
+});
+
+test('the page on doctor shows a topic that prevents an early fail-over', { timeout: 2 * START_MS }, async () => {
+  copyFileSync('cluster.yaml', join(cwd, 'cluster.yaml'));
+  const dev = Program.quorate(['dev', '--kafka'], { cwd });
+  onTestFinished(async () => void (await dev.stop('SIGINT')));
+  await dev.prints(/^Kafka's clients and tools/m, START_MS);
+  await shell('quorate topics create --topic logs --partitions 3 --replication-factor 3');
+  const java = `java -cp "$HOME/.cache/quorate/kafka/${KAFKA_VERSION}/*" org.apache.kafka.tools.ProducerPerformance`;
+  const load = '--topic logs --num-records 300 --record-size 10000 --throughput -1';
+  await shell(`${java} --bootstrap-server 127.0.0.1:19191 ${load} --command-property enable.idempotence=false`);
+  expect(await runExample('docs/doctor.md', 'early fail-over', shell)).toMatch(/brokers 101, 102, 103: No.*'logs'/s);
 });

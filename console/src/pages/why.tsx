@@ -3,6 +3,8 @@
  * active controller.
  */
 import type { JSX } from 'preact';
+import { useRef } from 'preact/hooks';
+import { earlyFailoverFacts } from '../../../src/client/early-failover/early-failover-text.ts';
 import { logEndText } from '../../../src/metadata/partitions/log-end.ts';
 import type { Explained, ExplainedBroker, ExplainedPartition } from '../../../src/server/console/api.ts';
 import type { MessagePage } from '../../../src/server/console/kafka/kafka-api.ts';
@@ -49,7 +51,27 @@ const PARTITION_VIEWS = [
 
 export function WhyBroker({ id }: { readonly id: string }): JSX.Element | null {
   const { data } = useResponse<ExplainedBroker>(`/api/explain/brokers/${encodeURIComponent(id)}`);
-  return data === null ? null : <Why explained={data} />;
+  // The nodes read their logs again and again while this page is open. Meanwhile, the last result stays.
+  const lastRead = useRef<ExplainedBroker | null>(null);
+  if (data === null) return null;
+  if (data.earlyFailover?.isReading !== true) lastRead.current = data;
+  const earlyFailover = (lastRead.current?.brokerId === data.brokerId ? lastRead.current : data).earlyFailover;
+  const facts = earlyFailoverFacts({ ...data, ...(earlyFailover && { earlyFailover }) });
+  return (
+    <>
+      <Why explained={data} />
+      {facts.length > 0 && (
+        <dl class="facts">
+          {facts.map(([label, text], at) => (
+            <div key={at}>
+              <dt>{label}</dt>
+              <dd>{text}</dd>
+            </div>
+          ))}
+        </dl>
+      )}
+    </>
+  );
 }
 
 function Why({ explained: { summary, reason, remedy } }: { readonly explained: Explained }): JSX.Element {

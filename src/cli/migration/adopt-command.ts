@@ -13,6 +13,7 @@ import { countKeptTopics, keptFilesIn, removeKeptFiles } from '../../node/broker
 import { requireStartable } from '../../node/checks/check-node.ts';
 import { hasPlugins } from '../../node/checks/check-plugins.ts';
 import { requireOptionsObeyed } from '../../node/checks/check-restrictions.ts';
+import { findProducers } from '../../node/checks/find-producers.ts';
 import { type ConfiguredNode, type NodeBroker, readConfiguredNode } from '../../node/configured-node.ts';
 import { refuseChangedDirectories } from '../../node/maintenance/storage/changed-directories.ts';
 import { writesLogFiles } from '../../node/supervisor/kafka-conventions/log-files.ts';
@@ -24,7 +25,7 @@ import { OVERRIDE } from '../config-options.ts';
 import { confirm, YES } from '../confirm.ts';
 import { argument, option, outputFormat } from '../options.ts';
 import { adoptionReport } from './adoption-report.ts';
-import { differenceLines } from './differences-text.ts';
+import { differenceLines, producerLines } from './differences-text.ts';
 import { handBackReport, withRunningNode } from './hand-back-report.ts';
 import { checkStatusOptions, STATUS_OPTIONS, showMigrationStatus } from './status-command.ts';
 import type { StepReport } from './step-report.ts';
@@ -81,10 +82,11 @@ function withDifferences(report: StepReport, { node, broker }: Target): StepRepo
     hasPlugins: hasPlugins(node),
     writesLogFiles: writesLogFiles(process.env),
   });
+  const withoutIdempotence = findProducers(broker?.dirs ?? []);
   return {
     ...report,
-    data: { ...report.data, differences },
-    lines: [...report.lines, ...differenceLines(differences)],
+    data: { ...report.data, differences, withoutIdempotence },
+    lines: [...report.lines, ...differenceLines(differences), ...producerLines(withoutIdempotence)],
   };
 }
 

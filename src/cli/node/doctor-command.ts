@@ -5,6 +5,7 @@ import { timeText } from '../../base/text/time-text.ts';
 import { configRequests } from '../../client/broker-requests.ts';
 import { bugReport } from '../../node/checks/cluster/bug-report.ts';
 import { collectFacts } from '../../node/checks/cluster/collect-facts.ts';
+import { earlyFailoverNotes } from '../../node/checks/cluster/early-failover-notes.ts';
 import { examineCluster, notesOn } from '../../node/checks/cluster/examine-cluster.ts';
 import { writeArchive } from '../../node/checks/cluster/write-archive.ts';
 import type { Finding } from '../../node/checks/doctor-finding.ts';
@@ -48,9 +49,12 @@ async function checkCluster(context: CliContext, options: Options): Promise<void
   const { io } = context;
   const { archive = null, timeout = CLUSTER_TIMEOUT_SECONDS } = options;
   await withAdmin(io, { ...options, timeout }, async (admin, bootstrap) => {
-    const sources = { admin, bootstrap, configsOf: configRequests(io, options), monotonicMs: () => io.monotonicMs() };
+    const clock = { monotonicMs: () => io.monotonicMs(), pause: (ms: number) => io.pause(ms) };
+    const sources = { admin, bootstrap, configsOf: configRequests(io, options), ...clock };
     const facts = await collectFacts(sources, archive !== null);
-    const report = { ...reportOf(examineCluster(facts)), notes: notesOn(facts), archive };
+    const notes = [...notesOn(facts), ...earlyFailoverNotes(facts)];
+    const brokers = facts.explanations.map(({ brokerId, earlyFailover }) => ({ brokerId, earlyFailover }));
+    const report = { ...reportOf(examineCluster(facts)), notes, brokers, archive };
     const summary = { release: io.version, time: timeText(io.wallMs()), ...report };
     if (archive !== null) await writeArchive(archive, await bugReport(sources, facts, summary));
     printReport(context, report, [

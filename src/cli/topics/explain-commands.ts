@@ -3,6 +3,8 @@
 import { usageError } from '../../base/common-errors.ts';
 import { failure, succeeded } from '../../base/error.ts';
 import { textTable } from '../../base/text/text-table.ts';
+import { earlyFailoverFacts } from '../../client/early-failover/early-failover-text.ts';
+import { explainAfterReading } from '../../client/early-failover/explain-brokers.ts';
 import type { TopicPartition } from '../../client/partitions/described-partitions.ts';
 import { logEndText } from '../../metadata/partitions/log-end.ts';
 import type { BrokerExplanation, PartitionExplanation } from '../../schema/commands/commands.ts';
@@ -11,9 +13,13 @@ import type { CliContext } from '../cli-context.ts';
 import type { OptionsOf } from '../command.ts';
 import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
-import { ask, askOn, CONSISTENCY, type ReadOptions } from '../connection/consistency.ts';
+import { askOn, CONSISTENCY, type ReadOptions } from '../connection/consistency.ts';
 import { argument, idNumber, option } from '../options.ts';
 import { withLogEnds } from './log-ends.ts';
+
+/** The command is also run in an outage, so it does not wait for the logs of a large cluster. */
+const MAX_READING_MS = 4_000;
+const LABEL_WIDTH = 18;
 
 export const PARTITION = [
   CONSISTENCY,
@@ -24,9 +30,15 @@ export const PARTITION = [
 ] as const;
 
 export async function explainBroker({ io, print }: CliContext, options: ReadOptions, id: number): Promise<void> {
-  const { brokers } = await ask(io, options, { kind: 'Explain', brokerIds: [id], partitions: [] });
+  const brokers = await withAdmin(io, options, (admin) =>
+    explainAfterReading(io, MAX_READING_MS, async () => {
+      const reply = await askOn(io, admin, options, { kind: 'Explain', brokerIds: [id], partitions: [] });
+      return reply.brokers.map(succeeded);
+    }),
+  );
   const broker = succeeded(brokers[0] ?? NOTHING);
-  print(broker, () => stateLines(broker));
+  const facts = earlyFailoverFacts(broker).map(([label, text]) => `${`${label}:`.padEnd(LABEL_WIDTH)}${text}`);
+  print(broker, () => [...stateLines(broker), ...(facts.length === 0 ? [] : ['', ...facts])]);
 }
 
 /** `name` is topic-partition, as other commands print it. */

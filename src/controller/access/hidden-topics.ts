@@ -1,6 +1,6 @@
 /** Takes the topics that a client may not describe out of a reply: out of its lists, and out of its sentences. */
 import { isFailure } from '../../base/error.ts';
-import type { BrokerDescription, Command, Replies, Reply } from '../../schema/commands/commands.ts';
+import type { BrokerDescription, BrokerExplanation, Command, Replies, Reply } from '../../schema/commands/commands.ts';
 import type { KnownTopics } from '../../schema/commands/needs.ts';
 
 export interface Sight {
@@ -72,7 +72,10 @@ const LISTINGS: { readonly [K in Reply['kind']]?: Filter<K> } = {
     partitions: reply.partitions.filter(({ topic }) => maySee(topic)),
   }),
   // Its partitions are those that the client has named, and each has its own verdict.
-  Explain: (reply, sight) => ({ ...reply, brokers: withoutHiddenNames(reply.brokers, sight) }),
+  Explain: (reply, sight) => ({
+    ...reply,
+    brokers: reply.brokers.map((broker) => (isFailure(broker) ? broker : explanationWithoutHidden(broker, sight))),
+  }),
   DescribeBrokers: (reply, sight) => ({
     ...reply,
     brokers: reply.brokers.map((broker) => (isFailure(broker) ? broker : brokerWithoutHidden(broker, sight))),
@@ -125,6 +128,14 @@ export function brokerWithoutHidden(broker: BrokerDescription, sight: Sight): Br
     ...(sickness && { sickness: withoutHiddenNames(sickness, sight) }),
     ...(strays && { strayPartitions: { ...strays, names: maskedPartitions(strays.names, sight.maySee) } }),
   };
+}
+
+/** A hidden topic that prevents an early fail-over is counted, but not named. */
+function explanationWithoutHidden({ earlyFailover, ...texts }: BrokerExplanation, sight: Sight): BrokerExplanation {
+  const explanation = withoutHiddenNames(texts, sight);
+  if (earlyFailover === undefined) return explanation;
+  const closers = earlyFailover.closers.map((one) => ({ ...one, topics: one.topics.filter(sight.maySee) }));
+  return { ...explanation, earlyFailover: { ...earlyFailover, closers } };
 }
 
 /** `names`: such as `orders-0`. */

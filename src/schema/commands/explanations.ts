@@ -3,10 +3,23 @@
  * operators.
  */
 
+import type { Closer, ClosingTopics } from '../../base/brokers/early-gate.ts';
 import type { Failure } from '../../base/error.ts';
 import type { LogEnd } from '../../metadata/partitions/log-end.ts';
 import { outcome } from '../failures.ts';
-import { absentAs, bool, int32, optional, repeated, repeatedMessage, string, stringEnum, uint64 } from '../fields.ts';
+import {
+  absentAs,
+  bool,
+  enumOf,
+  int32,
+  optional,
+  repeated,
+  repeatedMessage,
+  string,
+  stringEnum,
+  uint32,
+  uint64,
+} from '../fields.ts';
 import { type Fields, joined, message } from '../message.ts';
 import { query } from './declared.ts';
 import { onCluster, onTopicsOf } from './needs.ts';
@@ -36,9 +49,40 @@ function explained<State extends string>(states: readonly State[]): Fields<Expla
 export type ExplainedBrokerState = 'unfenced' | 'fenced' | 'stopping';
 const BROKER_STATES = ['unfenced', 'fenced', 'stopping'] as const;
 
+/**
+ * `open`: if the broker hangs, it loses its leaderships within seconds. `closed`: that could lose messages, so it keeps
+ * them for as long as on Kafka. `pending`: that depends on logs that the nodes are still reading. `unused`: the
+ * brokers are native, or a setting forbids acting on sick brokers.
+ */
+export type EarlyFailoverState = 'open' | 'closed' | 'pending' | 'unused';
+const EARLY_FAILOVER_STATES = ['open', 'closed', 'pending', 'unused'] as const;
+
+/** Whether the controller would act sooner than Kafka if a broker hung now. */
+export interface EarlyFailover {
+  readonly state: EarlyFailoverState;
+  /** The nodes are reading their logs, so a response may differ in a few seconds. */
+  readonly isReading: boolean;
+  /** Why the state is `closed`. */
+  readonly closers: readonly ClosingTopics[];
+}
+
+const closer = enumOf<Closer>({ NOT_IDEMPOTENT: 1, UNREAD: 2, LOSSLESS: 3, ONE_REPLICA: 4 }, { noun: 'closer' });
+const closingTopics = message<ClosingTopics>({
+  closer: [1, closer],
+  topicCount: [2, uint32],
+  topics: [3, repeated(string)],
+});
+const earlyFailover = message<EarlyFailover>({
+  state: [1, stringEnum(EARLY_FAILOVER_STATES)],
+  isReading: [2, bool],
+  closers: [3, repeated(closingTopics)],
+});
+
 /** Why a broker is in its state, and what to do about it. */
 export interface BrokerExplanation extends Explanation<ExplainedBrokerState> {
   readonly brokerId: number;
+  /** Left out: the controller is not the active one, or runs an earlier release. */
+  readonly earlyFailover?: EarlyFailover;
 }
 
 /**
@@ -102,7 +146,10 @@ export interface PartitionExplanation extends Explanation<ExplainedPartitionStat
   readonly uncleanElection: ElectionForecast;
 }
 
-const explainedBroker = message<Explanation<ExplainedBrokerState>>(explained(BROKER_STATES));
+const explainedBroker = message<Omit<BrokerExplanation, 'brokerId'>>({
+  ...explained(BROKER_STATES),
+  earlyFailover: [5, absentAs(undefined, earlyFailover)],
+});
 const explainedPartition = message<Omit<PartitionExplanation, 'topic' | 'partition'>>({
   ...explained(PARTITION_STATES),
   replicas: [5, repeated(replicaExplanation)],

@@ -12,6 +12,7 @@ import { partitionRecord, registerRecord } from '../../fixtures/records.ts';
 import { scratchForEachTest } from '../../fixtures/scratch.ts';
 import { topic } from '../../migration/kafka-files/kafka-files.ts';
 import { LEVEL, stateOf } from '../../migration/kafka-files/kafka-log-files.ts';
+import { NO_PRODUCER, writeSegment } from '../../node/broker-data/logs/written-segments.ts';
 import { useFakeRelease } from '../../node/supervisor/broker/fake-release.ts';
 import { run } from '../run-in-process.ts';
 import { type KafkaNode, writeKafkaNode } from './kafka-node.ts';
@@ -47,6 +48,17 @@ describe.each([
     const { differences } = JSON.parse(await dryRun('--json'));
     expect(differences.join()).toContain('kafka-dump-log');
     expect(differences.join()).not.toMatch(/set LOG_DIR|without a broker|denials/);
+  });
+
+  test("learns from a dry run which topics have producers without idempotence, apart from Kafka's own", async () => {
+    const dryRun = () => run(['adopt', '--dry-run', node.file, ...flags]);
+    writeSegment(join(node.home, 'orders-0'), [7]);
+    writeSegment(join(node.home, '__consumer_offsets-0'), [NO_PRODUCER]);
+    expect((await dryRun()).out).toMatch(/enable\.idempotence=true.*quorate\.early\.failover\.topics=\S+\n$/);
+    writeSegment(join(node.home, 'logs-0'), [NO_PRODUCER, 7]);
+    mkdirSync(join(node.home, 'damaged-0', `${'0'.repeat(20)}.log`), { recursive: true });
+    const { exitCode, out } = await dryRun();
+    expect([exitCode, out]).toEqual([0, expect.stringMatching(/the topic 'logs'\.\n.*a log cannot be read/)]);
   });
 
   test('is warned of a topic with which a broker of Kafka 4 would not start', async () => {

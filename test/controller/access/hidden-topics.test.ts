@@ -61,6 +61,17 @@ test("a broker's explanation names no hidden topic, also beside a partition that
   }
 });
 
+test('a hidden topic that prevents an early fail-over is counted, but not named', () => {
+  const command: Command = { kind: 'Explain', brokerIds: [1], partitions: [] };
+  const reply = world.run(command).reply as ExplainReply;
+  const closers = [{ closer: 'NOT_IDEMPOTENT', topicCount: 2, topics: ['orders', 'salaries'] }] as const;
+  const earlyFailover = { state: 'closed', isReading: false, closers } as const;
+  const brokers = reply.brokers.map((broker) => ({ ...broker, earlyFailover }));
+  expect(asSeenByAlice(command, { ...reply, brokers }).brokers).toMatchObject([
+    { earlyFailover: { state: 'closed', closers: [{ topicCount: 2, topics: ['orders'] }] } },
+  ]);
+});
+
 test('a health check keeps the risks of racks, without their hidden examples', () => {
   const reply = world.run({ kind: 'CheckHealth' }).reply as CheckHealthReply;
   const counts = { replicationFactor: 3, racks: ['a'], offlinePartitions: 2, underMinIsrPartitions: 0 };

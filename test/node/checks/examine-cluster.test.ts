@@ -69,6 +69,7 @@ async function factsWith({
       histories: [],
     },
     brokers,
+    explanations: [],
     gaps,
     clusterConfigs: Object.entries(clusterConfigs).map(([name, value]) => ({
       name,

@@ -3,6 +3,7 @@ import { firstNames } from '../../../base/text/sentences.ts';
 import type { HealthFindings } from '../../../client/health/health-verdict.ts';
 import type {
   BrokerDescription,
+  BrokerExplanation,
   ConfigDescription,
   PartitionDescription,
   TopicDescription,
@@ -15,6 +16,8 @@ const MAX_NAMED = 5;
 export interface ClusterFacts {
   readonly health: HealthFindings;
   readonly brokers: readonly BrokerDescription[];
+  /** Of the Kafka brokers that are not fenced. */
+  readonly explanations: readonly Pick<BrokerExplanation, 'brokerId' | 'earlyFailover'>[];
   /** The nodes with a controller that have responded. */
   readonly nodes: readonly NodeDescription[];
   /** The Kafka brokers that have responded. */

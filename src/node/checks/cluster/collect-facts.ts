@@ -3,6 +3,7 @@
 import { isFailure, QuorateError, succeeded } from '../../../base/error.ts';
 import { shownValue } from '../../../base/settings/shown-value.ts';
 import type { Admin } from '../../../client/admin.ts';
+import { explainAfterReading } from '../../../client/early-failover/explain-brokers.ts';
 import { findHealth, proposed } from '../../../client/health/find-health.ts';
 import type { ConfigsOf } from '../../../client/health/internal-topics.ts';
 import { orWhy, refusedCaller, type SurveyedController, surveyControllers } from '../../../client/health/survey.ts';
@@ -11,6 +12,7 @@ import { brokerKindOf } from '../../../metadata/brokers.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../../metadata/configs.ts';
 import type {
   BrokerDescription,
+  BrokerExplanation,
   ConfigDescription,
   Query,
   TopicDescription,
@@ -19,6 +21,9 @@ import type { NodeDescription } from '../../../schema/node-description.ts';
 import { type BrokerConfigs, type ClusterFacts, groupedBy, listed, type TopicSummary } from './cluster-facts.ts';
 
 const BROKERS_AT_ONCE = 10;
+const EXPLAINED_AT_ONCE = 100;
+/** In a cluster of hundreds of brokers, the reports of all nodes take this long. */
+const MAX_READING_MS = 20_000;
 const PARTITIONS_AT_ONCE = 10_000;
 const MAX_DEGRADED_PER_TOPIC = 20;
 
@@ -27,6 +32,7 @@ export interface FactSources {
   readonly bootstrap: readonly string[];
   readonly configsOf: ConfigsOf;
   monotonicMs(): number;
+  pause(ms: number): Promise<void>;
 }
 
 /** Throws UNREACHABLE if no controller responds, and CLUSTER_AUTHORIZATION_FAILED without Alter on the cluster. */
@@ -46,12 +52,16 @@ export async function collectFacts(sources: FactSources, includeLog: boolean): P
   const brokers = await listOf('brokers', async () =>
     (await admin.execute({ kind: 'DescribeBrokers', brokerIds: null, ...query })).brokers.map(succeeded),
   );
+  const explanations = await listOf('producers', () =>
+    explainAfterReading(sources, MAX_READING_MS, () => explainBrokers(admin, brokers, query)),
+  );
   const topics = await listOf('topics', () => summarizeTopics(admin, query));
   const [clusterConfigs = null] = await listOf('configs of the cluster', () => readClusterConfigs(admin, query));
   const reported = await readBrokerConfigs(brokers, configsOf);
   return {
     health,
     brokers,
+    explanations,
     topics,
     clusterConfigs,
     nodes: nodes.filter((node) => typeof node !== 'string'),
@@ -80,6 +90,21 @@ async function describeNode(
     const isOlder = thrown.code === 'UNSUPPORTED_VERSION';
     return `${gap}: ${isOlder ? 'it runs an older release; upgrade it' : `${thrown.message}; run quorate doctor there`}`;
   }
+}
+
+async function explainBrokers(
+  admin: Admin,
+  brokers: readonly BrokerDescription[],
+  query: Query,
+): Promise<readonly BrokerExplanation[]> {
+  const ids = brokers.flatMap((broker) => (brokerKindOf(broker) === 'kafka' && !broker.fenced ? broker.brokerId : []));
+  const explanations: BrokerExplanation[] = [];
+  for (let from = 0; from < ids.length; from += EXPLAINED_AT_ONCE) {
+    const brokerIds = ids.slice(from, from + EXPLAINED_AT_ONCE);
+    const reply = await admin.execute({ kind: 'Explain', brokerIds, partitions: [], ...query });
+    explanations.push(...reply.brokers.map(succeeded));
+  }
+  return explanations;
 }
 
 async function readBrokerConfigs(

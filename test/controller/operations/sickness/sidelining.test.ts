@@ -265,6 +265,11 @@ test('explains who saw what, what was done, and what to fix', () => {
   expect(brokers[0]).toMatchInlineSnapshot(`
     {
       "brokerId": 1,
+      "earlyFailover": {
+        "closers": [],
+        "isReading": true,
+        "state": "pending",
+      },
       "reason": "Node 2 has had no response from broker 1 at broker1:9092 for 2.1 s. Node 3 has had no response from broker 1 at broker1:9092 for 2.0 s. The controller has taken it out of leaderships and ISRs, and keeps it fenced.",
       "remedy": "Check the firewalls and routes on the way to that address of broker 1. The broker returns by itself when it is well.",
       "state": "fenced",
