@@ -42,7 +42,7 @@ test('each decision that differs from Kafka names twin cases and tests that exis
 
 test('each guarantee names tests that exist', () => {
   const page = readFileSync('docs/guarantees.md', 'utf8');
-  const promises = page.match(/^\| .*\..*/gm)?.filter((row) => !row.includes('Nothing is promised'));
+  const promises = page.match(/^\| .*\..*/gm);
   expect(promises?.filter((row) => !row.includes('`test/'))).toEqual([]);
   expect(page.match(/(?<=`)test\/[^`]+/g)?.filter((path) => !existsSync(path))).toEqual([]);
 });

@@ -75,7 +75,7 @@ describe('a partition with a leader', () => {
 
 describe('an offline partition', () => {
   test.each<[Given, Fields, RegExp, RegExp]>([
-    [{ fenced: [1] }, {}, /sent with acks=1/, /To let broker 2 or 3 lead now, run: quorate brokers demote 1$/],
+    [{ fenced: [1] }, {}, /have been sick too/, /To let broker 2 or 3 lead now, run: quorate brokers demote 1$/],
     [{ fenced: [1] }, { isr: [1] }, /no other replica is in sync/, /If that cannot happen, elect a replica/],
     [{ fenced: [1] }, LEADERLESS, /^Only broker 1 is known.* is fenced/, /loses nothing, as soon as broker 1 serves/],
     [{}, LEADERLESS, /Broker 1 serves, and is about to lead/, /loses nothing/],
