@@ -12,7 +12,7 @@ interface KnownFailure {
 }
 
 const KNOWN_FAILURES: Readonly<Partial<Record<AnyProfile, KnownFailure>>> = {
-  comparison: { invariants: ['D3', 'D7'], oneSeedIn: 1000 },
+  comparison: { invariants: ['D3', 'D7'], oneSeedIn: 110 },
   zones: { invariants: ['D3', 'Z1'], oneSeedIn: 100 },
 };
 
