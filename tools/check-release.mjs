@@ -25,7 +25,7 @@ const STEPS = [
   partOf('strimzi', '-t combined'),
   partOf('kubernetes', 'values hooks'),
   partOf('containers', 'archive compose-engine'),
-  partOf('twins', `${TWIN_OPTIONS} crash hung-disk cut-link`),
+  partOf('twins', `${TWIN_OPTIONS} --early-topics both crash hung-disk cut-link`),
   partOf('restarts', `${TWIN_OPTIONS} quorate-upgrade`),
   partOf('kafka', KAFKA_TESTS.map((name) => `test/kafka/real/${name}.test.ts`).join(' ')),
   partOf('kafka', "test/kafka/real/hand-back.test.ts -t 'survives a kill'", 'hand-back'),

@@ -103,13 +103,17 @@ jobs:
             command: npm test -- machines transactions --layout six-brokers --seed "$GITHUB_RUN_NUMBER" --failures 60
           - name: Twin runs
             command: npm test -- twins --runs 3 --kafka-runs 2
+          - name: Twin runs with early fail-over
+            command: npm test -- twins --runs 3 --kafka-runs 2 --early-topics all
+          - name: Twin runs of single faults
+            command: npm test -- twins --singles 1-30 --runs 3
           - name: Twin runs of hung devices
-            command: npm test -- twins --runs 3 --kafka-runs 2 hung-xfs hung-xfs-active hung-ext4 hung-ext4-active
+            command: npm test -- twins --runs 3 --kafka-runs 2 --early-topics both hung-xfs hung-xfs-active hung-ext4 hung-ext4-active
           - name: Twin runs of networks
-            command: npm test -- twins --runs 3 --kafka-runs 2 balanced-pause distant distant-crash distant-pause
+            command: npm test -- twins --runs 3 --kafka-runs 2 --early-topics both balanced-pause distant distant-crash distant-pause
           # This is the load of docs/performance.md. With all applications, the nine nodes overload a small host.
           - name: Twin runs of zones
-            command: npm test -- twins --layout six-brokers --runs 3 --kafka-runs 2 --slower 2 --producers java-acks1,java-default,java-transactions,librdkafka-default,librdkafka-transactions controller-link zone-blip zone-link zone-link-tuned zone-link-active zone-cut-off zone-cut-off-active zone-lost zone-lost-active
+            command: npm test -- twins --layout six-brokers --runs 3 --kafka-runs 2 --early-topics both --slower 2 --producers java-acks1,java-default,java-transactions,librdkafka-default,librdkafka-transactions controller-link zone-blip zone-link zone-link-tuned zone-link-active zone-cut-off zone-cut-off-active zone-lost zone-lost-active
           - name: Rolling restarts
             command: npm test -- restarts
     steps:
