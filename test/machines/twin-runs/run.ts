@@ -67,9 +67,8 @@ export async function runSeries(
         for (const namesAllTopics of chosen) {
           if (namesAllTopics) await cluster.nameAllTopics();
           for (const episode of controllers === 'quorate' ? [...rounds, ...single] : rounds) {
-            const hasTwin = controllers === 'quorate' && episode.drawnMarginMs !== undefined;
             const run = outcomesOf(controllers, episode, namesAllTopics).length;
-            const twin = hasTwin ? outcomesOf('kafka', episode)[run] : undefined;
+            const twin = controllers === 'quorate' ? outcomesOf('kafka', episode)[run] : undefined;
             const outcome = await cluster.measure(episode, twin?.activeController);
             measured.push({ controllers, episode, namesAllTopics, outcome });
             report(`${episode.name} is over: ${runText(loadsOf(episode), outcome)}`);
