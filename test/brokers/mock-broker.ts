@@ -2,6 +2,7 @@
 import { once } from 'node:events';
 import type { AddressInfo, Server, Socket } from 'node:net';
 import { onTestFinished } from 'vitest';
+import { DESCRIBE_PRODUCERS } from '../../src/brokers/probe/ping-connection.ts';
 import type { Address } from '../../src/config/address.ts';
 import {
   isFlexible,
@@ -13,6 +14,7 @@ import {
 import { encodeResponse } from '../../src/net/kafka/wire/frames.ts';
 import { WireReader } from '../../src/net/kafka/wire/reader.ts';
 import { coderOf } from '../../src/net/kafka/wire/struct-coder.ts';
+import { probeResponse } from '../node/watch/pinged-broker.ts';
 
 /** A handler that returns null leaves the request without a response. */
 export type Handlers = { readonly [A in KnownApiName]?: (request: RequestBody<A>) => ResponseFields<A> | null };
@@ -36,10 +38,12 @@ export function mockBroker(own: Handlers = {}): (socket: Socket) => void {
       received = Buffer.concat([received, chunk]);
       while (!socket.destroyed && received.length >= 6) {
         const api = NAMES.find((name) => KNOWN_APIS[name].key === received.readInt16BE(4));
-        if (api === undefined || handlers[api] === undefined) return void socket.destroy();
+        const isProbe = received.readInt16BE(4) === DESCRIBE_PRODUCERS;
+        if (!isProbe && (api === undefined || handlers[api] === undefined)) return void socket.destroy();
         const end = 4 + received.readInt32BE();
         if (received.length < end) return;
-        respond(socket, api, new WireReader(received.subarray(6, end)), handlers);
+        if (api === undefined) socket.write(probeResponse(received));
+        else respond(socket, api, new WireReader(received.subarray(6, end)), handlers);
         received = received.subarray(end);
       }
     });

@@ -1,9 +1,9 @@
 /**
- * A connection on which a Kafka broker is asked again and again whether it responds, with ApiVersions and without a
- * login.
+ * A connection on which a Kafka broker is asked again and again whether it responds, without a login. Requests and
+ * responses are as short as possible, so that they do not crowd a slow link.
  *
- * A listener with SASL accepts only one valid ApiVersions before the login, but any number with a version that it does
- * not know. Other listeners get valid ones, because they would count each of the others as an error.
+ * Before the login, a listener with SASL accepts only ApiVersions, but any number with a version that it does not know.
+ * Other listeners would count those as errors. They get DescribeProducers for no topic, which needs no permission.
  */
 import type { Socket } from 'node:net';
 import type { SecureContext } from 'node:tls';
@@ -16,17 +16,23 @@ import { hasTls, PROBE_CLIENT_ID, startTls } from './probe-port.ts';
 
 /** The owner gives up sooner. */
 const DIAL_TIMEOUT_MS = 60_000;
-/** The request is empty, and the response ends with the time for which the client is throttled. */
-const VALID_VERSION = 2;
+/** The key of that request. */
+export const DESCRIBE_PRODUCERS = 61;
 const UNKNOWN_VERSION = 0x7fff;
 const CORRELATION_ID = 0x51756f72;
 const SIZE_BYTES = 4;
 /** The correlation id, an error code and the length of a list. */
 const MIN_RESPONSE_BYTES = 10;
+/** In a response to DescribeProducers, after the size, the correlation id and the empty tagged fields. */
+const THROTTLE_AT = 9;
 const MAX_RESPONSE_BYTES = 64 * 1024;
 /** Node's codes for an alert of the other side, and for a response in plain text. */
 const TLS_REJECTION = /^ERR_SSL_.*(ALERT|WRONG_VERSION)|^EPROTO$/;
-const REQUESTS = { valid: requestOf(VALID_VERSION), unknown: requestOf(UNKNOWN_VERSION) };
+const REQUESTS = {
+  withSasl: requestOf(KNOWN_APIS.ApiVersions.key, UNKNOWN_VERSION, []),
+  // An empty list of topics, and no tagged fields.
+  withoutSasl: requestOf(DESCRIBE_PRODUCERS, 0, [1, 0]),
+};
 
 /**
  * `unreachable`: no connection was made. `refused`: the same, but the other machine has responded. `closed`: the other
@@ -84,7 +90,7 @@ export class PingConnection {
     if (this.#socket !== null && !this.#isUsed && hasTls(listener))
       this.#adopt(startTls(this.#socket.removeAllListeners('data'), listener.host, secureContext));
     this.#isUsed = true;
-    this.#socket?.write(this.#hasSasl ? REQUESTS.unknown : REQUESTS.valid);
+    this.#socket?.write(this.#hasSasl ? REQUESTS.withSasl : REQUESTS.withoutSasl);
   }
 
   /** No event follows. */
@@ -123,9 +129,8 @@ export class PingConnection {
 
   #settle(response: Buffer): void {
     this.#received = null;
-    const hasError = response.readInt16BE(SIZE_BYTES + 4) !== 0;
     if (response.readInt32BE(SIZE_BYTES) !== CORRELATION_ID) this.#end('rejected');
-    else this.#events.responded(hasError ? 0 : response.readInt32BE(response.length - 4));
+    else this.#events.responded(this.#hasSasl ? 0 : response.readInt32BE(THROTTLE_AT));
   }
 
   #end(how: PingEnding): void {
@@ -136,14 +141,14 @@ export class PingConnection {
 }
 
 /** The request as it is sent, with its size. */
-function requestOf(version: number): Buffer {
+function requestOf(apiKey: number, version: number, body: readonly number[]): Buffer {
   const writer = new WireWriter();
-  writer.int16(KNOWN_APIS.ApiVersions.key);
+  writer.int16(apiKey);
   writer.int16(version);
   writer.int32(CORRELATION_ID);
   writer.text(PROBE_CLIENT_ID);
-  // Kafka reads the header of a version that it does not know as that of its newest, which has tagged fields.
-  if (version === UNKNOWN_VERSION) writer.uvarint(0);
+  // The header has tagged fields. Kafka reads that of a version which it does not know as that of its newest.
+  for (const value of [0, ...body]) writer.uvarint(value);
   const request = writer.finish();
   const size = Buffer.alloc(SIZE_BYTES);
   size.writeInt32BE(request.length);

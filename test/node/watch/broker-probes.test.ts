@@ -45,7 +45,7 @@ async function probing(server: Server, securityProtocol: SecurityProtocol = 'PLA
 }
 
 test.each([
-  ['PLAINTEXT', 2],
+  ['PLAINTEXT', 0],
   ['SASL_PLAINTEXT', 0x7fff],
 ] as const)('keeps one connection to a listener with %s, and sends version %i', async (protocol, version) => {
   const broker = new PingedBroker();

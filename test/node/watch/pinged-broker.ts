@@ -3,7 +3,7 @@ import type { Socket } from 'node:net';
 import { onTestFinished } from 'vitest';
 
 const UNSUPPORTED_VERSION = 35;
-const NEWEST_VERSION = 4;
+const API_VERSIONS = 18;
 
 export class PingedBroker {
   readonly sockets: Socket[] = [];
@@ -27,7 +27,7 @@ export class PingedBroker {
     socket.on('error', () => socket.destroy());
     socket.on('data', (request: Buffer) => {
       this.versions.push(request.readInt16BE(6));
-      const respond = (): void => void socket.write(this.#responseTo(request));
+      const respond = (): void => void socket.write(probeResponse(request, this.throttleMs));
       if (this.isSilent) this.#waiting.push(respond);
       else respond();
     });
@@ -41,15 +41,15 @@ export class PingedBroker {
   closeConnections(): void {
     for (const socket of this.sockets) socket.destroy();
   }
+}
 
-  /** A version that Kafka does not know gets a response of version 0, which has no throttle time. */
-  #responseTo(request: Buffer): Buffer {
-    const isKnown = request.readInt16BE(6) <= NEWEST_VERSION;
-    const response = Buffer.alloc(isKnown ? 18 : 14);
-    response.writeInt32BE(response.length - 4);
-    request.copy(response, 4, 8, 12);
-    if (isKnown) response.writeInt32BE(this.throttleMs, 14);
-    else response.writeInt16BE(UNSUPPORTED_VERSION, 8);
-    return response;
-  }
+/** ApiVersions with a version that Kafka does not know gets a response of version 0, which has no throttle time. */
+export function probeResponse(request: Buffer, throttleMs = 0): Buffer {
+  const isKnown = request.readInt16BE(4) !== API_VERSIONS;
+  const response = Buffer.alloc(isKnown ? 15 : 14);
+  response.writeInt32BE(response.length - 4);
+  request.copy(response, 4, 8, 12);
+  if (isKnown) response.writeUInt8(1, response.writeInt32BE(throttleMs, 9));
+  else response.writeInt16BE(UNSUPPORTED_VERSION, 8);
+  return response;
 }
