@@ -234,7 +234,7 @@ describe('authorization by ACLs', () => {
       const response = responded('User:alice', command, (left) => {
         const entries = (left as unknown as Record<string, readonly object[]>)[list] ?? [];
         expect(JSON.stringify(entries)).not.toContain('secret');
-        return { kind: command.kind, [list]: entries.map(() => ({ isDone: true })) } as unknown as Reply;
+        return { kind: command.kind, brokers: [], [list]: entries.map(() => ({ isDone: true })) } as unknown as Reply;
       });
       const [orders, secret] = (response as unknown as Record<string, readonly unknown[]>)[list] ?? [];
       expect(orders).toEqual({ isDone: true });
