@@ -14,12 +14,14 @@ import { itemsOf, wholeNumberOf } from '../../base/settings/config-values.ts';
 import { KEEP_DELETED_TOPICS, MAX_KEPT_TOPICS } from '../../base/settings/kept-topics.ts';
 import { isLeaderRackItem, LEADER_RACKS } from '../../base/settings/leader-racks.ts';
 import { PROTECTED_TOPICS, UNPROTECTED_TOPICS } from '../../base/settings/protected-topics.ts';
+import { didYouMean } from '../../base/text/closest-name.ts';
 import { sortedByKey } from '../../base/text/text-order.ts';
 import { isListenerPattern, UNCHECKED_LISTENERS } from '../../base/unchecked-listeners.ts';
 import type { BrokerKind } from '../../schema/commands/commands.ts';
 import { HEALING_ENABLED, HEALING_PAUSED } from '../../schema/commands/move-jobs.ts';
 import { valueSizeProblem } from '../kafka-size.ts';
 import { OWN_BROKER_CONFIGS, SINGLE_BROKER_CONFIGS } from './broker-config-definitions.ts';
+import { CLUSTER_PREFIX, onlyForCluster } from './cluster-prefix.ts';
 import {
   BOOLEAN,
   both,
@@ -136,8 +138,11 @@ export function brokerConfigProblem(
   const ofCluster = CLUSTER_CONFIGS.get(name);
   if (ofCluster !== undefined) {
     if (isForAll) return (isKafka ? valueSizeProblem(name, value) : null) ?? valueProblem(name, value, ofCluster);
-    return failure('INVALID_CONFIG', `'${name}' is for the whole cluster: set it as a default of all brokers`);
+    return onlyForCluster(name);
   }
+  // Brokers take any unknown name, so a mistyped protection would be stored without effect.
+  const hint = name.startsWith(CLUSTER_PREFIX) ? didYouMean(name, CLUSTER_CONFIGS.keys()) : '';
+  if (hint !== '') return failure('INVALID_CONFIG', `'${name}' is not a config of Quorate${hint}`);
   const base = (isKafka ? LISTENER_CONFIG.exec(name)?.[1] : undefined) ?? name;
   const unread = isKafka ? (valueSizeProblem(name, value) ?? placeProblem(name, base, isForAll)) : null;
   const known = BROKER_CONFIGS.get(base);

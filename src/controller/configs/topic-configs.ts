@@ -6,6 +6,7 @@ import { wholeNumberOf } from '../../base/settings/config-values.ts';
 import { didYouMean } from '../../base/text/closest-name.ts';
 import { valueSizeProblem } from '../kafka-size.ts';
 import { applicationConfigProblem } from './application-configs.ts';
+import { CLUSTER_PREFIX, onlyForCluster } from './cluster-prefix.ts';
 import {
   BOOLEAN,
   type ConfigDefinition,
@@ -193,6 +194,7 @@ export function newTopicConfigProblem(
   value: string | null,
   configs: ConfigDefinitions,
 ): Failure | null {
+  if (name.startsWith(CLUSTER_PREFIX)) return onlyForCluster(name);
   if (kind !== 'kafka' && isApplicationConfig(name)) return applicationConfigProblem(name, value);
   if (kind === 'native' && !configs.has(name) && !UNLISTED.has(name)) {
     const own = `For a value of your own application, name it '${APPLICATION_PREFIX}${name}'`;

@@ -8,6 +8,7 @@
  * 3. The client learns which brokers have not tried a change that is stored.
  * 4. No message shows a secret.
  */
+
 import { failure } from '../../base/error.ts';
 import { HIDDEN } from '../../base/secret-configs.ts';
 import { hiddenParts } from '../../base/settings/shown-value.ts';
@@ -16,6 +17,7 @@ import { type BrokerRegistration, brokerKindOf } from '../../metadata/brokers.ts
 import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
 import type { StateView } from '../../metadata/state-view.ts';
 import type { AlteredResource, ConfigEntry, ConfigOperation, ConfigResource } from '../../schema/commands/commands.ts';
+import { CLUSTER_PREFIX } from './cluster-prefix.ts';
 
 const MAX_NAMED_BROKERS = 10;
 /** Replacing a shorter value would garble the message. */
@@ -37,7 +39,7 @@ export type TrialResult = { readonly brokerId: number } & (
 
 /** Only the controllers read these. */
 export function isOwnConfig(name: string): boolean {
-  return name.startsWith('quorate.');
+  return name.startsWith(CLUSTER_PREFIX);
 }
 
 /** The brokers that the change concerns. Each has its own file, so one cannot speak for the others. */
