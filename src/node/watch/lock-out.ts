@@ -7,6 +7,7 @@
  * 3. Without replies, it ends when the broker has worked for the time of a lease.
  * 4. It holds for one registration of the broker.
  * 5. One that the node has begun by itself has a fixed time instead of a lease, until a controller orders it too.
+ * 6. The reply to a report from before such a lock-out does not end it. The broker may not know yet what has changed.
  */
 import { LOCK_OUT_LEASE_MS } from '../../base/brokers/watch-times.ts';
 import type { LetInOrder, ReportNodeReply } from '../../schema/commands/node-reports.ts';
@@ -86,7 +87,7 @@ export class LockOut {
     } else if (letIn !== undefined) {
       // Each reply covers all changes that relied on the lock-out, so the lowest offset is enough.
       running.letIn = { ...letIn, offset: Math.min(letIn.offset, running.letIn?.offset ?? letIn.offset) };
-    } else if (reportedId === undefined) this.end();
+    } else if (reportedId === undefined && running.untilMs === null) this.end(); // invariant 6
   }
 
   /** Begins a lock-out without an order, or prolongs the one that runs (invariant 5). */

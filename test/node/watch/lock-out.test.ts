@@ -88,3 +88,11 @@ test('keeps no client out of the next process', () => {
   node.epoch = 8;
   expect(node.pass(STEP_MS, { lockOutEpoch: 7 })).toBe(false);
 });
+
+test('keeps up its own lock-out when the reply to an earlier report arrives', () => {
+  const node = new LockedNode();
+  node.lockOut.beginFor(10_000);
+  node.lockOut.noteReply(REPLY, undefined);
+  expect(node.pass(1_000)).toBe(true);
+  expect(node.pass(1_000, { letIn: { offset: 0, timeoutMs: 5_000 } })).toBe(false);
+});
