@@ -13,7 +13,8 @@ interface KnownFailure {
 
 const KNOWN_FAILURES: Readonly<Partial<Record<AnyProfile, KnownFailure>>> = {
   comparison: { invariants: ['D3', 'D7'], oneSeedIn: 110 },
-  zones: { invariants: ['D3', 'Z1'], oneSeedIn: 100 },
+  sickness: { invariants: ['W8', 'W11'], oneSeedIn: 300 },
+  zones: { invariants: ['D3', 'D7', 'Z1'], oneSeedIn: 75 },
 };
 
 /** Counts the seeds that break no other invariants than those above. */

@@ -320,6 +320,8 @@ export class Invariants {
 
   /** Whether the controller would have made this change without its watch for sick brokers. */
   #hasOtherCause(old: PartitionView, next: PartitionView, before: View): boolean {
+    // The election of the longest log may replace a whole ISR.
+    if (old.leader < 0 && next.leader >= 0) return true;
     const isRequested = this.#requestedIsrs.has(
       `${old.topicId} ${old.partition} ${old.partitionEpoch} ${next.isr.toSorted()}`,
     );

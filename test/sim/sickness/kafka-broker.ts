@@ -61,6 +61,8 @@ export class KafkaBroker {
   #controller = 1;
   #nextHeartbeatMs = 0;
   #nextFetchMs = 0;
+  /** Whether it could fetch the metadata at its last tick. */
+  #hasFetched = false;
   /** null: it has not been asked to stop. */
   #onStopAllowed: (() => void) | null = null;
   /** For each follower of a partition that it leads: since when it has copied, or has not. */
@@ -104,7 +106,10 @@ export class KafkaBroker {
     const follower = this.#world.brokers.get(followerId);
     if (!this.canAppend || this.isLockedOut || follower?.canAppend !== true) return false;
     const known = follower.view.partitions.get(name);
+    // A broker's fetch waits at the controller. So a follower leaves a replaced leader at once, not at its next tick.
+    const latest = follower.#hasFetched ? this.#world.committed.view.partitions.get(name) : known;
     return (
+      latest?.leader === this.id &&
       known?.leader === this.id &&
       known.leaderEpoch === leaderEpoch &&
       // A stopping broker no longer fetches a partition whose ISR it has left.
@@ -176,6 +181,7 @@ export class KafkaBroker {
 
   #tick(): void {
     const { nowMs } = this.#world.timeline;
+    this.#hasFetched = false;
     this.#fetchMetadata(nowMs);
     if (!this.#lifecycle.isBusy && nowMs >= this.#nextHeartbeatMs) {
       if (this.epoch === null) this.#register();
@@ -193,6 +199,7 @@ export class KafkaBroker {
     if (this.#controller !== active.id && truth.has(this.id, 'writeback')) return;
     if (truth.isCongested(this.id, active.id)) return;
     this.#controller = active.id;
+    this.#hasFetched = true;
     if (this.hasOpened && this.epoch !== null) this.#connect(active, this.epoch);
     if (nowMs < this.#nextFetchMs && this.view === committed.view) return;
     this.#nextFetchMs = nowMs + FETCH_MS;
