@@ -45,8 +45,8 @@ test('a nightly run starts no batch after its time is up', () => {
 });
 
 test.each([
-  [2, 2, true, 'KNOWN FAILURE  2 of 50 zones seeds break D3 or Z1; the goal is 0, and the limit is 2'],
-  [3, 3, false, 'FAILED  3 of 50 zones seeds break D3 or Z1'],
+  [3, 3, true, 'KNOWN FAILURE  3 of 50 zones seeds break D3 or D7 or Z1; the goal is 0, and the limit is 3'],
+  [4, 4, false, 'FAILED  4 of 50 zones seeds break D3 or D7 or Z1'],
   [2, 1, false, '50 zones seeds: 2 failed'],
 ])('with %i failed seeds, of which %i are known failures, the verdict is %s', (failures, known, passes, line) => {
   const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
