@@ -35,6 +35,7 @@ describe.each([KAFKA_VERSION, '3.9.2'])('a broker of Kafka %s', (version) => {
   let admin: AdminClient;
   let listeners: readonly BrokerListener[];
   let [file, dir, jvm] = ['', '', ['']];
+  let pid: number;
   const log = vi.fn();
 
   async function startBroker(sockets: SocketShutdown): Promise<void> {
@@ -46,6 +47,8 @@ describe.each([KAFKA_VERSION, '3.9.2'])('a broker of Kafka %s', (version) => {
     });
     await until(() => supervisor.problem === null || supervisor.hasFailedStart, 'the broker', TIMEOUT_MS);
     expect(supervisor.problem).toBeNull();
+    // vitest forgets the calls before each test.
+    pid = log.mock.calls.find(([, event]) => event === 'kafka-broker-started')?.[2].pid;
   }
 
   beforeAll(async () => {
@@ -92,7 +95,6 @@ describe.each([KAFKA_VERSION, '3.9.2'])('a broker of Kafka %s', (version) => {
     );
     const probe = async (): Promise<string> =>
       (await probePort(listener, { hasTls: hasTls(listener), timeoutMs: TIMEOUT_MS })).kind;
-    const pid = log.mock.calls.find(([, event]) => event === 'kafka-broker-started')?.[2].pid;
     process.kill(pid, 'SIGSTOP');
     expect(await supervisor.lockOut()).toBe(true);
     const waiting = supervisor.metadataOffset(listener, null);
