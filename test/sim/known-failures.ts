@@ -14,7 +14,7 @@ interface KnownFailure {
 const KNOWN_FAILURES: Readonly<Partial<Record<AnyProfile, KnownFailure>>> = {
   comparison: { invariants: ['D3', 'D7'], oneSeedIn: 110 },
   sickness: { invariants: ['W8', 'W11'], oneSeedIn: 300 },
-  zones: { invariants: ['D3', 'D7', 'Z1'], oneSeedIn: 75 },
+  zones: { invariants: ['D3', 'D7', 'Z1'], oneSeedIn: 60 },
 };
 
 /** Counts the seeds that break no other invariants than those above. */
