@@ -21,7 +21,6 @@ import type { BrokerKind } from '../../schema/commands/commands.ts';
 import { HEALING_ENABLED, HEALING_PAUSED } from '../../schema/commands/move-jobs.ts';
 import { valueSizeProblem } from '../kafka-size.ts';
 import { OWN_BROKER_CONFIGS, SINGLE_BROKER_CONFIGS } from './broker-config-definitions.ts';
-import { CLUSTER_PREFIX, onlyForCluster } from './cluster-prefix.ts';
 import {
   BOOLEAN,
   both,
@@ -36,6 +35,7 @@ import {
   valueProblem,
 } from './config-types.ts';
 import { GROUP_CONFIGS } from './other-configs.ts';
+import { isOwnConfig, onlyForCluster } from './own-configs.ts';
 import { KAFKA_SEGMENT_BYTES, TOPIC_CONFIGS } from './topic-configs.ts';
 
 /** The defaults for topics without a config of their own. */
@@ -141,7 +141,7 @@ export function brokerConfigProblem(
     return onlyForCluster(name);
   }
   // Brokers take any unknown name, so a mistyped protection would be stored without effect.
-  const hint = name.startsWith(CLUSTER_PREFIX) ? didYouMean(name, CLUSTER_CONFIGS.keys()) : '';
+  const hint = isOwnConfig(name) ? didYouMean(name, CLUSTER_CONFIGS.keys()) : '';
   if (hint !== '') return failure('INVALID_CONFIG', `'${name}' is not a config of Quorate${hint}`);
   const base = (isKafka ? LISTENER_CONFIG.exec(name)?.[1] : undefined) ?? name;
   const unread = isKafka ? (valueSizeProblem(name, value) ?? placeProblem(name, base, isForAll)) : null;

@@ -18,7 +18,7 @@ import { FOLLOWER_RATE, LEADER_RATE } from '../../metadata/moves/throttles.ts';
 import type { StateView } from '../../metadata/state-view.ts';
 import type { ConfigCheck } from '../../schema/commands/configs.ts';
 import { ByRegistration } from '../brokers/by-registration.ts';
-import { isOwnConfig } from './trial-verdict.ts';
+import { isOwnConfig } from './own-configs.ts';
 
 export const SETTLE_MS = 3_000;
 const MIN_PAUSE_MS = 100;

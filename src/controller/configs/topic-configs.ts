@@ -6,7 +6,6 @@ import { wholeNumberOf } from '../../base/settings/config-values.ts';
 import { didYouMean } from '../../base/text/closest-name.ts';
 import { valueSizeProblem } from '../kafka-size.ts';
 import { applicationConfigProblem } from './application-configs.ts';
-import { CLUSTER_PREFIX, onlyForCluster } from './cluster-prefix.ts';
 import {
   BOOLEAN,
   type ConfigDefinition,
@@ -24,6 +23,7 @@ import {
   THROTTLED_REPLICAS,
   valueProblem,
 } from './config-types.ts';
+import { isOwnConfig, onlyForCluster } from './own-configs.ts';
 import { unknownConfig } from './unknown-config.ts';
 
 export type TopicConfigDefinition = ConfigDefinition;
@@ -194,7 +194,7 @@ export function newTopicConfigProblem(
   value: string | null,
   configs: ConfigDefinitions,
 ): Failure | null {
-  if (name.startsWith(CLUSTER_PREFIX)) return onlyForCluster(name);
+  if (isOwnConfig(name)) return onlyForCluster(name);
   if (kind !== 'kafka' && isApplicationConfig(name)) return applicationConfigProblem(name, value);
   if (kind === 'native' && !configs.has(name) && !UNLISTED.has(name)) {
     const own = `For a value of your own application, name it '${APPLICATION_PREFIX}${name}'`;

@@ -8,7 +8,6 @@
  * 3. The client learns which brokers have not tried a change that is stored.
  * 4. No message shows a secret.
  */
-
 import { failure } from '../../base/error.ts';
 import { HIDDEN } from '../../base/secret-configs.ts';
 import { hiddenParts } from '../../base/settings/shown-value.ts';
@@ -17,7 +16,7 @@ import { type BrokerRegistration, brokerKindOf } from '../../metadata/brokers.ts
 import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
 import type { StateView } from '../../metadata/state-view.ts';
 import type { AlteredResource, ConfigEntry, ConfigOperation, ConfigResource } from '../../schema/commands/commands.ts';
-import { CLUSTER_PREFIX } from './cluster-prefix.ts';
+import { isOwnConfig } from './own-configs.ts';
 
 const MAX_NAMED_BROKERS = 10;
 /** Replacing a shorter value would garble the message. */
@@ -36,11 +35,6 @@ export type TrialResult = { readonly brokerId: number } & (
   /** `isPermanent`: the controller has no login for this broker, or the login lacks a right. */
   | { readonly kind: 'untried'; readonly reason: string; readonly isPermanent: boolean }
 );
-
-/** Only the controllers read these. */
-export function isOwnConfig(name: string): boolean {
-  return name.startsWith(CLUSTER_PREFIX);
-}
 
 /** The brokers that the change concerns. Each has its own file, so one cannot speak for the others. */
 export function brokersToTry({ brokers }: State, change: ResourceChange): readonly BrokerRegistration[] {

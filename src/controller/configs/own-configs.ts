@@ -1,7 +1,9 @@
-/** Quorate's own configs are for the whole cluster. Their names have a common beginning. */
+/** Quorate's own configs. They are for the whole cluster, and only the controllers read them. */
 import { type Failure, failure } from '../../base/error.ts';
 
-export const CLUSTER_PREFIX = 'quorate.';
+export function isOwnConfig(name: string): boolean {
+  return name.startsWith('quorate.');
+}
 
 /** For such a config on a topic, or on a single broker. */
 export function onlyForCluster(name: string): Failure {

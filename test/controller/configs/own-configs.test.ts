@@ -15,7 +15,7 @@ test.each([
   });
 });
 
-test("stores the similar name of somebody else's config, as Kafka does", () => {
+test("stores a plug-in's config with a similar name, as Kafka does", () => {
   expect(changeSettings(worldOf('kafka'), ALL_BROKERS, { 'acme.lossless.topics': 'orders' })).toBeNull();
 });
 
