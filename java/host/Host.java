@@ -26,6 +26,9 @@ import org.apache.kafka.common.requests.ApiError;
  * begin and end a service, and "ping" needs none. A response is {id, result} or {id, thrown}.
  * The thread that reads the calls responds to pings itself, and runs no plug-in. So a slow plug-in delays no ping.
  *
+ * An OutOfMemoryError ends the JVM, because it may have left a plug-in half changed. Only a service that knows better
+ * catches it.
+ *
  * Standard input is a socket, and carries the responses too, because plug-ins and agents print to standard output.
  * With the argument "once", all calls are ordered, and the responses go to standard output.
  */
@@ -33,6 +36,8 @@ public final class Host {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int MAX_CAUSES = 4;
   private static final int CLOSE_SECONDS = 2;
+  /** As for Java's option ExitOnOutOfMemoryError. */
+  private static final int OUT_OF_MEMORY = 3;
   private static OutputStream parent;
 
   private final ExecutorService inOrder = Executors.newSingleThreadExecutor();
@@ -40,10 +45,16 @@ public final class Host {
   private volatile Service service;
 
   public static void main(String[] args) {
+    Thread.setDefaultUncaughtExceptionHandler((thread, thrown) -> {
+      haltIfOutOfMemory(thrown);
+      System.err.print("Exception in thread \"" + thread.getName() + "\" ");
+      thrown.printStackTrace();
+    });
     int exitCode = 0;
     try {
       serve(args.length > 0);
     } catch (Throwable thrown) {
+      haltIfOutOfMemory(thrown);
       thrown.printStackTrace();
       exitCode = 1;
     }
@@ -104,6 +115,7 @@ public final class Host {
       try {
         fields = "\"result\":" + JSON.writeValueAsString(work.call());
       } catch (Throwable thrown) {
+        haltIfOutOfMemory(thrown);
         fields = "\"thrown\":" + JSON.writeValueAsString(describe(thrown));
       }
       byte[] line = ("{\"id\":" + id.asLong() + "," + fields + "}\n").getBytes(StandardCharsets.UTF_8);
@@ -112,6 +124,18 @@ public final class Host {
       }
     } catch (IOException parentIsGone) {
       Runtime.getRuntime().halt(1);
+    }
+  }
+
+  private static void haltIfOutOfMemory(Throwable thrown) {
+    Throwable cause = thrown;
+    for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++, cause = cause.getCause()) {
+      if (!(cause instanceof OutOfMemoryError)) continue;
+      try {
+        System.err.println(cause);
+      } finally {
+        Runtime.getRuntime().halt(OUT_OF_MEMORY);
+      }
     }
   }
 

@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 
 /** The threads of one service. A thread is added only when all others are busy, and ends after an idle minute. */
 final class Workers {
-  /** More than the parent gives to all users together (call-queue.ts), so that its own calls find a thread too. */
-  private static final int MAX_THREADS = 128;
+  /** More than the parent gives to all users and logins together (call-queue.ts), so that its own calls find a thread too. */
+  private static final int MAX_THREADS = 256;
 
   private Workers() {}
 

@@ -2,6 +2,8 @@ package quorate;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import javax.security.sasl.Sasl;
 import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslException;
@@ -26,6 +28,12 @@ import org.ietf.jgss.Oid;
 public final class ServerLogin extends LoginService<SaslServer> {
   /** RFC 1964. */
   private static final String KERBEROS_OID = "1.2.840.113554.1.2.2";
+  /**
+   * Java's Kerberos allocates whatever length a client claims, before it compares that with the message. One such
+   * array leaves space for the other plug-ins, and several at a time may not. No check of a ticket waits for a server.
+   */
+  private static final Lock KERBEROS_TURN = new ReentrantLock(true);
+  private static final double FULL_HEAP = 0.9;
 
   private final String service;
   private final String host;
@@ -123,8 +131,24 @@ public final class ServerLogin extends LoginService<SaslServer> {
     return super.isTemporary(thrown) || (hasCustomHandler() && !isRejection);
   }
 
-  private static byte[] evaluate(SaslServer server, byte[] message) throws SaslException {
-    byte[] challenge = server.evaluateResponse(message);
-    return challenge == null ? new byte[0] : challenge;
+  private byte[] evaluate(SaslServer server, byte[] message) throws SaslException {
+    boolean isKerberos = mechanism.equals(KERBEROS);
+    if (isKerberos) KERBEROS_TURN.lock();
+    try {
+      byte[] challenge = server.evaluateResponse(message);
+      return challenge == null ? new byte[0] : challenge;
+    } catch (OutOfMemoryError error) {
+      // If the heap stays full, the message was not the cause, and only a new JVM helps.
+      if (isHeapFull()) System.gc();
+      if (isHeapFull()) throw error;
+      throw new SaslException("the message needs more memory than the JVM of the plug-ins has: " + error);
+    } finally {
+      if (isKerberos) KERBEROS_TURN.unlock();
+    }
+  }
+
+  private static boolean isHeapFull() {
+    Runtime jvm = Runtime.getRuntime();
+    return jvm.totalMemory() - jvm.freeMemory() > FULL_HEAP * jvm.maxMemory();
   }
 }

@@ -12,8 +12,8 @@ export interface HostCommand {
   readonly env: Readonly<NodeJS.ProcessEnv>;
 }
 
-/** For a quick start and little memory. */
-const SMALL = '-Xms8m -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+ExitOnOutOfMemoryError';
+/** For a quick start and little memory. `java/host/Host.java` decides whether a lack of memory ends the JVM. */
+const SMALL = '-Xms8m -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1';
 /** Plug-ins need system properties, such as the files of JAAS and Kerberos. */
 const INHERITED = /^(-D(?!com\.sun\.management|log4j)|--add-\w+=)/;
 

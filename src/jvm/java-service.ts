@@ -20,6 +20,17 @@ export interface ServiceSpec {
   readonly isOpenToAnyone?: boolean;
 }
 
+/** A client that is logging in. */
+export interface LoginCaller {
+  readonly address: string;
+  /** Who has logged in on this connection before. null: this is its first login. */
+  readonly principal: string | null;
+  /** Who it says it is. That counts only after a login with this claim has succeeded from its address. */
+  readonly claim: string;
+  /** Whether a result of the call ends the login with success. */
+  isAccepted(result: unknown): boolean;
+}
+
 export interface JavaService {
   /**
    * The outcome of the first start. A failed start is repeated until the service is closed. The error is for the
@@ -36,10 +47,11 @@ export interface JavaService {
   /**
    * Waits for a plug-in that is starting. Rejects with a PluginError, whose message a client may get.
    *
-   * `user` is any text that names the client for whom the call is made. Users share the threads of the plug-in fairly
-   * (`call-queue.ts`). Calls without a user go to the JVM at once, in their order.
+   * `user` is the client for whom the call is made: one that is logging in, or any text that names one that has. Users
+   * share the threads of the plug-in fairly (`call-queue.ts`), and first logins have threads of their own. Calls
+   * without a user go to the JVM at once, in their order.
    */
-  call(method: string, args: unknown, user?: string): Promise<unknown>;
+  call(method: string, args: unknown, user?: string | LoginCaller): Promise<unknown>;
   close(): void;
 }
 
@@ -60,7 +72,8 @@ export class HostedService implements JavaService {
   readonly #spec: ServiceSpec;
   readonly #log: Log;
   readonly #onClose: () => void;
-  readonly #queue = new CallQueue();
+  readonly #ofUsers = new CallQueue();
+  readonly #ofFirstLogins = new CallQueue();
   readonly #downListeners = new Set<() => void>();
   #settleReady: (error: PluginError | null) => void = () => {};
   /** The run in which the plug-in starts or has started, or why there is none. */
@@ -135,26 +148,40 @@ export class HostedService implements JavaService {
     if (!(this.#host instanceof PluginError || this.#isStarting)) this.#notifyDown();
   }
 
-  call(method: string, args: unknown, user?: string): Promise<unknown> {
+  call(method: string, args: unknown, user?: string | LoginCaller): Promise<unknown> {
     if (this.#host instanceof PluginError) return Promise.reject(this.#host);
     const timeoutMs = this.#isStarting ? START_TIMEOUT_MS : (this.#spec.timeoutMs ?? CALL_TIMEOUT_MS);
+    const login = typeof user === 'object' ? user : null;
+    const owner = typeof user === 'object' ? `${user.address} ${user.principal ?? ''}` : user;
+    const queue = login?.principal === null ? this.#ofFirstLogins : this.#ofUsers;
     return new Promise((resolve, reject) => {
       const json = JSON.stringify(args ?? null);
-      const run = (): Promise<void> =>
-        this.#send(method, json)
-          .then(resolve, reject)
-          .finally(() => clearTimeout(timer));
-      const queued: QueuedCall | null = user === undefined ? null : { user, bytes: json.length, run };
+      const run = async (): Promise<boolean> => {
+        try {
+          const result = await this.#send(method, json);
+          resolve(result);
+          return login?.isAccepted(result) ?? true;
+        } catch (thrown) {
+          reject(thrown);
+          return false;
+        } finally {
+          clearTimeout(timer);
+        }
+      };
+      const drop = (): void => {
+        clearTimeout(timer);
+        reject(this.#overloaded());
+      };
+      const name = `${owner} ${login?.claim ?? ''}`;
+      const queued: QueuedCall | null =
+        owner === undefined ? null : { user: owner, name, bytes: json.length, isLogin: login !== null, run, drop };
       const timer = setTimeout(() => {
         const error = this.#unavailable(`it gave no response in ${timeoutMs / 1000} s`);
-        if (queued === null || !this.#queue.tryRemove(queued)) this.#reportCall(error);
+        if (queued === null || !queue.tryRemove(queued)) this.#reportCall(error);
         reject(error);
       }, timeoutMs);
       if (queued === null) void run();
-      else if (!this.#queue.tryAdd(queued)) {
-        clearTimeout(timer);
-        reject(this.#overloaded());
-      }
+      else queue.add(queued);
     });
   }
 

@@ -13,6 +13,14 @@ test('takes the oldest item from the owner that has the most, until the shares a
   expect(limiter.use()).toEqual({ name: 'streams', inUse: 4, limit: 4, refused: 4 });
 });
 
+test('counts a large item as several', () => {
+  const ended: string[] = [];
+  const limiter = new FairLimiter<string>('calls', 10, (item) => ended.push(item));
+  for (const item of ['a', 'b', 'c']) limiter.tryAdd('bob', item, 3);
+  expect([limiter.tryAdd('alice', 'huge', 9), limiter.tryAdd('alice', 'd', 5)]).toEqual([false, true]);
+  expect([ended, limiter.size]).toEqual([['a', 'b'], 8]);
+});
+
 test('keeps its limit, and refuses only an owner that has nearly the most', async () => {
   const steps = fc.array(fc.record({ owner: fc.constantFrom('a', 'b', 'c'), isAdded: fc.boolean() }), {
     size: 'medium',

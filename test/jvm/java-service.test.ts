@@ -1,8 +1,14 @@
 /** A service and the pings, with a script in the place of the JVM. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { RESERVED_SLOTS, SHARED_SLOTS, SLOT_BYTES, SLOTS_PER_USER } from '../../src/jvm/call-queue.ts';
+import {
+  MAX_QUEUED_CALLS,
+  RESERVED_SLOTS,
+  SHARED_SLOTS,
+  SLOT_BYTES,
+  SLOTS_PER_USER,
+} from '../../src/jvm/call-queue.ts';
 import type { CallOutcome, HostCall } from '../../src/jvm/host-process.ts';
-import { CALL_TIMEOUT_MS, HostedService, type ServiceSpec } from '../../src/jvm/java-service.ts';
+import { CALL_TIMEOUT_MS, HostedService, type LoginCaller, type ServiceSpec } from '../../src/jvm/java-service.ts';
 import { HUNG_MS, Liveness, START_TIMEOUT_MS } from '../../src/jvm/liveness.ts';
 
 const SECRET = 'ldap://admin:secret@directory';
@@ -30,7 +36,7 @@ async function start(more: Partial<ServiceSpec> = {}, opened: CallOutcome = { re
     },
   };
   await service.startIn(host);
-  const call = (method: string, user?: string, args: unknown = null): Promise<unknown> =>
+  const call = (method: string, user?: string | LoginCaller, args: unknown = null): Promise<unknown> =>
     service.call(method, args, user).catch((thrown: Error) => thrown.message);
   return { service, host, running, log, call };
 }
@@ -71,6 +77,48 @@ test('runs few large calls at a time, and rejects those for which there is no me
     SHARED_SLOTS / SLOTS_PER_USER,
     expect.stringContaining('too many calls wait'),
   ]);
+});
+
+/** `isValid`: its login succeeds. */
+function firstLogin(address: string, claim: string, isValid = false): LoginCaller {
+  return { address, principal: null, claim, isAccepted: () => isValid };
+}
+
+test('gives an address no further threads for the names that it makes up', async () => {
+  const { running, call } = await start();
+  for (let name = 0; name < 200; name++) await call('quick', firstLogin('eve', `${name}`));
+  for (let name = 0; name < 200; name++) void call('slow', firstLogin('eve', `${name}`));
+  expect(running).toHaveLength(SLOTS_PER_USER);
+  expect(await call('quick', firstLogin('other', 'alice'))).toBe('done');
+});
+
+test('lets a user who has logged in before pass the stuck logins at the same address', async () => {
+  const { call } = await start();
+  const alice = firstLogin('proxy', 'alice', true);
+  await call('quick', alice);
+  for (let name = 0; name < 200; name++) void call('slow', firstLogin('proxy', `${name}`));
+  expect(await Promise.all([call('quick', alice), call('quick', alice)])).toEqual(['done', 'done']);
+});
+
+test('serves the second login of a connection while first logins have all their threads and a full queue', async () => {
+  const { running, call } = await start();
+  for (let at = 0; at < MAX_QUEUED_CALLS + 100; at++) void call('slow', firstLogin(`${at % 100}`, 'alice'));
+  expect(running).toHaveLength(SHARED_SLOTS);
+  expect(await call('quick', { ...firstLogin('1', 'alice'), principal: 'User:alice' })).toBe('done');
+});
+
+test('checks one very large login at a time, and drops those of the address that has the most waiting', async () => {
+  const { running, call } = await start();
+  const large = 'x'.repeat(SLOTS_PER_USER * SLOT_BYTES);
+  const ofEve = Array.from({ length: 200 }, () => call('slow', firstLogin('eve', 'eve'), large));
+  const ofAlice = call('quick', firstLogin('other', 'alice'), large);
+  void call('slow', firstLogin('third', 'carol'), large);
+  expect([running.length, await ofEve[1]]).toEqual([1, expect.stringContaining('too many calls wait')]);
+  expect(await call('quick', firstLogin('fourth', 'dave'))).toBe('done');
+  running[0]?.({ result: null });
+  await vi.advanceTimersByTimeAsync(0);
+  running[1]?.({ result: null });
+  expect(await ofAlice).toBe('done');
 });
 
 test('fails a slow call without being down, and never sends a call whose time is over', async () => {

@@ -2,17 +2,24 @@
  * A limit on items that many clients share, such as streams. At the limit, the owner that has the most gives way, so
  * that no client can keep the others out.
  *
- * 1. It never has more items than its limit.
- * 2. An item gives way only to an owner that then has no more than the item's owner.
+ * 1. It never has more items than its limit. A large item may count as several.
+ * 2. An item gives way only to an owner that then has less than the item's owner had.
  */
 import { type BoundUse, Limiter } from '../limiter.ts';
+
+interface Share<T> {
+  readonly owner: string;
+  /** What each item counts as. The oldest item is first. */
+  readonly items: Map<T, number>;
+  size: number;
+}
 
 export class FairLimiter<T> {
   readonly #limiter: Limiter;
   readonly #giveWay: (item: T) => void;
-  readonly #owners = new Map<T, string>();
-  /** The oldest item is first. */
-  readonly #byOwner = new Map<string, Set<T>>();
+  readonly #byItem = new Map<T, Share<T>>();
+  readonly #byOwner = new Map<string, Share<T>>();
+  #size = 0;
 
   /** `giveWay` ends an item that has been removed in favour of another one. */
   constructor(name: string, limit: number, giveWay: (item: T) => void) {
@@ -25,50 +32,62 @@ export class FairLimiter<T> {
   }
 
   get size(): number {
-    return this.#owners.size;
+    return this.#size;
   }
 
-  /** `owner`: a principal, or the address of a client without one. False: that owner has its share already. */
-  tryAdd(owner: string, item: T): boolean {
-    if (!this.#limiter.tryAdmit(this.size) && !this.#takeFromLargest(owner)) return false;
-    this.#owners.set(item, owner);
-    this.#byOwner.set(owner, (this.#byOwner.get(owner) ?? new Set<T>()).add(item));
+  /**
+   * `owner`: a principal, or the address of a client without one. The item counts as `size` items. False: that owner
+   * has its share already.
+   */
+  tryAdd(owner: string, item: T, size = 1): boolean {
+    this.delete(item);
+    while (!this.#limiter.tryAdmit(this.#size + size - 1)) if (!this.#takeFromLargest(owner, size)) return false;
+    const share = this.#byOwner.get(owner) ?? { owner, items: new Map<T, number>(), size: 0 };
+    share.items.set(item, size);
+    share.size += size;
+    this.#size += size;
+    this.#byOwner.set(owner, share);
+    this.#byItem.set(item, share);
     return true;
   }
 
   has(item: T): boolean {
-    return this.#owners.has(item);
+    return this.#byItem.has(item);
   }
 
   /** Does nothing if the item has been removed already. */
   delete(item: T): void {
-    const owner = this.#owners.get(item);
-    if (owner === undefined) return;
-    this.#owners.delete(item);
-    const items = this.#byOwner.get(owner);
-    items?.delete(item);
-    if (items?.size === 0) this.#byOwner.delete(owner);
+    const share = this.#byItem.get(item);
+    if (share === undefined) return;
+    const size = share.items.get(item) ?? 0;
+    this.#byItem.delete(item);
+    share.items.delete(item);
+    share.size -= size;
+    this.#size -= size;
+    if (share.items.size === 0) this.#byOwner.delete(share.owner);
   }
 
   clear(): void {
-    this.#owners.clear();
+    this.#byItem.clear();
     this.#byOwner.clear();
+    this.#size = 0;
   }
 
   /** In the order in which they were added. */
   [Symbol.iterator](): IterableIterator<T> {
-    return this.#owners.keys();
+    return this.#byItem.keys();
   }
 
   use(): BoundUse {
     return this.#limiter.use(this.size);
   }
 
-  #takeFromLargest(owner: string): boolean {
-    let largest = new Set<T>();
-    for (const items of this.#byOwner.values()) if (items.size > largest.size) largest = items;
-    const [oldest] = largest;
-    if (oldest === undefined || largest.size < (this.#byOwner.get(owner)?.size ?? 0) + 2) return false;
+  #takeFromLargest(owner: string, size: number): boolean {
+    let largest: Share<T> | null = null;
+    for (const share of this.#byOwner.values()) if (share.size > (largest?.size ?? 0)) largest = share;
+    if (largest === null || largest.size <= (this.#byOwner.get(owner)?.size ?? 0) + size) return false;
+    const [oldest] = largest.items.keys();
+    if (oldest === undefined) return false;
     this.delete(oldest);
     this.#giveWay(oldest);
     return true;

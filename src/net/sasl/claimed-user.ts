@@ -1,4 +1,7 @@
-/** Who a client says it is, before anything is checked. This only decides whose logins wait for each other. */
+/**
+ * Who a client says it is, before anything is checked. This only lets a user who has logged in before pass the slow
+ * logins of others at the same address.
+ */
 import { createHash } from 'node:crypto';
 
 /**

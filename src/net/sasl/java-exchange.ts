@@ -1,7 +1,7 @@
 /** The server's side of a login in Java (`java/logins/ServerLogin.java`). */
 import { messageOf } from '../../base/error.ts';
 import type { BuiltPrincipal } from '../../base/sasl-login.ts';
-import type { JavaService } from '../../jvm/java-service.ts';
+import type { JavaService, LoginCaller } from '../../jvm/java-service.ts';
 import { PluginError } from '../../jvm/plugin-error.ts';
 import type { TlsSession } from '../tls/tls-session.ts';
 import { claimedUser } from './claimed-user.ts';
@@ -23,9 +23,8 @@ export type ServerStep =
   | { readonly kind: 'challenge'; readonly bytes: string }
   | { readonly kind: 'refused' | 'failed'; readonly why: string };
 
-/** What a principal builder learns about a connection. */
-export interface LoginClient {
-  readonly address: string;
+/** What is known about a connection. A principal builder learns its address and its TLS session. */
+export interface LoginClient extends Pick<LoginCaller, 'address' | 'principal'> {
   readonly tls: TlsSession | null;
 }
 
@@ -43,20 +42,20 @@ let lastId = 0;
 export function javaExchange(
   service: Pick<JavaService, 'call' | 'isDown'>,
   mechanism: string,
-  client: LoginClient,
+  { address, principal, tls }: LoginClient,
   onOutage: () => void,
 ): AsyncExchange {
   const id = ++lastId;
-  let user: string | null = null;
+  let caller: LoginCaller | null = null;
   const reportIfDown = (): void => {
     if (service.isDown) onOutage();
   };
   const next = async (message: Uint8Array): Promise<SaslOutcome> => {
     const waiting = setInterval(reportIfDown, OUTAGE_INTERVAL_MS).unref();
-    const args = { ...client, id, isFirst: user === null, message: Buffer.from(message).toString('base64') };
-    user ??= `${client.address} ${claimedUser(mechanism, message)}`;
+    const args = { address, tls, id, isFirst: caller === null, message: Buffer.from(message).toString('base64') };
+    caller ??= { address, principal, claim: claimedUser(mechanism, message), isAccepted };
     try {
-      return outcomeOf((await service.call('next', args, user)) as ServerStep, () => service.isDown);
+      return outcomeOf((await service.call('next', args, caller)) as ServerStep, () => service.isDown);
     } catch (thrown) {
       reportIfDown();
       return { kind: 'failed', why: thrown instanceof PluginError ? thrown.detail : messageOf(thrown) };
@@ -65,6 +64,10 @@ export function javaExchange(
     }
   };
   return { next, maxMessageBytes: MAX_MESSAGE_BYTES };
+}
+
+function isAccepted(step: unknown): boolean {
+  return (step as ServerStep).kind === 'accepted';
 }
 
 function outcomeOf(step: ServerStep, isPluginDown: () => boolean): SaslOutcome {

@@ -27,7 +27,8 @@ import type { Turns } from './turns.ts';
 /** The login rules of one port. */
 export interface LoginOptions {
   readonly mechanisms: readonly string[];
-  exchange(mechanism: string): AsyncExchange;
+  /** `principal`: who has logged in on this connection before. */
+  exchange(mechanism: string, principal?: string | null): AsyncExchange;
   /** The rights of a user. */
   callerOf(verified: VerifiedLogin): Caller;
   /** Why this client may not log in at all. The client learns it. */
@@ -183,7 +184,8 @@ export class SaslSession {
         `authenticated with ${before.login.mechanism}, and cannot re-authenticate with ${mechanism}`,
       );
     } else {
-      this.#exchange = { mechanism, of: this.#login.exchange(mechanism), isBare: version === 0 };
+      const principal = before && principalOf(before.identity);
+      this.#exchange = { mechanism, of: this.#login.exchange(mechanism, principal), isBare: version === 0 };
       respond({ errorCode: 0, mechanisms });
     }
   }

@@ -8,7 +8,6 @@ import type { NodeConfig, PortConfig } from '../../config/config.ts';
 import { type ClientIdentity, withLogin } from '../../net/port/client-identity.ts';
 import { authenticate } from '../../net/sasl/client-exchange.ts';
 import type { Identity, SaslOutcome } from '../../net/sasl/exchange.ts';
-import type { LoginClient } from '../../net/sasl/java-exchange.ts';
 import { KnownTokens, type TokenSource } from '../../net/sasl/known-tokens.ts';
 import { type CredentialSource, KnownUsers, type NeedsOldPassword } from '../../net/sasl/known-users.ts';
 import { tokenSigner } from '../../net/sasl/token-signer.ts';
@@ -37,13 +36,13 @@ export function loginOptionsOf(
   const mechanisms = [...sasl.mechanisms, ...(sasl.java?.mechanisms ?? [])];
   return (before) => {
     const { peer, certificateProblem, tls = null } = before;
-    const client: LoginClient = { address: peer.slice(0, peer.lastIndexOf(':')), tls };
+    const address = peer.slice(0, peer.lastIndexOf(':'));
     const lacksCertificate = sasl.needsCertificate === true && certificateProblem !== null;
     return {
       mechanisms,
-      exchange: (wanted) => {
+      exchange: (wanted, principal = null) => {
         const own = sasl.mechanisms.find((mechanism) => mechanism === wanted);
-        return own === undefined ? java.exchange(port, wanted, client) : users.exchange(own);
+        return own === undefined ? java.exchange(port, wanted, { address, principal, tls }) : users.exchange(own);
       },
       callerOf: (verified) => authorizer.callerOf(withLogin(before, verified)),
       obstacle: lacksCertificate ? `${NEEDS_CERTIFICATE_TOO}${certificateProblem}` : undefined,

@@ -40,7 +40,7 @@ let byToken: boolean;
 /** Whether the token of such a client is still valid. */
 let isCurrent: boolean;
 /** Takes the place of the JVM; null: the login does not need it. */
-let checkInJava: (() => Promise<ServerStep>) | null;
+let checkInJava: ((method?: string, args?: unknown, user?: unknown) => Promise<ServerStep>) | null;
 let java: { isDown: boolean };
 /** Whether the server keeps a connection that has left Kafka's protocol. */
 let staysOpen: boolean;
@@ -74,12 +74,12 @@ beforeEach(async () => {
     sockets.push(socket);
     const login: LoginOptions = {
       mechanisms: ['PLAIN', 'SCRAM-SHA-256'],
-      exchange: (mechanism: SaslMechanism) => {
+      exchange: (mechanism: SaslMechanism, principal = null) => {
         if (checkInJava !== null)
           return javaExchange(
             Object.assign(java, { call: checkInJava }),
             mechanism,
-            { address: '', tls: null },
+            { address: '', principal, tls: null },
             () => outages++,
           );
         const identity = { user: ALICE.name, validForMs: 60_000, byToken: true, isCurrent: () => isCurrent } as const;
@@ -310,6 +310,20 @@ describe('a login that Java checks', () => {
     expect(lifetimeMs).toBeCloseTo(3_600_000, -5);
     accept({ expiryMs: Date.now() + 3_600_000, maxSessionMs: 5_000 });
     expect(await authenticateOn(await client(), ALICE)).toBe(5_000);
+  });
+
+  test('shares the JVM by its address the first time, and by its principal the second time', async () => {
+    accept({ maxSessionMs: 60_000 });
+    const check = vi.fn(must(checkInJava, 'there is no check'));
+    checkInJava = check;
+    const socket = await client();
+    await authenticateOn(socket, ALICE);
+    await choose(socket, 'PLAIN');
+    await report(socket, ALICE);
+    expect(check.mock.calls.map(([, , user]) => user)).toMatchObject([
+      { principal: null },
+      { principal: 'User:alice' },
+    ]);
   });
 
   test('allows no request with a token that has expired', async () => {

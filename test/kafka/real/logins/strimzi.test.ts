@@ -1,6 +1,7 @@
 /** Strimzi's unchanged handlers and authorizer, with a real broker, while logins are rejected, slow or stuck. */
 import { expect, test } from 'vitest';
 import { PLAIN_MODULE } from '../../../../src/config/kafka/login-classes.ts';
+import { SLOTS_PER_USER } from '../../../../src/jvm/call-queue.ts';
 import { kafkaProblem } from '../../../../src/jvm/kafka-release.ts';
 import { pause, until } from '../../../e2e/until.ts';
 import { fetchPlugin } from '../authorization/plugin-jars.ts';
@@ -130,7 +131,7 @@ test.skipIf(kafkaProblem() !== null).for(['OAUTHBEARER', 'PLAIN'] as const)(
       times(100, (index) => bySecret(`stuck-${index}`)),
       times(20, () => byToken('OAUTHBEARER', 'new', keycloak.tokenOf('new'))),
     ]);
-    await until(() => keycloak.waiting > 64, 'the requests to the server');
+    await until(() => keycloak.waiting > SLOTS_PER_USER, 'the requests to the server');
     const [known, knownMs] = await timed(asAlice);
     const fencedInSilenceMs = await timeToFence(cluster);
     await silence;

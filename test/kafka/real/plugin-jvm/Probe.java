@@ -15,6 +15,8 @@ public class Probe implements quorate.Service {
         return null;
       case "refuse":
         throw new PolicyViolationException(args.asText());
+      case "allocate":
+        return new byte[args.asInt()].length;
       case "sleep":
         Thread.sleep(args.asLong());
         return null;

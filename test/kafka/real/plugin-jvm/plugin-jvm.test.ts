@@ -69,11 +69,18 @@ describe.skipIf(kafkaProblem() !== null)('the JVM of the plug-ins', { timeout: 1
     expect(log.at(-1)).toContain('IllegalStateException: secret');
   });
 
+  test('is started again when a plug-in runs out of memory', async () => {
+    const { service, log } = await start();
+    await expect(service.call('allocate', 2 ** 30)).rejects.toThrow('its JVM has ended');
+    expect(log.join()).toContain('has ended with exit code 3');
+    await until(() => !service.isDown, 'the next JVM', 60_000);
+  });
+
   test('is not down while all threads are busy, but soon after it is paused', async () => {
     const { service, pid } = await start();
     let outages = 0;
     service.onDown(() => outages++);
-    await Promise.all(Array.from({ length: 200 }, () => service.call('sleep', 2_000)));
+    await Promise.all(Array.from({ length: 300 }, () => service.call('sleep', 2_000)));
     expect(outages).toBe(0);
     process.kill(pid, 'SIGSTOP');
     const [startMs, waiting] = [performance.now(), service.call('sleep', 0)];
