@@ -2,7 +2,7 @@ import type { Random } from './random.ts';
 
 /** What the work of a command needs of its process. Tests replace it. */
 export interface Host {
-  /** Writes notes and warnings for the user: standard error. */
+  /** Writes one line of a note or a warning for the user, which ends with its line break: standard error. */
   err(text: string): void;
   readonly random: Random;
   /** Wall clock, milliseconds since 1970: to show how old something is. */

@@ -4,7 +4,8 @@ import { fileURLToPath } from 'node:url';
 import { Command, CommanderError, Help } from '@commander-js/extra-typings';
 import { type ErrorCode, messageOf, QuorateError } from '../base/error.ts';
 import { packageFile } from '../base/package-files.ts';
-import { CliContext } from './cli-context.ts';
+import { visibleText } from '../base/text/visible-text.ts';
+import { CliContext, linesText } from './cli-context.ts';
 import type { CliIo } from './cli-io.ts';
 import { addParts } from './command.ts';
 import { addCommands } from './commands.ts';
@@ -44,7 +45,7 @@ export async function buildProgram(args: readonly string[], context: CliContext)
     .hook('preAction', (_program, command) => context.useFormat(outputFormat(command.optsWithGlobals())))
     .configureOutput({
       writeOut: (text) => context.io.out(text),
-      writeErr: (text) => context.io.err(text),
+      writeErr: context.errUnescaped,
       // Errors are thrown, and printed by `report`.
       outputError: () => undefined,
       // A fixed width, so that the output is the same on every terminal and in the golden files.
@@ -81,7 +82,7 @@ function reportUsage(io: CliIo, args: readonly string[], error: CommanderError, 
 function reportError(io: CliIo, args: readonly string[], thrown: unknown): ExitCode {
   const code: ErrorCode = thrown instanceof QuorateError ? thrown.code : 'UNKNOWN_SERVER_ERROR';
   report(io, args, code, messageOf(thrown));
-  if (args.includes('--debug') && thrown instanceof Error) io.err(`${thrown.stack}\n`);
+  if (args.includes('--debug') && thrown instanceof Error) io.err(linesText(String(thrown.stack).split('\n')));
   return exitCodeOf(code);
 }
 
@@ -97,13 +98,13 @@ const QUIET_CODES: readonly ErrorCode[] = [
 
 function report(io: CliIo, args: readonly string[], code: ErrorCode, message: string): void {
   if (wantsJson(args)) {
-    io.err(`${JSON.stringify({ error: { code, message } })}\n`);
+    io.err(linesText(JSON.stringify({ error: { code, message } })));
     return;
   }
   const name = QUIET_CODES.includes(code) ? '' : `${code}: `;
   const label = io.color ? '\u001b[31merror:\u001b[0m' : 'error:';
   for (const line of message.split('\n')) {
-    const wrapped = wrapLine(`error: ${name}${line}`, io.columns() ?? Number.POSITIVE_INFINITY);
+    const wrapped = wrapLine(`error: ${name}${visibleText(line)}`, io.columns() ?? Number.POSITIVE_INFINITY);
     io.err(`${wrapped.join('\n').replace('error:', label)}\n`);
   }
 }

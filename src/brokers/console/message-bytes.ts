@@ -1,13 +1,12 @@
 /** Splits keys and values of messages into text and other bytes. Pure. */
+import { visibleText } from '../../base/text/visible-text.ts';
 import { readUtf8 } from '../../base/utf8.ts';
 import type { Content } from '../readings.ts';
 
 /** The console shows this much of each key and value. */
 export const MAX_SHOWN_BYTES = 4_096;
 
-/** Control characters, and those that change the direction of text: they would reorder the text beside them. */
-const CONTROL = /[\p{Cc}\u200e\u200f\u202a-\u202e\u2066-\u2069]/u;
-const LAYOUT = new Set(['\t', '\n', '\r']);
+const LAYOUT = '\t\n\r';
 
 export function contentOf(bytes: Uint8Array | null): Content | null {
   if (bytes === null) return null;
@@ -16,7 +15,7 @@ export function contentOf(bytes: Uint8Array | null): Content | null {
   for (let at = 0; at < end;) {
     const length = Math.min(characterLength(bytes[at] ?? 0), bytes.length - at);
     const text = readUtf8(bytes, at, at + length);
-    const isText = text !== null && (LAYOUT.has(text) || !CONTROL.test(text));
+    const isText = text !== null && visibleText(text, LAYOUT) === text;
     const taken = text === null ? 1 : length;
     const last = parts.at(-1);
     if (isText && typeof last === 'string') parts[parts.length - 1] = last + text;

@@ -62,7 +62,8 @@ async function run(context: CliContext, options: OptionsOf<typeof SHADOW>): Prom
     credentials: await clientCredentials(options, null),
     timeoutMs: 1000 * (options.timeout ?? DEFAULT_TIMEOUT_SECONDS),
     checksOnly: options.check === true,
-    report: (verdict) => context.printItem({ ...verdict, differences }, () => linesOf(verdict).join('\n')),
+    report: (verdict) => context.printItem({ ...verdict, differences }, () => linesOf(verdict)),
+    writeLog: context.errUnescaped,
   });
   if (end.kind === 'takenOver')
     io.err("Quorate's controllers have taken over, so this shadow ends. Use their console from now on.\n");

@@ -82,7 +82,7 @@ function follow(context: CliContext, options: OptionsOf<typeof FOLLOW>, id: numb
     const job = await followJob(context, admin, options, jobId, (progress) =>
       context.printItem(progress, () => progressText(progress)),
     );
-    if (job !== null) context.printItem(job, () => endLines(job).join('\n'));
+    if (job !== null) context.printItem(job, () => endLines(job));
   });
 }
 

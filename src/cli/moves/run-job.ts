@@ -14,7 +14,7 @@ import {
 } from '../../client/moves/prepare-job.ts';
 import { DEFAULT_MEASURE_SECONDS, type WriteMeter } from '../../client/moves/write-rates.ts';
 import type { MoveJobDescription, StartMoveJobCommand } from '../../schema/commands/commands.ts';
-import type { CliContext } from '../cli-context.ts';
+import { type CliContext, errLines } from '../cli-context.ts';
 import { confirm } from '../confirm.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import { followJob } from './follow-job.ts';
@@ -33,7 +33,7 @@ export async function runJob(
   const sources = jobSources(context, admin, options);
   const { plan, command, lastJobId } = await prepareJob(sources, request, options.throttle ?? 0);
   if (command === null) {
-    if (context.format === 'text') io.err(asLines(noteLines(plan)));
+    if (context.format === 'text') errLines(io, noteLines(plan));
     print({ dryRun, plan, jobId: null, job: null }, () => [nothingToDoText(request)]);
     return;
   }
@@ -65,7 +65,7 @@ export async function runPreparedJob(
   const isShown = context.format === 'text' || (io.ask !== null && options.yes !== true);
   const { what, notes } = confirmationOf(summary, plan);
   if (isShown)
-    io.err(asLines([...planTable(plan), ...noteLines({ ...plan, notes }), ...(options.yes === true ? [what] : [])]));
+    errLines(io, [...planTable(plan), ...noteLines({ ...plan, notes }), ...(options.yes === true ? [what] : [])]);
   // With JSON output and no terminal, the plan is only in the result.
   await confirm(io, options, what, !isShown);
 
@@ -115,8 +115,4 @@ function resultLines(job: MoveJobDescription, { movesLeftOut }: JobPlan): readon
 
 function noteLines({ notes }: JobPlan): readonly string[] {
   return notes.map((note) => `note: ${note}`);
-}
-
-function asLines(lines: readonly string[]): string {
-  return lines.map((line) => `${line}\n`).join('');
 }

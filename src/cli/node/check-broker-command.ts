@@ -77,8 +77,8 @@ function printVerdict(
 ): void {
   const { violations, summary, dir } = result;
   print(result, () => [
-    ...(summary === undefined ? [] : [summary]),
-    formatVerdict(violations, INVARIANTS),
+    ...(summary === undefined ? [] : summary.split('\n')),
+    ...formatVerdict(violations, INVARIANTS).split('\n'),
     ...(dir === undefined ? [] : [`The files of the run are in ${dir}`]),
   ]);
   if (violations.length > 0) exitWith(EXIT_CODES.unhealthy);

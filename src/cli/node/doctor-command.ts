@@ -82,7 +82,9 @@ function reportOf(findings: readonly Finding[]): Report {
 
 function printReport(context: CliContext, report: Report, lastLines: readonly string[]): void {
   context.print(report, () => [
-    ...report.findings.map(({ check, status, message }) => `${status.padEnd(8)} ${check.padEnd(10)} ${message}`),
+    ...report.findings.flatMap(({ check, status, message }) =>
+      message.split('\n').map((line) => `${status.padEnd(8)} ${check.padEnd(10)} ${line}`),
+    ),
     `${counted(report.problems, 'problem')}, ${counted(report.warnings, 'warning')}`,
     ...lastLines,
   ]);

@@ -55,12 +55,12 @@ function entryLines({ entries, warnings }: MergedAudit): string[] {
   const hasHints = entries.some(({ systemUser }) => systemUser !== undefined);
   const [head = '', ...rows] = textTable(entries, {
     Time: (entry) => timeText(entry.wallMs),
-    User: (entry) => printable(entry.principal),
-    ...(hasHints && { SystemUser: (entry: AuditEntry) => printable(entry.systemUser ?? null) }),
-    Address: (entry) => printable(entry.address),
+    User: (entry) => entry.principal,
+    ...(hasHints && { SystemUser: (entry: AuditEntry) => entry.systemUser ?? null }),
+    Address: (entry) => entry.address,
     Command: (entry) => `${entry.command}${entry.isUncertain ? ' (outcome unknown)' : ''}`,
-    Resource: (entry) => printable(entry.resource),
-    Detail: (entry) => printable(entry.detail),
+    Resource: (entry) => entry.resource,
+    Detail: (entry) => entry.detail,
   });
   return [head, ...entries.flatMap((entry, at) => [rows[at] ?? '', ...linesBelow(entry)])];
 }
@@ -68,17 +68,10 @@ function entryLines({ entries, warnings }: MergedAudit): string[] {
 function linesBelow({ effects }: AuditEntry): string[] {
   if (effects === undefined) return [];
   const revert = effects.revert === null ? [] : [`to revert: ${effects.revert}`];
-  return [...effectLines(effects), ...revert].map((line) => `    ${printable(line)}`);
+  return [...effectLines(effects), ...revert].map((line) => `    ${line}`);
 }
 
 function noteLines({ omitted }: MergedAudit, sinceMs: number): string[] {
   const more = omitted === 0 ? [] : [`Older changes that match too: ${omitted}. Use --limit 0 to see all.`];
   return [...more, `The audit log reaches back to ${timeText(sinceMs)}; earlier changes may be missing.`];
-}
-
-/** Clients choose these names. A line break in one must not look like another entry. */
-function printable(text: string | null): string | null {
-  return (
-    text?.replace(/\p{Cc}/gu, (character) => `\\x${character.charCodeAt(0).toString(16).padStart(2, '0')}`) ?? null
-  );
 }

@@ -10,7 +10,7 @@ import {
   unregisterEmptied,
 } from '../../client/moves/node-removal.ts';
 import { confirmationOf, startJob, stillRuns } from '../../client/moves/prepare-job.ts';
-import type { CliContext } from '../cli-context.ts';
+import { type CliContext, errLines } from '../cli-context.ts';
 import { command, type OptionsOf } from '../command.ts';
 import { confirm } from '../confirm.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
@@ -70,7 +70,7 @@ async function removeNode(context: CliContext, admin: Admin, options: RemoveOpti
   if (dryRun) return report(steps, planLines(removal, request.throttle));
 
   const isShown = context.format === 'text' || (io.ask !== null && options.yes !== true);
-  if (isShown) io.err(`${planLines(removal, request.throttle).join('\n')}\n`);
+  if (isShown) errLines(io, planLines(removal, request.throttle));
   const { what } = confirmationOf(`Node ${nodeId} will be removed from the cluster`, plan);
   await confirm(io, options, what, !isShown);
   // From here on, Ctrl-C must not end the program before it has said how far it has got.

@@ -69,7 +69,7 @@ function restart(context: CliContext, options: Options): Promise<void> {
     if (options.status !== true && options.follow !== true) return start(context, admin, options);
     const status = await statusOf(admin);
     if (options.follow === true) return follow(context, admin, status.restartId, options);
-    context.print(status, () => [statusText(status, options)]);
+    context.print(status, () => statusLines(status, options));
   });
 }
 
@@ -86,7 +86,7 @@ async function start(context: CliContext, admin: Admin, options: Options): Promi
       io.err(`checking the files and the installation of ${nodesText(nodeIds)}\n`);
     },
   );
-  context.printItem({ ...plan, dryRun }, () => planLines(plan, dryRun).join('\n'));
+  context.printItem({ ...plan, dryRun }, () => planLines(plan, dryRun));
   if (plan.problems.length > 0 || (dryRun && plan.waits.length > 0)) return context.exitWith(EXIT_CODES.unhealthy);
   if (dryRun) return;
   const what = `${counted(plan.groups.flat().length, 'node')} will restart`;
@@ -122,11 +122,12 @@ async function follow(
           `restart ${restartId} has ended, and another has begun; see --status`,
         );
       if (status.state === 'RUNNING' && status.activity === null) continue;
-      const text = statusText(status, options);
+      const lines = statusLines(status, options);
+      const text = lines.join('\n');
       // The cause of a wait may alternate between two other nodes.
       if (text === printed || io.monotonicMs() < (repeatMs.get(text) ?? 0)) continue;
       repeatMs.set(text, io.monotonicMs() + NOTE_INTERVAL_MS);
-      printItem(status, () => text);
+      printItem(status, () => lines);
       printed = text;
       if (status.state === 'COMPLETED') exitWith(EXIT_CODES.ok);
       if (status.state !== 'RUNNING') return;
@@ -180,14 +181,14 @@ function planLines(plan: Omit<RestartPlan, 'command'>, dryRun: boolean): readonl
   ];
 }
 
-function statusText(status: Status, options: Options): string {
+function statusLines(status: Status, options: Options): string[] {
   const { restartId, state, nodes, problem, activity } = status;
   const done = `${nodesAt(status, 'DONE').length} of ${counted(nodes.length, 'node')} done`;
-  if (state === 'COMPLETED') return `Restart ${restartId} is complete: ${done}.`;
+  if (state === 'COMPLETED') return [`Restart ${restartId} is complete: ${done}.`];
   if (state === 'RUNNING')
-    return activity === null ? done : `${done}; ${nodesText(idsOf(nodesAt(status, 'CURRENT')))}: ${activity}`;
+    return [activity === null ? done : `${done}; ${nodesText(idsOf(nodesAt(status, 'CURRENT')))}: ${activity}`];
   const end = state === 'FAILED' ? `has stopped with ${done}: ${problem}` : `was cancelled with ${done}.`;
-  return [`Restart ${restartId} ${end}`, ...nextSteps(status, options)].join('\n');
+  return [`Restart ${restartId} ${end}`, ...nextSteps(status, options)];
 }
 
 function nextSteps(status: Status, options: Options): readonly string[] {

@@ -13,7 +13,7 @@ import { sendPassword } from '../../client/send-password.ts';
 import { fileText } from '../../config/file-text.ts';
 import { SCRAM_MECHANISMS, type ScramMechanism } from '../../metadata/security/security-records.ts';
 import { possibleLosses } from '../../schema/loss-text.ts';
-import type { CliContext } from '../cli-context.ts';
+import { type CliContext, errLines } from '../cli-context.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
 import { execute, withAdmin } from '../connection/cluster-access.ts';
@@ -99,7 +99,7 @@ async function remove({ io, print }: CliContext, options: OptionsOf<typeof REMOV
         throw new QuorateError('RESOURCE_NOT_FOUND', `${user} has no password for ${mechanism}`);
       const { losses, refusals } = await previewAsDryRun(admin, removal);
       throwFailure(refusals[0]);
-      io.err(`${lossLines(losses)}\n`);
+      errLines(io, lossLines(losses));
     });
     print({ user, mechanism, dryRun: true }, () => [`The password of user ${user} for ${mechanism} can be removed.`]);
     return;

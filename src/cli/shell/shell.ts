@@ -1,5 +1,6 @@
 /** Runs the commands of the metadata shell on a tree. */
 import { didYouMean } from '../../base/text/closest-name.ts';
+import type { Lines } from '../cli-context.ts';
 import { type FoundNode, nodesAt, partsOf, pathText } from './paths.ts';
 import type { TreeDirectory, TreeFile, TreeNode } from './tree-node.ts';
 import { literally } from './words.ts';
@@ -7,7 +8,7 @@ import { literally } from './words.ts';
 /** One part of a command's output. */
 export type Output =
   /** `text` is for people and `data` for programs; null: only for people. Only one of them is called. */
-  | { readonly kind: 'line'; readonly text: () => string; readonly data: (() => unknown) | null }
+  | { readonly kind: 'line'; readonly text: () => Lines; readonly data: (() => unknown) | null }
   | { readonly kind: 'problem'; readonly code: 'INVALID_ARGUMENT' | 'RESOURCE_NOT_FOUND'; readonly message: string }
   | { readonly kind: 'exit' };
 
@@ -110,7 +111,7 @@ export class MetadataShell {
         yield line(pathText(path), { path: pathText(path), directory: false });
         continue;
       }
-      if (!isOne) yield line(`${isFirst ? '' : '\n'}${pathText(path)}:`, null);
+      if (!isOne) yield line([...(isFirst ? [] : ['']), `${pathText(path)}:`], null);
       isFirst = false;
       yield* this.#names(path, node);
     }
@@ -266,7 +267,7 @@ function* manual([name]: readonly string[]): Generator<Output, void> {
     return;
   }
   const { usage, what } = command;
-  yield line(`${usage}\n  ${what}`, { usage, what });
+  yield line([usage, `  ${what}`], { usage, what });
   if (usage.includes('<path>')) yield line(PATHS, null);
 }
 
@@ -282,21 +283,16 @@ function* sideBySide(names: readonly string[], columns: number): Generator<Outpu
   }
 }
 
-function line(text: string, data: unknown): Output {
+function line(text: Lines, data: unknown): Output {
   return { kind: 'line', text: () => text, data: data === null ? null : () => data };
 }
 
 function fileLine(path: readonly string[], before: string, file: TreeFile): Output {
   return {
     kind: 'line',
-    text: () => before + visible(file.text()),
+    text: () => before + file.text(),
     data: () => ({ path: pathText(path), value: file.data() }),
   };
-}
-
-/** Escapes control characters, so that text from users can neither end the line nor move the cursor. */
-function visible(text: string): string {
-  return text.replace(/\p{Cc}/gu, (one) => `\\x${one.charCodeAt(0).toString(16).padStart(2, '0')}`);
 }
 
 type Problem = Extract<Output, { kind: 'problem' }>;

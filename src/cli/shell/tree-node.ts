@@ -1,3 +1,5 @@
+import { visibleText } from '../../base/text/visible-text.ts';
+
 /** The nodes of the metadata tree. They are created on demand and store no data. */
 
 export type TreeNode = TreeDirectory | TreeFile;
@@ -48,10 +50,12 @@ export function directoryOfMap<V>(entries: ReadonlyMap<string, V>, nodeOf: (valu
  * and the like.
  */
 export function nodeName(text: string): string {
-  return text.replace(/[%/\p{Cc}]/gu, (one) => `%${one.charCodeAt(0).toString(16).toUpperCase().padStart(2, '0')}`);
+  return text.replace(/[%/]|[^ -~]/g, (one) =>
+    '%/'.includes(one) || visibleText(one) !== one ? encodeURIComponent(one) : one,
+  );
 }
 
 /** Reverses {@link nodeName}. */
 export function textOfName(name: string): string {
-  return name.replace(/%([0-9A-F]{2})/g, (_, code: string) => String.fromCharCode(Number.parseInt(code, 16)));
+  return name.replace(/(?:%[0-9A-F]{2})+/g, (codes) => Buffer.from(codes.replaceAll('%', ''), 'hex').toString());
 }

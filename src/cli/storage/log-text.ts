@@ -56,7 +56,7 @@ function storedRecords(batch: RecordBatch) {
   });
 }
 
-export function batchText(batch: DumpedBatch): string {
+export function batchText(batch: DumpedBatch): string[] {
   const { baseOffset, endOffset, epoch, position, file, sizeBytes, metadataVersion, durableEndOffset } = batch;
   const parts = [
     endOffset - baseOffset === 1 ? `offset ${baseOffset}` : `offsets ${baseOffset} to ${endOffset - 1}`,
@@ -71,7 +71,7 @@ export function batchText(batch: DumpedBatch): string {
   const records = batch.records.map(({ offset, type, data }) => {
     return `${String(offset).padStart(10)}  ${type.padEnd(24)}  ${fieldsText(data, MAX_VALUE_LENGTH)}`.trimEnd();
   });
-  return [parts.join(', '), ...records].join('\n');
+  return [parts.join(', '), ...records];
 }
 
 export function damageText({ path, position, offset, what }: Damage): string {

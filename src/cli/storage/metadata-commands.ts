@@ -7,7 +7,7 @@ import { LiveMetadata } from '../../client/live-metadata.ts';
 import type { MetadataSource } from '../../client/metadata-source.ts';
 import { directoryMetadata, snapshotMetadata } from '../../node/maintenance/storage/stored-metadata.ts';
 import { queryOptionsOf } from '../../schema/commands/query.ts';
-import type { CliContext } from '../cli-context.ts';
+import { type CliContext, linesText } from '../cli-context.ts';
 import { command, type OptionsOf } from '../command.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
 import { CONSISTENCY } from '../connection/consistency.ts';
@@ -155,7 +155,7 @@ class Session {
         io.err(`note: only the first ${max} lines are shown: use a longer path, or write to a file or a pipe\n`);
         return false;
       } else {
-        if (format === 'text') gathered += `${each.text()}\n`;
+        if (format === 'text') gathered += linesText(each.text());
         else if (each.data !== null) gathered += this.#context.itemText(each.data(), each.text);
         if (gathered.length >= GATHERED_LETTERS) flush();
         lines++;

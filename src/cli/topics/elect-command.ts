@@ -76,11 +76,11 @@ export async function elect(context: CliContext, options: ElectOptions): Promise
 }
 
 /** The consequences, shown before the prompt for confirmation. */
-function costOf(forecasts: readonly Forecast[] | string, isForAll: boolean): string {
+function costOf(forecasts: readonly Forecast[] | string, isForAll: boolean): string[] {
   const lines =
     typeof forecasts === 'string' ? [`The partitions cannot be listed: ${forecasts}`] : forecastLines(forecasts);
   const all = 'every partition without a leader gets one, and loses all records that this leader lacks';
-  return `${lines.join('\n')}\n${isForAll ? all : 'This cannot be undone'}`;
+  return [...lines, isForAll ? all : 'This cannot be undone'];
 }
 
 function forecastLines(forecasts: readonly Forecast[]): readonly string[] {

@@ -44,10 +44,10 @@ async function run(context: CliContext, options: GiveUpOptions, names: readonly 
     }
     const losing = plan.filter(({ losesMessages }) => losesMessages).length;
     if (losing > 0) {
-      const what = `${plan.map(planLine).join('\n')}\nThe messages of ${counted(losing, 'partition')} will be lost for good`;
+      const what = [...plan.map(planLine), `The messages of ${counted(losing, 'partition')} will be lost for good`];
       // Unlike other commands, this one never takes the lack of a terminal for a yes.
       if (io.ask === null && options.yes !== true)
-        throw usageError(`nothing was changed. ${what}. To agree, add --yes`);
+        throw usageError(`nothing was changed. ${what.join('\n')}. To agree, add --yes`);
       await confirm(io, options, what);
     }
     // A broker may have returned while the user was reading.

@@ -22,7 +22,7 @@ import {
 } from '../../client/kept/result-texts.ts';
 import type { WaitingHost } from '../../client/kept/waiting.ts';
 import type { KeptTopic } from '../../schema/commands/kept-topics.ts';
-import type { CliContext } from '../cli-context.ts';
+import { type CliContext, errLines, linesText } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import { command, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
@@ -63,12 +63,12 @@ export function keptNotice(
   deleted: readonly { readonly name: string | null; readonly topicId: Uuid | null }[],
   keptForMs: number,
   notKept: readonly string[] = [],
-): string {
+): string[] {
   const only = deleted.length === 1 ? deleted[0] : undefined;
   const topic = `--topic ${shellWord(only?.name ?? 'NAME')}${only?.topicId ? ` --topic-id=${only.topicId}` : ''}`;
   const time = `for ${timeSpanText(keptForMs)}, unless they need the space.`;
   const isWhole = notKept.length === 0;
-  const lines = [
+  return [
     ...notKept.map(sentence),
     isWhole
       ? `The messages are still on the disks. The nodes keep them ${time}`
@@ -76,7 +76,6 @@ export function keptNotice(
     `${isWhole ? 'To undo the deletion:' : 'To restore them:     '} quorate topics restore ${topic}`,
     `To remove them now:   quorate topics purge ${topic}`,
   ];
-  return `${lines.join('\n')}\n`;
 }
 
 function kept({ io, print }: CliContext, options: OptionsOf<readonly []>): Promise<void> {
@@ -146,12 +145,16 @@ async function restore({ io, print }: CliContext, options: OptionsOf<typeof REST
 
 /** Unlike other questions, this one is never skipped in a script: the old files are gone after a restore. */
 async function acceptLacks(io: CliIo, options: OptionsOf<typeof RESTORE>, lacks: readonly string[]): Promise<void> {
-  const text = lacks.join('\n');
   if (options.yes === true) {
-    if (outputFormat(options) === 'text') io.err(`${text}\n`);
+    if (outputFormat(options) === 'text') errLines(io, lacks);
   } else if (io.ask === null)
-    throw stateError(`nothing was restored.\n${text}\nTo restore the topic anyway, add --yes`);
-  else await confirm(io, options, text.replace(/\.$/, ''));
+    throw stateError(`nothing was restored.\n${linesText(lacks)}To restore the topic anyway, add --yes`);
+  else
+    await confirm(
+      io,
+      options,
+      lacks.map((line, at) => (at === lacks.length - 1 ? line.replace(/\.$/, '') : line)),
+    );
 }
 
 async function purge({ io, print }: CliContext, options: OptionsOf<typeof PURGE>): Promise<void> {

@@ -20,7 +20,7 @@ import { checkPlacements, type Misplaced } from '../../client/partitions/reassig
 import { startReassignment } from '../../client/partitions/reassign-start.ts';
 import { writeNewFile } from '../../directories/new-file.ts';
 import { diskMove } from '../../metadata/moves/move-tables.ts';
-import type { CliContext } from '../cli-context.ts';
+import { type CliContext, errLines } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import type { OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
@@ -93,7 +93,7 @@ export async function executeReassignment({ io, print }: CliContext, options: Ex
       );
       return;
     }
-    io.err(`${lines.join('\n')}\n`);
+    errLines(io, lines);
     const before = partitionsBefore(plan, changes);
     const places = misplaced.flatMap(({ topic, partition, fromPath: path, toDirectory: { brokerId } }) =>
       path === null ? [] : { topic, partition, brokerId, path },

@@ -1,6 +1,7 @@
 /** Topics as text in the format of Kafka's topics tool, and as data. */
 
 import { HIDDEN } from '../../base/secret-configs.ts';
+import { visibleText } from '../../base/text/visible-text.ts';
 import type { MinIsr } from '../../client/minimums/partition-minimums.ts';
 import { isMoving } from '../../client/partitions/described-partitions.ts';
 import type { PartitionDescription, TopicDescription } from '../../schema/commands/commands.ts';
@@ -46,7 +47,7 @@ function headerLine(topic: TopicDescription): string {
     `TopicId: ${topic.topicId}`,
     `PartitionCount: ${topic.partitions.length}`,
     `ReplicationFactor: ${first === undefined ? 0 : replicationFactor(first)}`,
-    `Configs: ${configs}`,
+    `Configs: ${visibleText(configs)}`,
   ].join('\t');
 }
 

@@ -12,7 +12,7 @@ import { previewAsDryRun, previewLosses } from '../../client/preview-losses.ts';
 import type { NewTopic, TopicDescription, TopicSelector } from '../../schema/commands/commands.ts';
 import type { DeleteTopicsReply } from '../../schema/commands/topics.ts';
 import { possibleLosses } from '../../schema/loss-text.ts';
-import type { CliContext } from '../cli-context.ts';
+import { type CliContext, errLines } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
@@ -226,7 +226,7 @@ async function remove({ io, print }: CliContext, options: OptionsOf<typeof REMOV
       const { losses, refusals } = await previewAsDryRun(admin, command);
       throwFailure(refusals.find(({ code }) => mustExist || code !== 'UNKNOWN_TOPIC_OR_PARTITION'));
       if (isPattern) io.err(`${matched}\n`);
-      if (losses.length > 0) io.err(`${lossLines(losses)}\n`);
+      errLines(io, lossLines(losses));
       print({ deleted: [], wouldBeDeleted: names }, () => []);
       return;
     }
@@ -235,10 +235,11 @@ async function remove({ io, print }: CliContext, options: OptionsOf<typeof REMOV
       throwFailure(refusals.find(({ code }) => mustExist && code === 'UNKNOWN_TOPIC_OR_PARTITION'));
       // A topic that is missing or refused now may be deleted by the time of the command.
       const what = lossLines(losses.length > 0 ? losses : possibleLosses(command));
-      const named = options.ifExists === true && losses.length <= 1 ? `${what}, if it exists` : what;
+      const named =
+        options.ifExists === true && losses.length <= 1 ? what.map((line) => `${line}, if it exists`) : what;
       // Further losses are those that no restore can undo.
       const isFinal = losses.length > 1;
-      await confirm(io, options, isPattern ? `${matched}\n${what}` : named, !isPattern && !isFinal);
+      await confirm(io, options, isPattern ? [matched, ...what] : named, !isPattern && !isFinal);
     }
     const { topics, keptForMs, notKept }: Omit<DeleteTopicsReply, 'kind'> =
       names.length === 0 ? { topics: [] } : await admin.execute(command);
@@ -247,7 +248,7 @@ async function remove({ io, print }: CliContext, options: OptionsOf<typeof REMOV
     if (done.length > 0 && outputFormat(options) === 'text') {
       if (!isPattern) io.err(`Deleted topic ${options.topic}.\n`);
       const deleted = topics.filter(({ failure }) => failure === null);
-      if (keptForMs !== undefined) io.err(keptNotice(deleted, keptForMs, notKept));
+      if (keptForMs !== undefined) errLines(io, keptNotice(deleted, keptForMs, notKept));
     }
     if (done.length > 0 || error === null)
       print({ deleted: done, ...(keptForMs && { keptForMs }), ...(notKept && { notKept }) }, () => []);

@@ -55,10 +55,10 @@ export function unfinishedMoveWarnings(state: StateView): readonly string[] {
     warnings.push(`${what}. To avoid this, let the job end or cancel it first.`);
     const throttles = throttleRemovals(state, job).map(({ resourceType, resourceName, name, value }) => {
       const action = value === null ? `delete ${name}` : `set ${name} to ${value}`;
-      return `\n  ${resourceType.toLowerCase()} ${resourceName}: ${action}`;
+      return `  ${resourceType.toLowerCase()} ${resourceName}: ${action}`;
     });
     if (throttles.length > 0)
-      warnings.push(`the job's throttles stay in effect. Remove them with kafka-configs:${throttles.join('')}`);
+      warnings.push(`the job's throttles stay in effect. Remove them with kafka-configs:`, ...throttles);
   }
   const brokerIds = decommissionedBrokerIds(state);
   if (brokerIds.length > 0)
@@ -66,5 +66,5 @@ export function unfinishedMoveWarnings(state: StateView): readonly string[] {
   const demoted = demotedBrokerIds(state);
   if (demoted.length > 0)
     warnings.push(`Kafka's controllers ignore demotions, and let these brokers lead again: ${demoted.join(', ')}.`);
-  return warnings.map((warning) => `warning: ${warning}\n`);
+  return warnings.map((line) => (line.startsWith(' ') ? `${line}\n` : `warning: ${line}\n`));
 }

@@ -23,6 +23,8 @@ export interface ShadowRun {
   readonly checksOnly: boolean;
   /** Called while the shadow serves: with its first verdict, and with each that differs. */
   report(verdict: MigrationVerdict): void;
+  /** Gets the shadow's log, formatted for a terminal. */
+  writeLog(text: string): void;
 }
 
 export type ShadowEnd =
@@ -61,8 +63,8 @@ async function untilLoaded(io: Host, shadow: Shadow, timeoutMs: number): Promise
   }
 }
 
-async function serve(io: Host, shadow: Shadow, { config, report }: ShadowRun): Promise<ShadowEnd> {
-  const destination = { write: (line: string): void => io.err(line) };
+async function serve(io: Host, shadow: Shadow, { config, report, writeLog }: ShadowRun): Promise<ShadowEnd> {
+  const destination = { write: writeLog };
   await shadow.serve(createLogger({ level: config.log.level, nodeId: config.nodeId, destination, pretty: true }));
   let [reported, before] = ['', ''];
   while (!io.interrupted.aborted) {

@@ -129,7 +129,8 @@ export class DevCluster {
       onLost: (how) => {
         if (this.#isStopping) return;
         const todo = this.#hasStarted ? `; ${restartAdvice(args)}` : '';
-        io.err(`${lastError}${name} ${how}; its output is in ${layout.logFile(name)}${todo}\n`);
+        if (lastError !== '') io.err(lastError);
+        io.err(`${name} ${how}; its output is in ${layout.logFile(name)}${todo}\n`);
         lastError = '';
       },
     });

@@ -1,6 +1,7 @@
 /** Derives the rights of a client from its certificate: subject → name of the principal → roles. Pure. */
 
 import { ROLES, type Role } from '../../base/roles.ts';
+import { visibleText } from '../../base/text/visible-text.ts';
 import type { PrincipalRule } from '../../config/config.ts';
 import { kafkaMapper, type Mapped } from '../../config/kafka/mapping-rules/kafka-rule.ts';
 import type { Principal } from '../../controller/access/client.ts';
@@ -53,7 +54,7 @@ export class Principals {
   /** The principal of a certificate, which must have been verified. `raw`: the certificate in DER. */
   of({ raw }: { readonly raw: Uint8Array }): Principal {
     const subject = subjectOf(raw);
-    const withNames = (names: readonly string[]): Principal => this.#principal(names, visible(subject));
+    const withNames = (names: readonly string[]): Principal => this.#principal(names, visibleText(subject));
     const mapped = this.#mapAsKafka?.(subject);
     if (mapped === undefined) return withNames(this.#namesOf(raw, subject));
     if (mapped.kind === 'named') return withNames([`User:${mapped.name}`]);
@@ -116,11 +117,6 @@ function spelledOut(certificate: Uint8Array): readonly string[] {
   const { subject = '' } = certificateFromDer(certificate);
   const isAmbiguous = subject.split(/\n| \+ /).some((attribute) => /^[^=]*=[^=]*=+[^=]/.test(attribute));
   return isAmbiguous || subject.includes('\\') ? [] : [nameLine(subject)];
-}
-
-/** Escapes control characters, for logs and messages on one line. */
-function visible(subject: string): string {
-  return subject.replace(/\p{Cc}/gu, (one) => `\\${one.charCodeAt(0).toString(16).padStart(2, '0')}`);
 }
 
 function patternOf(text: string): RegExp {

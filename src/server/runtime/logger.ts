@@ -6,6 +6,7 @@
 import { type DestinationStream, type Logger as PinoLogger, pino, stdTimeFunctions } from 'pino';
 import type { LogDetail, LogLevel } from '../../base/log.ts';
 import type { LogEventName } from '../../base/log-events.ts';
+import { visibleText } from '../../base/text/visible-text.ts';
 import { SECRET_KEYS } from '../../config/config.ts';
 import { NonBlockingOutput } from './output/non-blocking-output.ts';
 import { prettyLine } from './pretty-line.ts';
@@ -69,7 +70,9 @@ export function createLogger(options: LoggerOptions): NodeLogger {
       mixin: () => ({ epoch: epochNow() }),
     },
     {
-      write(line) {
+      write(json) {
+        // JSON itself leaves some characters as they are that a terminal interprets.
+        const line = visibleText(json, '\n');
         recent.add(line);
         target.write(options.pretty ? prettyLine(line) : line);
         copy?.line(line);

@@ -1,12 +1,11 @@
 /** Formats a log line for a terminal: time, level, node and event, and the details below. */
+
 import type { LogLevel } from '../../base/log.ts';
+import { visibleText } from '../../base/text/visible-text.ts';
 
 const COLORS: Readonly<Record<LogLevel, number>> = { debug: 34, info: 32, warn: 33, error: 31 };
 const CYAN = 36;
 const MAGENTA = 35;
-
-/** Control characters that JSON does not escape, and that a terminal would interpret. */
-const CONTROL_CHARACTERS = /[\u007f-\u009f]/g;
 
 /** `line`: as the logger writes it, one JSON object. */
 export function prettyLine(line: string): string {
@@ -27,6 +26,5 @@ function colored(color: number, text: string): string {
 }
 
 function textOf(value: unknown): string {
-  const text = JSON.stringify(value, null, 2).replaceAll('\n', '\n    ');
-  return text.replace(CONTROL_CHARACTERS, (character) => `\\u00${character.charCodeAt(0).toString(16)}`);
+  return visibleText(JSON.stringify(value, null, 2), '\n').replaceAll('\n', '\n    ');
 }

@@ -25,9 +25,9 @@ function clusterWith(...logs: readonly (readonly AuditEntry[] | ErrorCode)[]): F
 test('merges the newest entries by time, one line each, and says how far back all logs reach', async () => {
   const admin = clusterWith([deletion(4000, 'a'), deletion(6000, 'c\nd')], [deletion(5000, 'b')]);
   expect((await runOn(admin, 'audit --limit 2')).out.split('\n')).toEqual([
-    'Time                      User        Address   Command       Resource      Detail',
-    '1970-01-01T00:00:05.000Z  User:alice  10.0.0.7  DeleteTopics  topic b       -',
-    '1970-01-01T00:00:06.000Z  User:alice  10.0.0.7  DeleteTopics  topic c\\x0ad  -',
+    'Time                      User        Address   Command       Resource        Detail',
+    '1970-01-01T00:00:05.000Z  User:alice  10.0.0.7  DeleteTopics  topic b         -',
+    '1970-01-01T00:00:06.000Z  User:alice  10.0.0.7  DeleteTopics  topic c\\u000ad  -',
     'Older changes that match too: 1. Use --limit 0 to see all.',
     'The audit log reaches back to 1970-01-01T00:00:03.000Z; earlier changes may be missing.',
     '',
@@ -66,7 +66,7 @@ test('prints losses, values and the revert below their entry', async () => {
   const { out } = await runOn(clusterWith([{ ...deletion(4000, 'a'), effects }, deletion(5000, 'b')]), 'audit');
   expect(out.split('\n').slice(2, 6)).toEqual([
     '    lost',
-    '    k: (not set) to a\\x0ab',
+    '    k: (not set) to a\\u000ab',
     '    to revert: quorate x',
     expect.stringContaining('topic b'),
   ]);

@@ -59,7 +59,11 @@ const newShell = (columns: number | null = null): MetadataShell =>
 function report(shell: MetadataShell, text: string): string {
   const said = shell.run(wordsOf(text).words.map((word) => word.text));
   return Array.from(said, (each) => {
-    return each.kind === 'line' ? each.text() : each.kind === 'exit' ? '(exit)' : `! ${each.message}`;
+    return each.kind === 'line'
+      ? [each.text()].flat().join('\n')
+      : each.kind === 'exit'
+        ? '(exit)'
+        : `! ${each.message}`;
   }).join('\n');
 }
 

@@ -44,9 +44,9 @@ test('the pretty format shows time, level, node, epoch and event, with the detai
   const { created, lines } = logger(true);
   created.log('info', 'kafka-log', { line: '\tat "main"\u001b' });
   expect(lines.pop()?.endsWith(':   at "main"\\u001b\n')).toBe(true);
-  created.log('warn', 'process-started', { pid: 1, why: 'a\n\u001b[2J\u009b2J', of: { ids: [2] } });
+  created.log('warn', 'process-started', { pid: 1, why: 'a\n\u001b[2J\u009b2J\u202e', of: { ids: [2] } });
   // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what makes it colored
   expect(lines.join('').replace(/\u001b\[\d+m/g, '')).toMatch(
-    /^\[\d\d:\d\d:\d\d\.\d{3}\] WARN: node 3 epoch null process-started\n {4}pid: 1\n {4}why: "a\\n\\u001b\[2J\\u009b2J"\n {4}of: \{\n {6}"ids": \[\n {8}2\n {6}\]\n {4}\}\n$/,
+    /^\[\d\d:\d\d:\d\d\.\d{3}\] WARN: node 3 epoch null process-started\n {4}pid: 1\n {4}why: "a\\n\\u001b\[2J\\u009b2J\\u202e"\n {4}of: \{\n {6}"ids": \[\n {8}2\n {6}\]\n {4}\}\n$/,
   );
 });

@@ -87,7 +87,8 @@ async function prepareBrokerPod(
 }
 
 function warnOfStaying(io: NodeHost, program: string, { message }: QuorateError): void {
-  io.err(`warning: this pod stays on ${program}: ${message}\nIt tries again at its next start (docs/strimzi.md).\n`);
+  for (const line of `warning: this pod stays on ${program}: ${message}`.split('\n')) io.err(`${line}\n`);
+  io.err('It tries again at its next start (docs/strimzi.md).\n');
 }
 
 function isQuorates(home: string): boolean {

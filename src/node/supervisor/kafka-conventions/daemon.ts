@@ -28,7 +28,7 @@ export async function startDaemon(io: Pick<NodeHost, 'argv' | 'err'>): Promise<n
     node.once('exit', (code) => resolve(code ?? 1));
   });
   if (exitCode !== null) {
-    io.err(readFileSync(pending, 'utf8'));
+    for (const line of readFileSync(pending, 'utf8').match(/[^\n]+/g) ?? []) io.err(`${line}\n`);
     rmSync(pending);
     return exitCode;
   }

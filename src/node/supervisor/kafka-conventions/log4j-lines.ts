@@ -1,5 +1,7 @@
 /** Lines in the layout of Kafka's own Log4j file: `[%d] %p %m (%c)`. */
+
 import type { LogDetail } from '../../../base/log.ts';
+import { visibleText } from '../../../base/text/visible-text.ts';
 
 /** `event`: the fields of a line of the node's log. */
 export function controllerLine({ time, level, nodeId, event, ...detail }: LogDetail): string {
@@ -24,6 +26,5 @@ function log4jLine(time: Date, level: string, message: string, logger: string): 
   const local = new Date(time.getTime() - time.getTimezoneOffset() * 60_000).toISOString();
   const date = local.slice(0, -1).replace('T', ' ').replace('.', ',');
   // Clients choose the names in a message. They must not be able to begin a line.
-  const escaped = message.replace(/\p{Cc}/gu, (each) => `\\u${each.charCodeAt(0).toString(16).padStart(4, '0')}`);
-  return `[${date}] ${level.toUpperCase()} ${escaped} (${logger})`;
+  return `[${date}] ${level.toUpperCase()} ${visibleText(message)} (${logger})`;
 }
