@@ -1,4 +1,4 @@
-/** `npm test -- ports`: sends nearly valid input to the ports of a node, and to its clients. See README.md. */
+/** `npm test -- ports`: sends nearly valid and costly input to a node's ports and clients. See README.md. */
 import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -48,6 +48,7 @@ async function main(): Promise<void> {
   if (!(minutes > 0)) refuse(`${values.minutes} is no number above 0`);
   for (const [name, setup] of chosen) {
     console.log(`${name}, seed ${seed}: ${setup.help}`);
+    // A replay of few cases need not get through.
     for (const protocol of isReplay ? [] : setup.protocols) report.expect(name, protocol);
     const run = new SetupRun({ name, setup, seed, checkout, report, isVerbose: isReplay });
     // The node must not outlive the run, whether a signal ends that or a bug of the suite.
@@ -59,7 +60,7 @@ async function main(): Promise<void> {
     await run.run(rangeOf(setup.share ?? 1), performance.now() + (minutes * 60_000) / chosen.length);
     for (const event of ABORTS) process.off(event, abort);
   }
-  if (!report.conclude(isReplay)) process.exitCode = 1;
+  if (!report.conclude()) process.exitCode = 1;
 }
 
 function rangeOf(share: number): Range {

@@ -61,8 +61,9 @@ export class SetupRun {
     const trial = await this.#try(range);
     for (const [index, outcome] of trial.outcomes.entries()) {
       const number = range[0] + index;
-      report.count(name, outcome);
-      if (isVerbose) console.log([`case ${number}: ${outcome.depths.join(', ')}`, ...outcome.steps].join('\n  '));
+      report.count(name, number, outcome);
+      const results = [...outcome.depths, ...(outcome.stallMs === undefined ? [] : [`stall: ${outcome.stallMs} ms`])];
+      if (isVerbose) console.log([`case ${number}: ${results.join(', ')}`, ...outcome.steps].join('\n  '));
       for (const problem of outcome.problems) this.#add(problem, [number, number], { ...trial, outcomes: [outcome] });
     }
     for (const problem of trial.problems)

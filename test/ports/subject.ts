@@ -21,6 +21,8 @@ export interface Outcome {
   readonly steps: readonly string[];
   readonly depths: readonly Depth[];
   readonly problems: readonly Problem[];
+  /** The longest that the node's main thread has worked without a break, in processor time. Left out: not measured. */
+  readonly stallMs?: number;
 }
 
 /** A running program under test. */

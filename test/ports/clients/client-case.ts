@@ -14,8 +14,8 @@ import { Login, type Mechanism, USER, wrongCredentials } from './sasl.ts';
 import { awaitResponses, deliver, disordered, PACES, type Standing } from './script.ts';
 
 const SCRIPTS = { Kafka: kafkaScript, gRPC: grpcScript, frames: framesScript, HTTP: httpScript } as const;
-type Spoken = keyof typeof SCRIPTS;
-const OFFERED = { Kafka: null, gRPC: 'h2', frames: 'h2', HTTP: 'http/1.1' } as const;
+export type Spoken = keyof typeof SCRIPTS;
+export const OFFERED = { Kafka: null, gRPC: 'h2', frames: 'h2', HTTP: 'http/1.1' } as const;
 const ENDS = [
   'closes',
   'closes',

@@ -11,6 +11,7 @@ import {
   adoptedNode,
   formattedNode,
   saslLines,
+  saslSslLines,
   sslLines,
   writeCertificates,
   writeYaml,
@@ -67,6 +68,15 @@ export const SASL = servedSetup(
     ];
     return { security: { sasl: ADMIN_LOGIN }, args: await adoptedNode(place, [port], httpPort, lines) };
   },
+);
+
+export const SASL_SSL = servedSetup(
+  'a server.properties with PLAIN and SCRAM within TLS, and ACLs',
+  { ...WITH_SASL, protocols: ['TLS', ...WITH_SASL.protocols], access: 'acls' },
+  async (place, port, httpPort) => ({
+    security: { ...writeCertificates(place.dir), sasl: ADMIN_LOGIN },
+    args: await adoptedNode(place, [port], httpPort, saslSslLines(place.dir, WITH_SASL.mechanisms)),
+  }),
 );
 
 export const ROLES = servedSetup(

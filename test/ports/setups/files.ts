@@ -60,6 +60,17 @@ export function saslLines(mechanisms: readonly string[]): readonly string[] {
   ];
 }
 
+/** Passwords within TLS, and ACLs. The listener asks for a certificate, which does not decide who a client is. */
+export function saslSslLines(dir: string, mechanisms: readonly string[]): readonly string[] {
+  return [
+    ...[...sslLines(dir), ...saslLines(mechanisms)].filter((line) => !/^(listener\.security|ssl\.client)/.test(line)),
+    'listener.security.protocol.map=CONTROLLER:SASL_SSL',
+    'listener.name.controller.ssl.client.auth=requested',
+    ACL_LINE,
+    'super.users=User:node;User:admin',
+  ];
+}
+
 /** The file of a Kafka client that logs in as the user without permissions. */
 export function scramClientLines(): readonly string[] {
   const module = 'org.apache.kafka.common.security.scram.ScramLoginModule';

@@ -19,8 +19,12 @@ const MAX_LINES = { atOnce: 200, perSecond: 1 };
 const PLUGIN_OUTPUT = 'plugin-output';
 const LAST_LINES = { log: 6, errors: 24 };
 
-export function launch({ checkout, dir }: Place, args: readonly string[]): Program {
-  return Program.node([join(checkout, 'bin', 'quorate'), ...args], { cwd: dir });
+export function launch(
+  { checkout, dir }: Place,
+  args: readonly string[],
+  nodeOptions: readonly string[] = [],
+): Program {
+  return Program.node([...nodeOptions, join(checkout, 'bin', 'quorate'), ...args], { cwd: dir });
 }
 
 export async function runToSuccess(place: Place, args: readonly string[]): Promise<void> {
@@ -50,8 +54,8 @@ export class NodeProcess {
   #sinceMs = performance.now();
   readonly #readLetters = { stdout: 0, stderr: 0 };
 
-  constructor(place: Place, args: readonly string[]) {
-    this.program = launch(place, args);
+  constructor(place: Place, args: readonly string[], nodeOptions: readonly string[] = []) {
+    this.program = launch(place, args, nodeOptions);
   }
 
   /** Waits until `isReady` says so. Throws at once if the process ends first. */
@@ -89,12 +93,14 @@ export class NodeProcess {
     return code !== null && stderr.includes('QuorateError') && !isBug && !isUncaught;
   }
 
-  /** Exceptions in Quorate's own code, and events that are logged too often. */
+  /** Exceptions in Quorate's own code, the end of its JVM, and events that are logged too often. */
   logProblems(): readonly Problem[] {
     const problems: Problem[] = [];
     for (const line of this.#newLines()) {
       const event = String(line.event);
       if (event !== PLUGIN_OUTPUT) this.#counts.set(event, (this.#counts.get(event) ?? 0) + 1);
+      if (event === 'plugin-jvm-ended')
+        problems.push({ title: 'the JVM of the plug-ins ends', detail: String(line.why) });
       const stack = String(line.stack ?? '');
       if (BUG_EVENTS.includes(event) && !isThrownInLibrary(stack))
         problems.push({ title: `${event}: ${generalized(String(line.reason))}`, detail: stack });

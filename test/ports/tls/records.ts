@@ -5,7 +5,7 @@ import { FRAMINGS, Wire } from '../wire.ts';
 
 export const RECORDS = { changeCipher: 20, alert: 21, handshake: 22, data: 23 } as const;
 export const TLS_1_2: Buffer = uint(2, 0x0303);
-const MAX_CONTENT_BYTES = 16_384;
+export const MAX_CONTENT_BYTES = 16_384;
 const [NONCE_BYTES, TAG_BYTES] = [8, 16];
 
 /** The pseudorandom function of RFC 5246, with SHA-256. */
