@@ -11,6 +11,7 @@ import type { Address } from '../../config/address.ts';
 import type { BrokerListener } from '../../metadata/records.ts';
 import { OutgoingConnection, type PeerVersions, TlsExpectedError } from '../../net/kafka/outgoing-connection.ts';
 import { connectForCheck } from '../../net/tls/tls-client.ts';
+import { forProbes } from '../../net/tls/tls-context.ts';
 import { type DialFailure, dial } from './dial.ts';
 
 export const PROBE_CLIENT_ID = 'quorate-probe';
@@ -61,7 +62,7 @@ export function hasTls({ securityProtocol }: Pick<BrokerListener, 'securityProto
 
 /** A probe has no secret, so the other side need not be trusted. `secureContext`: the own certificate; null: none. */
 export function startTls(socket: Socket, host: string, secureContext: SecureContext | null = null): TLSSocket {
-  return connectForCheck(socket, host, secureContext);
+  return connectForCheck(socket, host, secureContext && forProbes(secureContext));
 }
 
 async function identifyWithTls(socket: Socket): Promise<PortFinding> {

@@ -21,6 +21,7 @@ export const ONE_HANDSHAKE: SecureContextOptions = { secureOptions: constants.SS
 
 const MADE = new WeakMap<TlsContext, SecureContext>();
 const SOURCES = new WeakMap<SecureContext, TlsContext>();
+const FOR_PROBES = new WeakMap<SecureContext, SecureContext>();
 /** Any client can cause a refusal, whose message needs them. Parsing them each time would stall the node. */
 const AUTHORITIES = new WeakMap<TlsContext, readonly X509Certificate[]>();
 /** Java's own trust store has more than a hundred entries, and each query to a broker needs it. */
@@ -32,6 +33,18 @@ export function secureContextOf(context: TlsContext): SecureContext {
   MADE.set(context, made);
   SOURCES.set(made, context);
   return made;
+}
+
+/**
+ * The same for a probe, which sends no secret. It also offers key exchange by RSA, so that a listener that has only
+ * such suites, for old clients, does not look broken.
+ */
+export function forProbes(made: SecureContext): SecureContext {
+  const context = SOURCES.get(made);
+  if (context?.ciphers === undefined) return made;
+  const lenient = FOR_PROBES.get(made) ?? secureContextOf({ ...context, ciphers: `${context.ciphers}:kRSA+AES` });
+  FOR_PROBES.set(made, lenient);
+  return lenient;
 }
 
 function clientOptions(context: TlsContext): SecureContextOptions {

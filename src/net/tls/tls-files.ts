@@ -2,7 +2,7 @@
  * Reads the files (PEM, JKS or PKCS12) of one listener or client, and checks them against each other before use, so
  * that errors are reported at once and not in a later handshake.
  */
-import { createPrivateKey, type KeyObject, type X509Certificate } from 'node:crypto';
+import { constants, createPrivateKey, type KeyObject, type X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { messageOf, QuorateError, systemCodeOf } from '../../base/error.ts';
 import { fileName, readReference } from '../../base/file-reference.ts';
@@ -55,6 +55,9 @@ export interface CertificateSummary extends Expiry {
  */
 const TRUST: TlsContext = { minVersion: 'TLSv1.2', allowPartialTrustChain: true };
 
+/** Node's defaults, without key exchange by RSA. They have no SHA-1 in handshakes either. */
+const FORWARD_SECRET_CIPHERS = `${constants.defaultCipherList}:-kRSA`;
+
 /**
  * Reads and checks the files at a time (milliseconds since 1970). Throws INVALID_ARGUMENT with the name of the file.
  */
@@ -66,7 +69,7 @@ export function readTlsFiles(files: TlsFiles, nowMs: number): TlsMaterial {
   }
   const trust = {
     ...about(java?.keys.caFile, () => readTrust(files)),
-    ...(java && { ...cipherOptions(java), sigalgs: HANDSHAKE_SIGNATURES }),
+    ...(java ? { ...cipherOptions(java), sigalgs: HANDSHAKE_SIGNATURES } : { ciphers: FORWARD_SECRET_CIPHERS }),
   };
   if (certificateFile === null || keyFile === null) {
     about(java?.keys.caFile, () => checkUsable(trust, `the CA certificates in ${nameOf(files.caFile)}`));

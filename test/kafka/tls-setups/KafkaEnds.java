@@ -61,10 +61,11 @@ public final class KafkaEnds {
   private static Controller controller;
 
   public static void main(String[] arguments) throws IOException {
-    // Those of OpenJDK 17. Systems change them.
+    // Those of OpenJDK 25. Systems change them.
     Security.setProperty(
         "jdk.tls.disabledAlgorithms",
-        "SSLv3, TLSv1, TLSv1.1, DTLSv1.0, RC4, DES, MD5withRSA, DH keySize < 1024, EC keySize < 224, 3DES_EDE_CBC, anon, NULL, ECDH");
+        "SSLv3, TLSv1, TLSv1.1, DTLSv1.0, RC4, DES, MD5withRSA, DH keySize < 1024, EC keySize < 224, 3DES_EDE_CBC, anon, NULL, ECDH, TLS_RSA_*, "
+            + "rsa_pkcs1_sha1 usage HandshakeSignature, ecdsa_sha1 usage HandshakeSignature, dsa_sha1 usage HandshakeSignature");
     for (String part : new String[] {"keyPbe", "certPbe", "mac"}) System.setProperty("keystore.pkcs12." + part + "IterationCount", "8");
     // A controller that cannot start would end the JVM.
     Exit.setHaltProcedure((status, message) -> {});

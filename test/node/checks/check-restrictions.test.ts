@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import type { NodeConfig } from '../../../src/config/config.ts';
@@ -87,6 +87,34 @@ describe('a file with security properties', () => {
   test.each([file, `=${file}`, pathToFileURL(file).href])('is refused if it forbids algorithms', (location) => {
     writeFileSync(file, 'jdk.certpath.disabledAlgorithms=MD5, \\\n  RSA keySize < 2048\n');
     expect(linesFor(location)).toEqual([expect.stringContaining('jdk.certpath.disabledAlgorithms')]);
+  });
+
+  const strict = join(dirname(file), 'strict');
+  const REFUSED = [expect.stringContaining('strict: the security property jdk.tls.disabledAlgorithms')];
+  const UNREAD = [expect.stringMatching(/include is .* cannot be read from here.*quorate.ignored.keys=include$/)];
+
+  test.each([
+    [`include ${strict}`, REFUSED],
+    ['include middle', REFUSED],
+    [`include=$\{profile}$\{unset}`, REFUSED],
+    ['include strict\ninclude harmless', REFUSED],
+    ['jdk.tls.disabledAlgorithms=\ninclude strict', REFUSED],
+    ['include strict\njdk.tls.disabledAlgorithms=', []],
+    [`include $\{java.home}/conf/security/java.security`, []],
+    ['include missing', UNREAD],
+    ['include security.properties', UNREAD],
+  ])('is checked with the files that it includes by %j', (text, lines) => {
+    writeFileSync(strict, 'jdk.tls.disabledAlgorithms=TLSv1.2');
+    writeFileSync(join(dirname(file), 'middle'), 'include ./strict');
+    writeFileSync(join(dirname(file), 'harmless'), 'networkaddress.cache.ttl=30');
+    writeFileSync(file, text);
+    expect(linesFor(`${file} -Dprofile=strict`)).toEqual(lines);
+  });
+
+  test('is found if a file of options names it', () => {
+    writeFileSync(strict, 'jdk.tls.disabledAlgorithms=TLSv1.2');
+    writeFileSync(file, `# ${REVOCATION}\n-Xss1m "-Djava.security.properties=${strict}" # ${REVOCATION}`);
+    expect(unobeyedSettingsOf(nodeWith('', { KAFKA_OPTS: `@${file}` }))).toEqual(REFUSED);
   });
 });
 

@@ -1,4 +1,6 @@
 /** Reads the system properties that Kafka's Java would get from its environment. */
+import { readFileSync } from 'node:fs';
+import { systemCodeOf } from '../../../base/error.ts';
 import { optionsIn } from '../../../jvm/java-options.ts';
 import type { Environment } from '../../environment/placeholders.ts';
 
@@ -23,9 +25,21 @@ export function javaProperties(environment: Environment): ReadonlyMap<string, st
 /** The system properties that `-Dname=value` sets. */
 export function propertiesIn(options: readonly string[]): ReadonlyMap<string, string> {
   return new Map(
-    options.flatMap((option) => {
+    options.flatMap(withArgumentFile).flatMap((option) => {
       const [, name, value = ''] = /^-D([^=]+)(?:=(.*))?$/.exec(option) ?? [];
       return name === undefined ? [] : [[name, value] as const];
     }),
   );
+}
+
+/** Java replaces the option `@file` with the options in that file. It does not start if it cannot read them. */
+function withArgumentFile(option: string): readonly string[] {
+  if (!/^@[^@]/.test(option)) return [option];
+  try {
+    const words = readFileSync(option.slice(1), 'utf8').match(/#.*|(?:"[^"\n]*"|'[^'\n]*'|[^\s#])+/g) ?? [];
+    return words.filter((word) => !word.startsWith('#')).map((word) => word.replace(/(["'])(.*?)\1/g, '$2'));
+  } catch (thrown) {
+    if (systemCodeOf(thrown) === null) throw thrown;
+    return [];
+  }
 }

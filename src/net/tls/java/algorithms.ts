@@ -25,12 +25,15 @@ const SIGNATURES = [
   /^2b657[01]$/, // EdDSA
 ];
 
-/** The signatures that Java offers in a handshake, as OpenSSL names them. Some builds of Node offer fewer. */
+/**
+ * The signatures that Java 25 offers in a handshake, as OpenSSL names them. Some builds of Node offer fewer. SHA-1 is
+ * left only for certificates.
+ */
 export const HANDSHAKE_SIGNATURES: string = [
   'ECDSA+SHA256:ECDSA+SHA384:ECDSA+SHA512:ed25519:ed448',
   'rsa_pss_rsae_sha256:rsa_pss_rsae_sha384:rsa_pss_rsae_sha512:rsa_pss_pss_sha256:rsa_pss_pss_sha384:rsa_pss_pss_sha512',
   'RSA+SHA256:RSA+SHA384:RSA+SHA512:DSA+SHA256',
-  'ECDSA+SHA224:RSA+SHA224:DSA+SHA224:ECDSA+SHA1:RSA+SHA1:DSA+SHA1',
+  'ECDSA+SHA224:RSA+SHA224:DSA+SHA224',
 ].join(':');
 
 /** Follows the certificate in a sentence; null: Java accepts its key. */

@@ -15,13 +15,15 @@ const GCM = ['AES_256_GCM_SHA384', 'AES_128_GCM_SHA256'];
 const CHACHA = 'CHACHA20_POLY1305_SHA256';
 const CBC = ['AES_128_CBC_SHA256', 'AES_256_CBC_SHA', 'AES_128_CBC_SHA'];
 
-/** All that Java 17 enables, the better ones first. */
-const SUITES = [
+/** All that Java 25 enables, the better ones first. */
+const DEFAULT_SUITES = [
   ...SUITES_OF_TLS_13,
   ...suites(['ECDHE_ECDSA', 'ECDHE_RSA'], [...GCM, CHACHA, 'AES_256_CBC_SHA384', ...CBC]),
   ...suites(['DHE_RSA'], [CHACHA]),
-  ...suites(['DHE_RSA', 'DHE_DSS', 'RSA'], [...GCM, 'AES_256_CBC_SHA256', ...CBC]),
+  ...suites(['DHE_RSA', 'DHE_DSS'], [...GCM, 'AES_256_CBC_SHA256', ...CBC]),
 ];
+/** Key exchange by RSA has no forward secrecy. Older releases of Java have it, so a file may ask for it. */
+const SUITES = [...DEFAULT_SUITES, ...suites(['RSA'], [...GCM, 'AES_256_CBC_SHA256', ...CBC])];
 
 /** Above this level, OpenSSL refuses certificates with SHA-1. `algorithms.ts` has Java's limits in its place. */
 const SECURITY_LEVEL = '@SECLEVEL=0';
@@ -31,7 +33,7 @@ export function cipherOptions({ protocol, protocols, cipherSuites, keys }: JavaT
   const isUsedProtocol = (name: string): boolean => !DISABLED_PROTOCOLS.includes(name);
   const versions = chosen(protocols, isUsedProtocol, PROTOCOLS, keys.protocols) ?? PROTOCOLS;
   const isUsedSuite = (name: string): boolean => !DISABLED_SUITES.test(name);
-  const named = chosen(cipherSuites, isUsedSuite, SUITES, keys.cipherSuites) ?? SUITES;
+  const named = chosen(cipherSuites, isUsedSuite, SUITES, keys.cipherSuites) ?? DEFAULT_SUITES;
   const usable = named.filter((name) => versions.includes(versionOf(name)));
   const [minVersion, maxVersion = minVersion] = PROTOCOLS.filter((one) => usable.map(versionOf).includes(one));
   if (minVersion === undefined) {
@@ -47,6 +49,14 @@ export function cipherOptions({ protocol, protocols, cipherSuites, keys }: JavaT
     dhparam: 'auto',
     ...(protocol === 'TLSv1.2' && { clientMaxVersion: protocol }),
   };
+}
+
+/** Whether these settings allow a connection only with a peer whose own settings name key exchange by RSA. */
+export function hasOnlyRsaKeyExchange({ protocols, cipherSuites }: JavaTls): boolean {
+  const isUsable = (name: string): boolean =>
+    SUITES.includes(name) && (protocols.length === 0 || protocols.includes(versionOf(name)));
+  const usable = cipherSuites.filter(isUsable);
+  return usable.length > 0 && !usable.some((name) => DEFAULT_SUITES.includes(name));
 }
 
 /** null: the file leaves the choice to Java. */
