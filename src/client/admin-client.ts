@@ -71,7 +71,7 @@ import type { AdminCoreOptions } from './core/admin-options.ts';
 import { encodedOrFailure } from './encoded.ts';
 import type { FollowedRecord, FollowOptions } from './follow/follow-records.ts';
 import type { MetadataSnapshot } from './metadata-snapshot.ts';
-import { sendPassword } from './send-password.ts';
+import { passwordRemoval, sendPassword } from './send-password.ts';
 import {
   auditLogCall,
   DESCRIBE_CLUSTER,
@@ -337,17 +337,21 @@ export class AdminClient {
     return this.execute({ kind: 'DescribeClientQuotas', filter, ...queryOptionsOf(options) }, options);
   }
 
-  /** Sets a user's password for brokers with SASL/SCRAM; null removes it. The password itself is not sent. */
+  /**
+   * Sets a user's password for SASL/SCRAM; null removes it. Without `mechanism`, it does so for all mechanisms. The
+   * password itself is not sent.
+   */
   async setPassword(
     user: string,
     password: string | null,
     options: ExecuteOptions & { readonly mechanism?: ScramMechanism } = {},
   ): Promise<void> {
-    const who = { name: user, mechanism: options.mechanism ?? 'SCRAM-SHA-512' };
+    const who = { name: user, mechanism: options.mechanism };
+    const admin: Pick<AdminClient, 'execute'> = { execute: (command) => this.execute(command, options) };
     const send = async (change: AlterUserScramCredentialsCommand): Promise<void> =>
       throwFailure((await this.execute(change, options)).results[0]?.failure);
-    if (password === null) await send({ kind: 'AlterUserScramCredentials', deletions: [who], upsertions: [] });
-    else await sendPassword({ execute: (preview) => this.execute(preview, options) }, { ...who, password }, send);
+    if (password === null) await send(await passwordRemoval(admin, who));
+    else await sendPassword(admin, { ...who, password }, send);
   }
 
   /** Users with a password, and their mechanisms; null: all. */

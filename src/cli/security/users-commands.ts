@@ -7,22 +7,20 @@ import { readFileSync } from 'node:fs';
 import { usageError } from '../../base/common-errors.ts';
 import { isFailure, QuorateError, throwFailure } from '../../base/error.ts';
 import { textTable } from '../../base/text/text-table.ts';
-import type { Admin } from '../../client/admin.ts';
 import { previewAsDryRun } from '../../client/preview-losses.ts';
-import { sendPassword } from '../../client/send-password.ts';
+import { mechanismsOf, passwordRemoval, sendPassword, storedMechanisms } from '../../client/send-password.ts';
 import { fileText } from '../../config/file-text.ts';
-import { SCRAM_MECHANISMS, type ScramMechanism } from '../../metadata/security/security-records.ts';
+import type { ScramMechanism } from '../../metadata/security/security-records.ts';
 import { possibleLosses } from '../../schema/loss-text.ts';
 import { type CliContext, errLines } from '../cli-context.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
-import { execute, withAdmin } from '../connection/cluster-access.ts';
+import { withAdmin } from '../connection/cluster-access.ts';
 import { ask, CONSISTENCY, type ReadOptions } from '../connection/consistency.ts';
 import { lossLines } from '../losses.ts';
 import { argument, option, wholeNumber } from '../options.ts';
 
-const MECHANISMS = Object.keys(SCRAM_MECHANISMS) as ScramMechanism[];
-const MECHANISM = option('--mechanism <name>', 'SASL mechanism').choices(MECHANISMS).default('SCRAM-SHA-512');
+const MECHANISM = option('--mechanism <name>', 'only for this SASL mechanism (default: all)').choices(mechanismsOf({}));
 
 const ADD = [
   argument('<user>'),
@@ -49,7 +47,7 @@ const REMOVE = [
 export const USERS_COMMANDS = group(
   command('list', 'list users with a password', [CONSISTENCY], list),
   command('add', "set a user's password", ADD, add),
-  command('remove', "remove a user's password", REMOVE, remove),
+  command('remove', "remove a user's passwords", REMOVE, remove),
 );
 
 async function list({ io, print }: CliContext, options: ReadOptions): Promise<void> {
@@ -69,52 +67,48 @@ async function list({ io, print }: CliContext, options: ReadOptions): Promise<vo
 async function add({ io, print }: CliContext, options: OptionsOf<typeof ADD>, user: string): Promise<void> {
   const { mechanism, iterations } = options;
   const wanted = { name: user, mechanism, iterations, password: readPassword(options.passwordFile) };
+  const mechanisms = mechanismsOf(wanted);
+  const result = { ...resultOf(user, mechanisms), iterations };
+  const named = mechanisms.join(' and ');
   if (options.dryRun === true) {
-    const has = await withAdmin(io, options, async (admin) => {
+    const replaces = await withAdmin(io, options, async (admin) => {
       await sendPassword(admin, wanted, async (change) =>
         throwFailure((await previewAsDryRun(admin, change)).refusals[0]),
       );
-      return hasPassword(admin, user, mechanism);
+      return (await storedMechanisms(admin, wanted)).length > 0;
     });
-    const text = `User ${user} can be given a password for ${mechanism}${has ? ', replacing the old one' : ''}.`;
-    print({ user, mechanism, iterations, replaces: has, dryRun: true }, () => [text]);
+    const text = `User ${user} can be given a password for ${named}${replaces ? ', replacing the old one' : ''}.`;
+    print({ ...result, replaces, dryRun: true }, () => [text]);
     return;
   }
   await withAdmin(io, options, (admin) =>
     sendPassword(admin, wanted, async (change) => throwFailure((await admin.execute(change)).results[0]?.failure)),
   );
-  print({ user, mechanism, iterations }, () => [`User ${user} can authenticate with ${mechanism}.`]);
+  print(result, () => [`User ${user} can authenticate with ${named}.`]);
 }
 
 async function remove({ io, print }: CliContext, options: OptionsOf<typeof REMOVE>, user: string): Promise<void> {
-  const { mechanism } = options;
-  const removal = {
-    kind: 'AlterUserScramCredentials',
-    deletions: [{ name: user, mechanism }],
-    upsertions: [],
-  } as const;
-  if (options.dryRun === true) {
-    await withAdmin(io, options, async (admin) => {
-      if (!(await hasPassword(admin, user, mechanism)))
-        throw new QuorateError('RESOURCE_NOT_FOUND', `${user} has no password for ${mechanism}`);
+  await withAdmin(io, options, async (admin) => {
+    const removal = await passwordRemoval(admin, { name: user, mechanism: options.mechanism });
+    const mechanisms = removal.deletions.map(({ mechanism }) => mechanism);
+    const result = resultOf(user, mechanisms);
+    if (options.dryRun === true) {
       const { losses, refusals } = await previewAsDryRun(admin, removal);
       throwFailure(refusals[0]);
       errLines(io, lossLines(losses));
-    });
-    print({ user, mechanism, dryRun: true }, () => [`The password of user ${user} for ${mechanism} can be removed.`]);
-    return;
-  }
-  await confirm(io, options, lossLines(possibleLosses(removal)));
-  const { results } = await execute(io, options, removal);
-  throwFailure(results[0]?.failure);
-  print({ user, mechanism }, () => [`User ${user} has no password for ${mechanism} any more.`]);
+      const text = `The password of user ${user} for ${mechanisms.join(' and ')} can be removed.`;
+      print({ ...result, dryRun: true }, () => [text]);
+      return;
+    }
+    await confirm(io, options, lossLines(possibleLosses(removal)));
+    throwFailure((await admin.execute(removal)).results[0]?.failure);
+    print(result, () => [`User ${user} has no password for ${mechanisms.join(' or ')} any more.`]);
+  });
 }
 
-async function hasPassword(admin: Admin, user: string, mechanism: ScramMechanism): Promise<boolean> {
-  const { users } = await admin.execute({ kind: 'DescribeUserScramCredentials', users: [user] });
-  return users.some(
-    ({ result }) => !isFailure(result) && result.credentials.some((each) => each.mechanism === mechanism),
-  );
+/** `mechanism` is the strongest of them. */
+function resultOf(user: string, mechanisms: readonly ScramMechanism[]): object {
+  return { user, mechanism: mechanisms.at(-1), mechanisms };
 }
 
 /** Reads the first line of a file, in the encodings and with the line ends that editors and shells produce. */

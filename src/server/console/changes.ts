@@ -4,7 +4,7 @@
  */
 
 import { assertNever } from '../../base/assert.ts';
-import { isFailure, QuorateError, throwFailure } from '../../base/error.ts';
+import { QuorateError, throwFailure } from '../../base/error.ts';
 import { HIDDEN } from '../../base/secret-configs.ts';
 import { isHarmless } from '../../base/settings/shown-value.ts';
 import { counted, sentence } from '../../base/text/sentences.ts';
@@ -12,12 +12,12 @@ import { describeBrokers } from '../../client/health/observe-nodes.ts';
 import { refusedCaller } from '../../client/health/survey.ts';
 import { mayTurnOnElr } from '../../client/minimums/common-minimum.ts';
 import { previewAsDryRun, previewLosses } from '../../client/preview-losses.ts';
+import { mechanismsOf, passwordRemoval, sendPassword, storedMechanisms } from '../../client/send-password.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
 import { hasCommonMinimum } from '../../controller/features/update-features.ts';
 import { ELR_FEATURE } from '../../metadata/features.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { Acl } from '../../metadata/security/security-records.ts';
-import { newCredential } from '../../net/sasl/scram-keys.ts';
 import type { AlterUserScramCredentialsCommand, CreatedTopic, NewTopic } from '../../schema/commands/commands.ts';
 import { onTopic } from '../../schema/commands/needs.ts';
 import type { DestructiveCommand } from '../../schema/commands/previews.ts';
@@ -149,11 +149,12 @@ async function electLeaders(change: Change<'elect-leaders'>, context: ChangeCont
   const visible = (all: readonly TopicPartition[]) => (maySee === null ? all : all.filter((one) => maySee(one.topic)));
   const [electable, others] = [visible(found.electable), visible(found.others)];
   const isForAll = topic === null && electable.length === found.electable.length;
+  const hidden = maySee === null ? '' : ' Topics on which you lack the permission Describe are left out.';
   if (dryRun || electable.length === 0) {
     const will = `${counted(electable.length, 'partition')} ${electable.length === 1 ? 'goes' : 'go'} back to the preferred leader`;
     return {
       command,
-      message: `${electable.length === 0 ? 'No partition would get another leader' : will}${left(others)}.`,
+      message: `${electable.length === 0 ? 'No partition would get another leader' : will}${left(others)}.${hidden}`,
     };
   }
   const partitions = isForAll ? null : electable;
@@ -161,7 +162,7 @@ async function electLeaders(change: Change<'elect-leaders'>, context: ChangeCont
   const elected = reply.partitions.filter(({ failure }) => failure === null);
   const refused = reply.partitions.filter(({ failure }) => failure !== null && failure.code !== 'ELECTION_NOT_NEEDED');
   const what = `${counted(elected.length, 'partition')} went back to the preferred leader`;
-  return { command, message: `${what}${left(isForAll ? refused : [...others, ...refused])}.` };
+  return { command, message: `${what}${left(isForAll ? refused : [...others, ...refused])}.${hidden}` };
 }
 
 /** Throws UNKNOWN_TOPIC_OR_PARTITION. */
@@ -228,8 +229,6 @@ function left(partitions: readonly TopicPartition[]): string {
   return `; ${partitions.length} cannot, since that replica is not in sync, or its broker is demoted, is sidelined or does not serve: ${names.join(', ')}${more}`;
 }
 
-const MECHANISM = 'SCRAM-SHA-512';
-
 /** The sentences to add to the message of a dry run. Throws if the command would be refused. */
 async function lossesOf(execute: ChangeContext['execute'], command: DestructiveCommand): Promise<string> {
   const preview = 'validateOnly' in command ? previewLosses : previewAsDryRun;
@@ -294,15 +293,15 @@ async function setPassword(
   { client, execute, line }: ChangeContext,
 ): Promise<ChangeResult> {
   const { user, password, dryRun } = change;
-  const isKnown = await hasPassword(client, user);
-  const credential = await newCredential({ name: user, mechanism: MECHANISM } as const, password);
-  const addition = { deletions: [], upsertions: [credential] } as const;
-  if (dryRun) await lossesOf(execute, { kind: 'AlterUserScramCredentials', ...addition });
-  else await alterUsers(execute, addition);
+  const isKnown = (await storedMechanisms(client, { name: user })).length > 0;
+  await sendPassword({ execute }, { name: user, password }, async (addition) => {
+    if (dryRun) await lossesOf(execute, addition);
+    else await alterUsers(execute, addition);
+  });
   const replaced = isKnown ? ', in place of the old one' : '';
   return {
     command: line('users', 'add', user, '--password-file', '-'),
-    message: `User ${user} ${dryRun ? 'gets' : 'has'} a password for ${MECHANISM}${replaced}.`,
+    message: `User ${user} ${dryRun ? 'gets' : 'has'} a password for ${mechanismsOf({}).join(' and ')}${replaced}.`,
   };
 }
 
@@ -311,30 +310,15 @@ async function removeUser(
   { client, execute, line }: ChangeContext,
 ): Promise<ChangeResult> {
   const { user, dryRun } = change;
-  if (!(await hasPassword(client, user)))
-    throw new QuorateError('RESOURCE_NOT_FOUND', `${user} has no password for ${MECHANISM}`);
+  const removal = await passwordRemoval(client, { name: user });
   const command = line('users', 'remove', user);
-  const removal = { deletions: [{ name: user, mechanism: MECHANISM }], upsertions: [] } as const;
-  if (dryRun) {
-    const losses = await lossesOf(execute, { kind: 'AlterUserScramCredentials', ...removal });
-    return { command, message: `The password can be removed.${losses}` };
-  }
+  if (dryRun) return { command, message: `The user can be removed.${await lossesOf(execute, removal)}` };
   await alterUsers(execute, removal);
-  return { command, message: `User ${user} cannot authenticate with ${MECHANISM} any more.` };
+  return { command, message: `User ${user} cannot authenticate with SCRAM any more.` };
 }
 
-async function hasPassword(client: ConsoleClient, user: string): Promise<boolean> {
-  const { users } = await client.execute({ kind: 'DescribeUserScramCredentials', users: [user] });
-  return users.some(
-    ({ result }) => !isFailure(result) && result.credentials.some(({ mechanism }) => mechanism === MECHANISM),
-  );
-}
-
-async function alterUsers(
-  execute: ChangeContext['execute'],
-  users: Omit<AlterUserScramCredentialsCommand, 'kind'>,
-): Promise<void> {
-  throwFailure((await execute({ kind: 'AlterUserScramCredentials', ...users })).results[0]?.failure);
+async function alterUsers(execute: ChangeContext['execute'], change: AlterUserScramCredentialsCommand): Promise<void> {
+  throwFailure((await execute(change)).results[0]?.failure);
 }
 
 async function changeAcl(

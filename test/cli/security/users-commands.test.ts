@@ -20,6 +20,7 @@ const cluster = (): FakeAdmin =>
     }),
   });
 
+const BOTH = ['SCRAM-SHA-256', 'SCRAM-SHA-512'] as const;
 const dir = scratchForEachTest();
 
 test('add sends only keys derived from the password, and prints neither', async () => {
@@ -27,12 +28,12 @@ test('add sends only keys derived from the password, and prints neither', async 
   writeFileSync(file, 'alice-secret\n');
   const admin = cluster();
   const { out, err } = await runOn(admin, 'users add alice --password-file', file);
-  expect([out, err]).toEqual(['User alice can authenticate with SCRAM-SHA-512.\n', '']);
+  expect([out, err]).toEqual(['User alice can authenticate with SCRAM-SHA-256 and SCRAM-SHA-512.\n', '']);
   const [command] = admin.asked;
   if (command?.kind !== 'AlterUserScramCredentials') throw new Error('nothing was asked');
-  expect(command.upsertions).toMatchObject([{ name: 'alice', mechanism: 'SCRAM-SHA-512', iterations: 4096 }]);
+  expect(command.upsertions).toMatchObject(BOTH.map((mechanism) => ({ name: 'alice', mechanism, iterations: 4096 })));
   const sent = command.upsertions.flatMap((each) => [each.salt, each.storedKey, each.serverKey]);
-  expect(sent.map(({ length }) => length)).toEqual([32, 64, 64]);
+  expect(sent.map(({ length }) => length)).toEqual([32, 32, 32, 32, 64, 64]);
   expect(sent.some((bytes) => Buffer.from(bytes).includes('alice-secret'))).toBe(false);
 });
 
@@ -47,7 +48,7 @@ test.each([
   writeFileSync(file, bytes);
   const admin = cluster();
   await runOn(admin, 'users add alice --password-file', file);
-  const [sent] = admin.asked.flatMap((command) => ('upsertions' in command ? command.upsertions : []));
+  const [, sent] = admin.asked.flatMap((command) => ('upsertions' in command ? command.upsertions : []));
   const salted = pbkdf2Sync('geheim ä', sent?.salt ?? '', 4096, 64, 'sha512');
   expect(Buffer.from(sent?.serverKey ?? [])).toEqual(createHmac('sha512', salted).update('Server Key').digest());
 });
@@ -60,6 +61,22 @@ test.each([
   writeFileSync(file, bytes);
   const { exitCode, err } = await runOn(admin, 'users add alice --password-file', file);
   expect([exitCode, err, admin.asked]).toEqual([2, expect.stringContaining('save it as UTF-8'), []]);
+});
+
+test.each([
+  ['', BOTH],
+  [' --mechanism SCRAM-SHA-256', ['SCRAM-SHA-256']],
+])('users remove alice%s removes her passwords for %j', async (option, removed) => {
+  const credentials = BOTH.map((mechanism) => ({ mechanism, iterations: 4096 }));
+  const admin = new FakeAdmin({
+    DescribeUserScramCredentials: () => ({
+      kind: 'DescribeUserScramCredentials',
+      users: [{ user: 'alice', result: { credentials } }],
+    }),
+    AlterUserScramCredentials: () => ({ kind: 'AlterUserScramCredentials', results: [] }),
+  });
+  expect((await runOn(admin, `users remove alice${option}`)).exitCode).toBe(0);
+  expect(admin.asked.at(-1)).toMatchObject({ deletions: removed.map((mechanism) => ({ name: 'alice', mechanism })) });
 });
 
 test('lists and removes users', async () => {
@@ -75,7 +92,9 @@ test('a dry run checks whether the user has a password, and changes nothing', as
   writeFileSync(file, 'secret\n');
   const admin = cluster();
   const add = `users add alice --password-file ${file} --dry-run`;
-  expect((await runOn(admin, add)).out).toMatch(/can be given a password for SCRAM-SHA-512, replacing/);
+  expect((await runOn(admin, add)).out).toMatch(
+    /can be given a password for SCRAM-SHA-256 and SCRAM-SHA-512, replacing/,
+  );
   expect((await runOn(admin, `${add} --mechanism SCRAM-SHA-256`)).out).toMatch(/for SCRAM-SHA-256\.\n$/);
   expect((await runOn(admin, 'users remove alice --dry-run')).out).toMatch(/can be removed/);
   const other = `users remove alice --mechanism SCRAM-SHA-256 --dry-run`;

@@ -320,12 +320,12 @@ describe('changes', () => {
   test('adds and removes a user without the password appearing in a response or log line', async () => {
     const user = { kind: 'set-password', user: 'alice', password: SECRET };
     expect((await change({ ...user, dryRun: true })).body.message).toBe(
-      'User alice gets a password for SCRAM-SHA-512.',
+      'User alice gets a password for SCRAM-SHA-256 and SCRAM-SHA-512.',
     );
     expect((await get<Page<UserRow>>('/api/users')).total).toBe(0);
     await change({ ...user, dryRun: false });
     const { items } = await get<Page<UserRow>>('/api/users?text=ALI');
-    expect(items).toEqual([{ name: 'alice', mechanisms: ['SCRAM-SHA-512'] }]);
+    expect(items).toEqual([{ name: 'alice', mechanisms: ['SCRAM-SHA-256', 'SCRAM-SHA-512'] }]);
     expect((await change({ ...user, dryRun: true })).body.message).toContain('in place of the old one');
     await change({ kind: 'remove-user', user: 'alice', dryRun: false });
     expect((await get<Page<UserRow>>('/api/users')).total).toBe(0);

@@ -136,7 +136,10 @@ const KINDS: Readonly<Record<string, readonly Request[]>> = {
   ]),
   passwords: ['app', 'operator'].flatMap((user) => {
     const kafkas = `kafka-configs --alter --entity-type users --entity-name ${user}`;
-    const undo = { undo: `users add ${user} --password-file FILE`, undoFile: `password-of-${user}` };
+    const undo = {
+      undo: `users add ${user} --mechanism SCRAM-SHA-512 --password-file FILE`,
+      undoFile: `password-of-${user}`,
+    };
     return [
       ...inBoth(`${kafkas} --delete-config SCRAM-SHA-512`, `users remove ${user} --yes`, undo),
       ...inBoth(
@@ -146,7 +149,7 @@ const KINDS: Readonly<Record<string, readonly Request[]>> = {
       ),
       ...inBoth(
         `${kafkas} --add-config SCRAM-SHA-512=[password=of-another-user]`,
-        `users add ${user} --password-file FILE`,
+        `users add ${user} --mechanism SCRAM-SHA-512 --password-file FILE`,
         { ...undo, file: 'of-another-user' },
       ),
     ];

@@ -45,7 +45,10 @@ export class UsedCluster {
   }
 
   async prepare(isProtected: boolean): Promise<void> {
-    await this.#succeed('quorate users add operator --password-file FILE', 'password-of-operator');
+    await this.#succeed(
+      'quorate users add operator --mechanism SCRAM-SHA-512 --password-file FILE',
+      'password-of-operator',
+    );
     await this.#succeed(
       'quorate acls add --allow-principal User:operator --operation All --cluster --topic * --group *',
     );
