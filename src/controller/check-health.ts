@@ -32,6 +32,8 @@ export function checkHealth(decision: Decision, unreachableVoters: readonly Unre
   const counts: Counts = { underReplicated: 0, underMinIsr: 0, failed: new FailedDirectories(), racks };
   const outdatedNodes = decision.runs.outdated(decision.now.monotonicMs);
   const uncheckedRestores = decision.kept.uncheckedRestores(decision.now);
+  const keptSizes = decision.kept.keptSizes(decision.now);
+  const kept = { keptTopics: keptSizes.length, keptBytes: keptSizes.reduce((sum, bytes) => sum + bytes, 0) };
   const failedStarts = decision.runs.failedStarts(decision.now.monotonicMs);
   const unsupervisedBrokerIds = decision.runs.unsupervised(decision.now.monotonicMs);
   const { controllerRacks } = decision.machines;
@@ -49,6 +51,7 @@ export function checkHealth(decision: Decision, unreachableVoters: readonly Unre
       ...racks.result(),
       ...(outdatedNodes.length > 0 && { outdatedNodes }),
       ...(uncheckedRestores > 0 && { uncheckedRestores }),
+      ...(kept.keptTopics > 0 && kept),
       ...(failedStarts.length > 0 && { failedStarts }),
       ...(unused !== null && { unusedFeatures: unused }),
       ...(unsupervisedBrokerIds.length > 0 && { unsupervisedBrokerIds }),

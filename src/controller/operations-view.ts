@@ -91,6 +91,8 @@ export interface KeptView {
   keptForMs(topics: readonly Topic[], nowMs: number): number;
   /** How many restored topics exist that have not passed their check. */
   uncheckedRestores(now: Now): number;
+  /** For each topic of which a node has files: the size of all its kept replicas. */
+  keptSizes(now: Now): readonly number[];
 }
 
 /** Healing waits while a client moves replicas. */

@@ -79,7 +79,7 @@ export function runToEnd(steps: QuerySteps): ReadReply | Failure {
   }
 }
 
-/** Joins the parts of a response: each list contains the items of all parts. */
+/** Joins the parts of a response: each list contains the items of all parts, and a flag of any part counts. */
 export function joinReplies(parts: readonly ReadReply[]): ReadReply {
   const [first, ...others] = parts;
   if (first === undefined) throw new Error('a response must have at least one part');
@@ -91,7 +91,7 @@ export function joinReplies(parts: readonly ReadReply[]): ReadReply {
       parts.flatMap((part) => (part as unknown as Readonly<Record<string, readonly unknown[]>>)[name] ?? []),
     ];
   });
-  const whole: ReadReply = { ...first, ...Object.fromEntries(joined) };
+  const whole: ReadReply = Object.assign({}, ...others, first, Object.fromEntries(joined));
   return whole.kind === 'DescribeTopics' ? { ...whole, topics: withWholeTopics(whole.topics) } : whole;
 }
 

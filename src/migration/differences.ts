@@ -59,6 +59,12 @@ const DIFFERENCES: readonly Difference[] = [
     text: "The controller's plug-ins run in a JVM of their own, and their log lines appear as the event plugin-output (docs/plugins.md).",
   },
   {
+    text: 'The files of a deleted topic stay on the disks for up to six hours, so that you can restore it. To remove them at once, run `quorate topics purge` (docs/deleted-topics.md).',
+  },
+  {
+    text: 'A broker that has crashed, hangs or is unreachable can be fenced before its session ends, and its clients can be disconnected. To always wait for the session, set quorate.timers.fastFencing=false (docs/failure-rules.md).',
+  },
+  {
     text: `A broker that hangs fails over early, within seconds, unless producers without idempotence write to it (docs/doctor.md). ${openingText({ closer: 'NOT_IDEMPOTENT' })}`,
   },
 ];

@@ -8,6 +8,7 @@ import { parseUuid, uuidProblem } from '../../base/uuid.ts';
 import type { Admin } from '../../client/admin.ts';
 import { defaultsRequests } from '../../client/broker-requests.ts';
 import { findMinIsr } from '../../client/minimums/partition-minimums.ts';
+import { HIDDEN_TOPICS } from '../../client/partitions/all-topics.ts';
 import { previewAsDryRun, previewLosses } from '../../client/preview-losses.ts';
 import type { NewTopic, TopicDescription, TopicSelector } from '../../schema/commands/commands.ts';
 import type { DeleteTopicsReply } from '../../schema/commands/topics.ts';
@@ -197,7 +198,10 @@ function partitionFilter(options: DescribeOptions): PartitionFilter | null {
 
 async function describedTopics(io: CliIo, admin: Admin, options: DescribeOptions): Promise<TopicDescription[]> {
   const selectors = await selectTopics(admin, options);
-  const { topics } = await askOn(io, admin, options, { kind: 'DescribeTopics', topics: selectors });
+  const { topics, hasHiddenTopics } = await askOn(io, admin, options, { kind: 'DescribeTopics', topics: selectors });
+  // With a filter, an empty output would read as "all is well".
+  if (hasHiddenTopics && partitionFilter(options) !== null)
+    io.err(`warning: ${HIDDEN_TOPICS}, so their partitions are left out\n`);
   const failure = topics.find((topic) => isFailure(topic));
   if (failure?.code === 'UNKNOWN_TOPIC_OR_PARTITION' && options.topic !== undefined)
     throw errorOf({ ...failure, message: `${failure.message}${await suggestTopic(admin, options.topic, options)}` });

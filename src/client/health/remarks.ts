@@ -5,6 +5,7 @@ import { type BrokerMinimum, SET_MINIMUM_FOR_ALL, unknownMinimumTexts } from '..
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import type { ElectionHistory } from '../../schema/descriptions.ts';
 import { records, seconds } from './amounts.ts';
+import { keptRemarks } from './disks/kept-remarks.ts';
 import { strayRemarks } from './disks/stray-remarks.ts';
 import type { HealthFindings } from './health-verdict.ts';
 import { certificateRemarks, flawRemarks, knownListeners, uncheckedRemarks } from './listener-health.ts';
@@ -75,6 +76,7 @@ export function remarksOn(findings: HealthFindings): string[] {
     ...uncheckedRemarks(knownListeners(findings.listeners)),
     ...rackRemarks(known, voterIds, proposal !== null && 'counts' in proposal ? proposal.counts : {}),
     ...strayRemarks(known),
+    ...(canRepair ? keptRemarks(proposal.counts) : []),
     ...minimumRemarks(known),
     ...(typeof quorum === 'string' || quorum.ledByKafka ? [] : soleVoterRemarks(controllers, states)),
     ...staleRestore(controllers),

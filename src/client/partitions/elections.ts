@@ -11,6 +11,7 @@ import type {
   PartitionExplanation,
 } from '../../schema/commands/commands.ts';
 import type { Admin } from '../admin.ts';
+import { allTopicsOf } from './all-topics.ts';
 import { describedPartitions, type TopicPartition } from './described-partitions.ts';
 
 export type Forecast = TopicPartition & ElectionForecast;
@@ -71,7 +72,7 @@ export async function partitionsOf(admin: Admin, name: string): Promise<readonly
 }
 
 async function partitionsInNeed(admin: Admin, type: ElectionType): Promise<readonly ElectedPartition[]> {
-  const { topics } = await admin.execute({ kind: 'DescribeTopics', topics: null });
+  const topics = allTopicsOf(await admin.execute({ kind: 'DescribeTopics', topics: null }));
   return topics.flatMap((topic) =>
     isFailure(topic)
       ? []

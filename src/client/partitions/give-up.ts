@@ -8,6 +8,7 @@
  * 2. It gives up no replica of a broker whose process runs, unless the replica's directory has failed.
  * 3. After an interruption, the partitions show which steps are left.
  */
+
 import { type Failure, failure, QuorateError } from '../../base/error.ts';
 import { counted } from '../../base/text/sentences.ts';
 import { isLost, lastResortText, offlineReplicaIds } from '../../metadata/partitions/lost-partitions.ts';
@@ -22,6 +23,7 @@ import { inTurns } from '../moves/in-turns.ts';
 import { leaderRacksIn, readLeaderPreference } from '../moves/leader-racks.ts';
 import { type MarkedBroker, markedBrokers } from '../moves/marked-brokers.ts';
 import { whyNoTarget } from '../moves/plan-job.ts';
+import { allTopicsOf } from './all-topics.ts';
 import {
   comingReplicas,
   describedPartitions,
@@ -60,7 +62,8 @@ export async function planGiveUp(admin: Admin, request: GiveUpRequest): Promise<
       : partition.replicas.includes(request.brokerId) && canGiveUp(brokers, partition);
 
   const chosen = new Map<string, NamedPartition>();
-  const { topics } = await admin.execute({ kind: 'ListTopics' });
+  const listed = await admin.execute({ kind: 'ListTopics' });
+  const topics = 'partitions' in request ? listed.topics : allTopicsOf(listed);
   const noSizes = async (): Promise<string> => 'the new replicas are empty';
   const cluster = await ClusterLayout.read(admin, topics, noSizes, (topic, partition) => {
     const replicas = comingReplicas(partition);

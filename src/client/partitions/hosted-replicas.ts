@@ -1,7 +1,9 @@
 /** The replicas that are still assigned to a broker, which matter when it is unregistered. */
+
 import { isFailure } from '../../base/error.ts';
 import type { Admin } from '../admin.ts';
 import { orWhy } from '../health/survey.ts';
+import { allTopicsOf } from './all-topics.ts';
 import { nameOf } from './described-partitions.ts';
 
 export interface HostedReplicas {
@@ -14,7 +16,7 @@ export interface HostedReplicas {
 /** A text: why the topics cannot be described. A broker must be removable even then. */
 export function hostedReplicas(admin: Admin, brokerId: number): Promise<HostedReplicas | string> {
   return orWhy(async () => {
-    const { topics } = await admin.execute({ kind: 'DescribeTopics', topics: null });
+    const topics = allTopicsOf(await admin.execute({ kind: 'DescribeTopics', topics: null }));
     const hosted = topics.flatMap((topic) =>
       isFailure(topic)
         ? []

@@ -3,8 +3,8 @@
  *
  * Invariants:
  * 1. Super users may do everything.
- * 2. Where Quorate allows more than Kafka, an ACL that denies it wins: a right on the cluster counts for its topics,
- *    and the role `broker` counts as the right to do what brokers do.
+ * 2. The role `broker` counts as the right to do what brokers do. An ACL that denies an operation wins over that role,
+ *    and over a right on the cluster that Kafka accepts for topics.
  * 3. The role `controller` counts as that right too, unless an ACL denies it ClusterAction. It holds the whole log, and
  *    must see every topic to say whether a node may stop.
  * 4. A node that has not caught up allows nothing by an ACL.
@@ -20,7 +20,10 @@ import { notCaughtUp, type Rights } from './rights.ts';
 
 const MEMBER_OPERATIONS: readonly Need['operation'][] = ['CLUSTER_ACTION', 'DESCRIBE', 'DESCRIBE_CONFIGS'];
 const CLUSTER_ACTION = onCluster('CLUSTER_ACTION');
-const DESCRIBE_CLUSTER = onCluster('DESCRIBE');
+/** No resource has this name, and no prefix fits it. So only the ACLs for all resources of a type apply to it. */
+const UNNAMED = '';
+/** Kafka's replies to these name every topic to a client that has the right on the cluster. */
+const LISTED_BY_KAFKA: readonly Command['kind'][] = ['ListPartitionReassignments', 'ElectLeaders'];
 
 /** In the order of Kafka's class StandardAcl. */
 const ACL_FIELDS = [
@@ -61,25 +64,24 @@ export class AclRights implements Rights {
     const { resourceType, resourceName, orOnCluster = false } = need;
     const { index } = this.#state.acls;
     if (this.#allowsIfNoAcl && (resourceName === null || !index.hasAny(resourceType, resourceName))) return true;
-    return (orOnCluster && this.allows(onCluster(need.operation))) || this.#allowsAtConsole(need);
-  }
-
-  /** Invariant 2, for a need that no ACL is about. */
-  #allowsAtConsole({ operation, resourceType }: Need): boolean {
-    if (this.#client.isAtConsole !== true || operation === 'CLUSTER_ACTION') return false;
-    const enough = operation === 'DESCRIBE' || operation === 'DESCRIBE_CONFIGS' ? 'DESCRIBE' : 'ALTER';
-    return (resourceType !== 'CLUSTER' || operation !== enough) && this.allows(onCluster(enough));
+    return orOnCluster && this.allows(onCluster(need.operation));
   }
 
   denies(need: Need): boolean {
+    if (need.resourceName !== null) return !this.allows(need);
+    const { principal } = this.#client;
+    const isOfMember = MEMBER_OPERATIONS.includes(need.operation);
+    if (principal.isSuper || (isOfMember && this.isController())) return false;
+    const isAllowedOnAll =
+      this.aclVerdict({ ...need, resourceName: UNNAMED }) === 'ALLOW' || (isOfMember && principal.roles.has('broker'));
+    return !isAllowedOnAll || this.#hasDenial(need);
+  }
+
+  /** Whether an ACL denies the operation on any resource of the type. */
+  #hasDenial({ operation, resourceType }: Need): boolean {
     const { principal, host } = this.#client;
-    const { operation, resourceType, resourceName } = need;
-    if (principal.isSuper || (MEMBER_OPERATIONS.includes(operation) && this.isController())) return false;
-    // A denial on the cluster takes away what Describe on the cluster would have shown.
-    const isClusterDenied = operation === 'DESCRIBE' && this.aclVerdict(DESCRIBE_CLUSTER) === 'DENY';
-    if (resourceName !== null) return this.aclVerdict(need) === 'DENY' || (isClusterDenied && !this.allows(need));
     const attempt = { principal: principal.name ?? '', host, operation, resourceType };
-    return isClusterDenied || hasAclForAnyResource(this.#state.acls.index, attempt, 'DENY');
+    return hasAclForAnyResource(this.#state.acls.index, attempt, 'DENY');
   }
 
   allowsQuietly(need: Need): boolean {
@@ -114,12 +116,10 @@ export class AclRights implements Rights {
   }
 
   visibleTopics(kind: Command['kind']): ((topic: string) => boolean) | null {
-    if (!listsTopics(kind) || this.isController()) return null;
-    if (!this.allows(DESCRIBE_CLUSTER)) return this.topicsWith('DESCRIBE');
-    const { principal, host } = this.#client;
-    const attempt = { principal: principal.name ?? '', host, operation: 'DESCRIBE', resourceType: 'TOPIC' } as const;
-    if (!hasAclForAnyResource(this.#state.acls.index, attempt, 'DENY')) return null;
-    return (topic) => this.aclVerdict(onTopic('DESCRIBE', topic)) !== 'DENY';
+    const ofAll = onTopic('DESCRIBE', null);
+    if (!listsTopics(kind) || !this.denies(ofAll)) return null;
+    if (!LISTED_BY_KAFKA.includes(kind)) return this.topicsWith('DESCRIBE');
+    return this.#hasDenial(ofAll) ? (topic) => this.aclVerdict(onTopic('DESCRIBE', topic)) !== 'DENY' : null;
   }
 
   topicsWith(operation: Need['operation']): (topic: string) => boolean {

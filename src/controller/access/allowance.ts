@@ -70,7 +70,7 @@ export function allowanceOf(client: Client, state: AccessState, request: string)
   const reach = rights === null ? reachOfRoles(client, request) : reachOfRights(rights, request);
   if (rights?.retry) return rights.retry;
   if (reach === 'the cluster') return null;
-  const limit = limitFor(reach, state.topics.size ?? 0);
+  const limit = limitFor(reach, state);
   return { limit, refuse: () => refuse(client, request, tooLargeText(client, request, limit)) };
 }
 
@@ -91,12 +91,17 @@ function reachOfRights(rights: Rights, request: string): Reach {
   return BY_RESOURCE.includes(request) && hasOneOf(ON_ANY_RESOURCE) ? 'some resources' : 'nothing';
 }
 
-function limitFor(reach: Exclude<Reach, 'the cluster'>, topicCount: number): RequestSize {
+function limitFor(reach: Exclude<Reach, 'the cluster'>, { topics, partitions }: AccessState): RequestSize {
   if (reach === 'nothing') return SMALL_REQUEST;
   if (reach === 'some resources') return ON_SOME_RESOURCES;
-  // One query may name all topics.
+  // One query may name all topics, and all their partitions.
+  const [topicCount, partitionCount] = [topics.size ?? 0, partitions?.liveRows ?? 0];
   const { items, elements, textBytes } = ON_SOME_RESOURCES;
-  return { items: items + topicCount, elements: elements + 10 * topicCount, textBytes: textBytes + 256 * topicCount };
+  return {
+    items: items + topicCount,
+    elements: elements + 10 * topicCount + partitionCount,
+    textBytes: textBytes + 256 * topicCount,
+  };
 }
 
 function tooLargeText({ principal }: Client, request: string, { items, elements, textBytes }: RequestSize): string {

@@ -5,7 +5,8 @@
  * 1. An item of a command is run only if the client has every need that the command declares for it on this state.
  * 2. A refusal names nothing that the client has not named. Without the right to describe a topic, the refusal is the
  *    same whether or not that topic exists.
- * 3. A reply names only topics that the client may describe, and has their configs only if it may describe those.
+ * 3. A reply names only topics and tokens that the client may describe, and has the configs of a topic only if it may
+ *    describe those. The exception are the lists in which Kafka names every topic (see `acl-rights.ts`).
  */
 
 import { type Failure, failure } from '../../base/error.ts';
@@ -14,6 +15,7 @@ import { type Need, onCluster, onTopics } from '../../schema/commands/needs.ts';
 import { type AllowedPart, allowedPart, codeOf, divided, wholeOf } from './allowed-part.ts';
 import { refusalOfForwarder } from './authorize-request.ts';
 import type { AccessState, Client } from './client.ts';
+import { tokenFilter } from './hidden-tokens.ts';
 import { withoutHidden, withoutHiddenConfigs } from './hidden-topics.ts';
 import { denialsOf, denialText, LOGIN_ENDED, type Rights, refuse } from './rights.ts';
 import { rightsOf } from './rights-of.ts';
@@ -40,6 +42,10 @@ export function authorizeCommand(client: Client, state: AccessState, command: Co
   const parts = divided(command);
   const deniedAsWhole = deniedOf(parts?.rest ?? command);
   if (deniedAsWhole[0] !== undefined) return refuseFor(deniedAsWhole, deniedAsWhole[0]);
+  if (command.kind === 'DescribeDelegationToken' && !client.principal.isSuper) {
+    const part = withFilter(wholeOf(command), tokenFilter(client, rights, state));
+    return rights.retry ?? part;
+  }
   // A command that names its topics has a verdict on each. An explanation of a broker can also name others.
   const maySee = parts === null || command.kind === 'Explain' ? rights.visibleTopics(command.kind) : null;
   const maySeeConfigs =

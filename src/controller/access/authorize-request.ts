@@ -4,8 +4,9 @@
  *
  * Invariants:
  * 1. A node that has not caught up serves super users, controllers and elections, and tells others to try again.
- * 2. While such a node knows no leader, it shows the state of the quorum to every client that has logged in, unless an
- *    ACL that it knows denies that. It cannot tell who the operators are, and they must be able to find the cause.
+ * 2. While such a node knows no leader, it shows the state of the quorum to the clients whom the ACLs that it knows
+ *    allow that, so that operators can find the cause. Its metrics need only a login, unless such an ACL denies them:
+ *    it may not know the ACL for Prometheus yet, and Kafka's metrics need none.
  */
 import type { Failure } from '../../base/error.ts';
 import type { Role } from '../../base/roles.ts';
@@ -28,12 +29,12 @@ export interface OtherRequest {
 
 const LOG_READS: readonly string[] = ['Follow', 'Fetch', 'FetchSnapshot'];
 const ELECTIONS: readonly string[] = ['Vote', 'BeginQuorumEpoch', 'EndQuorumEpoch'];
+const METRICS = 'GET /metrics';
 /** Invariant 2. None of these shows a topic, a config, a user or an ACL. */
 const STATE_OF_QUORUM: readonly string[] = [
   'DescribeCluster',
   'DescribeQuorum',
   'DescribeElectionHistory',
-  'GET /metrics',
   'GET /api/quorum',
   'GET /api/elections',
   'GET /api/events',
@@ -86,7 +87,7 @@ export function allowsQuietly(client: Client, state: AccessState, need: Need): b
   return rights === null || (rights.allowsQuietly(need) && rights.retry === null);
 }
 
-/** Whether an ACL or a plug-in denies it, without a refusal in the log. Always false if roles decide. */
+/** `Rights.denies`, without a refusal in the log. Always false if roles decide. */
 export function denies(client: Client, state: AccessState, need: Need): boolean {
   const rights = rightsOf(client, state);
   return rights !== null && (rights.denies(need) || rights.retry !== null);
@@ -106,5 +107,7 @@ function isController(client: Client, state: AccessState): boolean {
 function isServedBeforeCatchingUp(rights: AclRights, { lag }: AccessState, { name, need }: OtherRequest): boolean {
   // Nobody catches up without an election. It shows no metadata, and takes no decision about it.
   if (ELECTIONS.includes(name)) return need !== null && rights.withOldAcls().allows(need);
-  return lag === 'no leader' && STATE_OF_QUORUM.includes(name) && (need === null || rights.aclVerdict(need) !== 'DENY');
+  if (lag !== 'no leader') return false;
+  if (name === METRICS) return need === null || rights.aclVerdict(need) !== 'DENY';
+  return STATE_OF_QUORUM.includes(name) && (need === null || rights.withOldAcls().allows(need));
 }

@@ -4,7 +4,7 @@ import type { Role } from '../../base/roles.ts';
 import type { StoredPassword } from '../../base/sasl-login.ts';
 import type { ReadonlyAclIndex } from '../../metadata/security/acl-index.ts';
 import type { Attempt } from '../../metadata/security/authorize.ts';
-import type { AclOperation, AclResourceType } from '../../metadata/security/security-records.ts';
+import type { AclOperation, AclResourceType, DelegationToken } from '../../metadata/security/security-records.ts';
 import type { KnownTopics } from '../../schema/commands/needs.ts';
 
 /** A client with a certificate of a trusted authority or a login, or one that such a client names. */
@@ -32,7 +32,7 @@ export interface Client {
   readonly orRole?: Role;
   /** The broker that has named this client in an Envelope. It needs the right to do so until the request is decided. */
   readonly forwardedBy?: Client;
-  /** It uses the console, where Describe and Alter on the cluster count for every need that no ACL denies. */
+  /** It uses the console, which may have passed its request on without saying how it has logged in. */
   readonly isAtConsole?: true;
   /** Whether the password that it has logged in with is still valid. */
   readonly isCurrent: () => boolean;
@@ -78,6 +78,10 @@ export interface PluginAction {
 export interface AccessState {
   readonly acls: { readonly index: ReadonlyAclIndex; readonly changeCount: number };
   readonly topics: KnownTopics & { readonly size?: number; all(): Iterable<{ readonly name: string }> };
+  /** Left out: the number of partitions is not known. */
+  readonly partitions?: { readonly liveRows: number };
+  /** Left out: they are not known here, so a list of them shows none. */
+  readonly delegationTokens?: { values(): Iterable<DelegationToken> };
   /** The names of the deleted topics that the nodes keep. Left out: only the active controller knows them. */
   readonly keptNames?: () => readonly string[];
   /** null: the node has caught up since its start. Otherwise its ACLs may be ones that were deleted long ago. */

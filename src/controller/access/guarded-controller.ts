@@ -24,14 +24,14 @@ export type ControllerWithoutHandlers = Omit<ControllerCore, 'execute' | 'ask' |
 /** The client null is the node itself, or a client of a listener on which everybody may do everything. */
 export class GuardedController {
   readonly #controller: Pick<ControllerCore, 'execute' | 'ask' | 'keptNames' | 'replyAsStandby'>;
-  readonly #state: Pick<MetadataState, 'acls' | 'topics'>;
+  readonly #state: Pick<MetadataState, 'acls' | 'delegationTokens' | 'topics'>;
   readonly #lag: () => Lag | null;
   readonly #keptNames = (): readonly string[] => this.#controller.keptNames();
 
   /** `state` is that of the controller. */
   constructor(
     controller: Pick<ControllerCore, 'execute' | 'ask' | 'keptNames' | 'replyAsStandby'>,
-    state: Pick<MetadataState, 'acls' | 'topics'>,
+    state: Pick<MetadataState, 'acls' | 'delegationTokens' | 'topics'>,
     lag: () => Lag | null,
   ) {
     this.#controller = controller;
@@ -41,7 +41,8 @@ export class GuardedController {
 
   /** The newest state, for verdicts that are used at once. */
   accessState(): AccessState {
-    return { acls: this.#state.acls, topics: this.#state.topics, keptNames: this.#keptNames, lag: this.#lag() };
+    const { acls, delegationTokens, topics } = this.#state;
+    return { acls, delegationTokens, topics, keptNames: this.#keptNames, lag: this.#lag() };
   }
 
   /** Decides what the client may run of a command. The reply has the refusals of the rest. */

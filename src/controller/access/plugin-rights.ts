@@ -44,7 +44,6 @@ export class PluginRights implements Rights {
     return this.#lookUp(need, false);
   }
 
-  /** An authorizer does not say why it refuses. */
   denies(need: Need): boolean {
     return !this.allowsQuietly(need);
   }
@@ -52,8 +51,7 @@ export class PluginRights implements Rights {
   /** Unlike with the built-in ACLs, a right to change the cluster leaves nothing to ask about its topics. */
   relevant(needs: readonly Need[]): readonly Need[] {
     return needs.filter(
-      ({ operation, orOnCluster }) =>
-        orOnCluster !== true || operation === 'DESCRIBE' || !this.allowsQuietly(onCluster(operation)),
+      ({ operation, orOnCluster }) => orOnCluster !== true || !this.allowsQuietly(onCluster(operation)),
     );
   }
 

@@ -14,7 +14,7 @@ export interface Rights {
   allows(need: Need): boolean;
   /** The same for something that it has not requested, and that is only left out if it is denied. */
   allowsQuietly(need: Need): boolean;
-  /** Whether a rule denies it, which is more than that none allows it. Without a name: for any resource of the type. */
+  /** The opposite of `allowsQuietly`. Without a name: whether that may be so for any resource of the type. */
   denies(need: Need): boolean;
   /** Those of a command's needs that must be checked. */
   relevant(needs: readonly Need[]): readonly Need[];
@@ -71,7 +71,7 @@ export function denialsOf(client: Client, rights: Rights, request: string, denie
 export function notCaughtUp(lag: Lag): Failure {
   const why =
     lag === 'no leader'
-      ? 'it knows no leader; `quorate cluster health` says why'
+      ? 'it knows no leader; a super user learns why from `quorate cluster health`'
       : 'it is still applying the log of the leader';
   const what = 'this controller has not caught up since its start, and serves only super users until it has';
   return failure('NOT_CONTROLLER', `${what}: ${why}. Try again, or ask another controller`);

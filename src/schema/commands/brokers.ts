@@ -253,6 +253,10 @@ export interface CheckHealthReply {
   readonly outdatedNodes?: readonly OutdatedNode[];
   /** The number of restored topics that have not passed their check. Left out: none is known. */
   readonly uncheckedRestores?: number;
+  /** The number of deleted topics whose files the nodes keep. Left out: none is known. */
+  readonly keptTopics?: number;
+  /** The size of those files. */
+  readonly keptBytes?: number;
   /** Left out: no node reports that its broker fails to start. */
   readonly failedStarts?: readonly FailedStart[];
   /** Features that all brokers support at a higher level. Left out: there are none, or the brokers are not Kafka's. */
@@ -282,6 +286,8 @@ export const checkHealth = change<CheckHealthCommand, CheckHealthReply>('CheckHe
     unsupervisedBrokerIds: [14, absentAs(undefined, wrappedList(nodeId))],
     controllerRacks: [15, absentAs(undefined, wrappedList(controllerRack))],
     unreachableVoters: [16, absentAs(undefined, wrappedList(unreachableVoter))],
+    keptTopics: [17, absentAs(undefined, uint32)],
+    keptBytes: [18, absentAs(undefined, uint64)],
   },
   needs: () => [onCluster('ALTER')],
   // Another no-op record does no harm.

@@ -24,9 +24,14 @@ export function onCluster(operation: AclOperation): Need {
   return { operation, resourceType: 'CLUSTER', resourceName: CLUSTER_RESOURCE };
 }
 
+/** For these, Kafka accepts a permission on the cluster: to create or delete topics, move replicas, elect leaders. */
+const CLUSTER_WIDE: readonly AclOperation[] = ['CREATE', 'DELETE', 'ALTER'];
+
 /** `resourceName` null: any topic. */
 export function onTopic(operation: AclOperation, resourceName: string | null): Need {
-  return { operation, resourceType: 'TOPIC', resourceName, orOnCluster: true };
+  return CLUSTER_WIDE.includes(operation)
+    ? { operation, resourceType: 'TOPIC', resourceName, orOnCluster: true }
+    : { operation, resourceType: 'TOPIC', resourceName };
 }
 
 export function onTopics(

@@ -246,6 +246,8 @@ export interface ListTopicsReply extends QueryReply {
   readonly kind: 'ListTopics';
   /** In ascending order of name. `partitions` is the number of partitions. */
   readonly topics: readonly { readonly name: string; readonly topicId: Uuid; readonly partitions: number }[];
+  /** There are more topics, on which the client lacks the right Describe. */
+  readonly hasHiddenTopics?: true;
 }
 
 export const listTopics = query<ListTopicsCommand, ListTopicsReply>('ListTopics', {
@@ -255,6 +257,7 @@ export const listTopics = query<ListTopicsCommand, ListTopicsReply>('ListTopics'
   reply: {
     topics: [1, repeatedMessage({ name: [1, string], topicId: [2, uuid], partitions: [3, int32] })],
     readFrom: [2, readFrom],
+    hasHiddenTopics: [3, absentAs(undefined, onlyTrue)],
   },
   needs: () => [onTopic('DESCRIBE', null)],
 });
@@ -292,6 +295,8 @@ export interface DescribeTopicsReply extends QueryReply {
   readonly kind: 'DescribeTopics';
   /** In the order of the request; if all were requested, in ascending order of name. */
   readonly topics: readonly (TopicDescription | (Failure & { readonly topic: TopicSelector }))[];
+  /** There are more topics, on which the client lacks the right Describe. */
+  readonly hasHiddenTopics?: true;
 }
 
 export const describeTopics = query<DescribeTopicsCommand, DescribeTopicsReply>('DescribeTopics', {
@@ -305,6 +310,7 @@ export const describeTopics = query<DescribeTopicsCommand, DescribeTopicsReply>(
   reply: {
     topics: [1, repeated(describedOrFailed(topicDescription, { topic: [1, topicSelector] }))],
     readFrom: [2, readFrom],
+    hasHiddenTopics: [3, absentAs(undefined, onlyTrue)],
   },
   needs: ({ topics }, known) => (topics === null ? [onTopic('DESCRIBE', null)] : onTopics('DESCRIBE', topics, known)),
 });

@@ -70,7 +70,7 @@ export interface Caller {
   authorizePeer(request: PeerRequest): Failure | null;
   /** Whether ACLs allow it, without logging; always true if roles decide, which are not as detailed. */
   aclsAllow(need: Need): boolean;
-  /** Whether an ACL or a Java authorizer denies it, without logging. Without a name: for any resource of the type. */
+  /** Whether ACLs or a Java authorizer refuse it, without logging. Without a name: for any resource of the type. */
   aclsDeny(need: Need): boolean;
   /**
    * The principal of this name, for which this caller sends requests; `host`: the address of that client. `serialized`:

@@ -17,7 +17,6 @@ import type { BrokerDetail, BrokerList, BrokerRow } from './api.ts';
 import { withCommandLine } from './command-line.ts';
 import type { ConsoleReader } from './console-client.ts';
 import type { Query } from './query.ts';
-import type { VisibleCounts } from './rights/visible-counts.ts';
 import { shared } from './shared-result.ts';
 
 const FRESH_MS = 1_000;
@@ -37,8 +36,8 @@ export class BrokersView {
     this.#sessions = shared(FRESH_MS, () => this.#ask(), client.node.history);
   }
 
-  /** Parameters `state`, `text`, `offset`, `limit`. `visible`: null if the user sees all topics. */
-  async list(query: Query, visible: VisibleCounts | null): Promise<BrokerList> {
+  /** Parameters `state`, `text`, `offset`, `limit`. */
+  async list(query: Query): Promise<BrokerList> {
     const wanted = query.choice('state', ['unfenced', 'fenced', 'stopping']);
     const text = query.text('text').toLowerCase();
     const { offset, limit } = query.page();
@@ -49,19 +48,19 @@ export class BrokersView {
       .filter((broker) => (wanted === null || brokerStateOf(broker) === wanted) && isFound(broker, text));
     return {
       total: fitting.length,
-      items: fitting.slice(offset, offset + limit).map((broker) => this.#row(broker, brokers, visible)),
+      items: fitting.slice(offset, offset + limit).map((broker) => this.#row(broker, brokers)),
       problem,
       ...withCommandLine(this.#client.node, 'brokers', 'list'),
     };
   }
 
   /** Throws BROKER_ID_NOT_REGISTERED. */
-  async describe(id: number, visible: VisibleCounts | null): Promise<BrokerDetail> {
+  async describe(id: number): Promise<BrokerDetail> {
     const { brokers, problem } = await this.#sessions();
     const broker = this.#client.node.driver.inspect().state.brokers.get(id);
     if (broker === undefined) throw new QuorateError('BROKER_ID_NOT_REGISTERED', `broker ${id} is not registered`);
     return {
-      broker: this.#row(broker, brokers, visible),
+      broker: this.#row(broker, brokers),
       incarnationId: broker.incarnationId,
       features: broker.features.map(({ name, minVersion, maxVersion }) => ({ name, min: minVersion, max: maxVersion })),
       directories: broker.logDirs,
@@ -80,7 +79,7 @@ export class BrokersView {
     return { brokers: new Map(known), problem: null };
   }
 
-  #row(broker: BrokerRegistration, sessions: Sessions['brokers'], visible: VisibleCounts | null): BrokerRow {
+  #row(broker: BrokerRegistration, sessions: Sessions['brokers']): BrokerRow {
     const { brokerId: id, brokerEpoch, listeners, logDirs, rack } = broker;
     const { state } = this.#client.node.driver.inspect();
     const { partitions } = state;
@@ -89,7 +88,7 @@ export class BrokersView {
     const its = sessions.get(id);
     // The broker may have registered again since then.
     const session = its?.brokerEpoch === brokerEpoch ? its : null;
-    const leads = visible === null ? partitions.leadsOf(id) : (visible.leads.get(id) ?? 0);
+    const leads = partitions.leadsOf(id);
     return {
       id,
       state: brokerStateOf(broker),
@@ -102,7 +101,7 @@ export class BrokersView {
       listeners: listeners.map((listener) => `${listener.name}://${addressText(listener)}`),
       directories: logDirs.length,
       leads,
-      inIsrs: visible === null ? partitions.inIsrOf(id) : (visible.inIsrs.get(id) ?? 0),
+      inIsrs: partitions.inIsrOf(id),
       ...(demotion !== null && { demotion: demotionText(demotion) }),
       ...(its?.sickness !== undefined && { sickness: its.sickness }),
       ...(session?.diskSpace !== undefined && { diskSpace: session.diskSpace }),

@@ -34,7 +34,6 @@ import { partitionMap } from './partition-map.ts';
 import { Query } from './query.ts';
 import { quorumView } from './quorum-view.ts';
 import { asController, asUser } from './rights/user-readers.ts';
-import { type VisibleCounts, visibleCounts } from './rights/visible-counts.ts';
 import { viewerOf, visibleTexts } from './rights/visible-topics.ts';
 import { Slices } from './slices.ts';
 import { Ticks } from './ticks.ts';
@@ -99,7 +98,7 @@ export function metadataRoutes(
 ): readonly Route[] {
   const topics = new TopicsView(client.node, slices, new TopicOrder(client.node, slices));
   return [
-    ...clusterRoutes(client, slices, kafka),
+    ...clusterRoutes(client, kafka),
     ...topicRoutes(client, slices, topics),
     ...adminRoutes(client, kafka),
     ...kafkaRoutes(client, slices, topics, kafka),
@@ -108,23 +107,19 @@ export function metadataRoutes(
   ];
 }
 
-function clusterRoutes(client: ConsoleReader, slices: Slices, kafka: KafkaViews): readonly Route[] {
+function clusterRoutes(client: ConsoleReader, kafka: KafkaViews): readonly Route[] {
   const { node } = client;
   const ticks = new Ticks(node);
   const verdicts = new HealthVerdicts(client, () => ticks.notifySoon());
   const brokers = new BrokersView(client);
   /** For a view that is made of data which all users share. */
-  const forUser = async <T>(request: HttpRequest, view: (visible: VisibleCounts | null) => Promise<T>): Promise<T> => {
-    const viewer = viewerOf(node, request);
-    return visibleTexts(viewer, await view(await visibleCounts(node, slices, viewer)));
-  };
+  const forUser = async <T>(request: HttpRequest, view: () => Promise<T>): Promise<T> =>
+    visibleTexts(viewerOf(node, request), await view());
   const handle = (): HttpEvents => ({ events: (send) => ticks.listen(send) });
   return [
     { method: 'GET', path: '/api/events', role: 'readOnly', needs: ONLY_THE_ROLE, handle },
     reading('/api/overview', ONLY_THE_ROLE, [], (_query, _named, request) =>
-      forUser(request, async (visible) =>
-        overviewOf(node, await verdicts.get(viewerOf(node, request), visible), visible),
-      ),
+      forUser(request, async () => overviewOf(node, await verdicts.get(viewerOf(node, request)))),
     ),
     okToStopRoute(client, kafka),
     reading('/api/stop-check/:id', ONLY_THE_ROLE, [], (_, { id = '' }, request) =>
@@ -132,10 +127,10 @@ function clusterRoutes(client: ConsoleReader, slices: Slices, kafka: KafkaViews)
     ),
     reading('/api/quorum', ONLY_THE_ROLE, [], quorumView(client)),
     reading('/api/brokers', ONLY_THE_ROLE, ['state', 'text', ...PAGE], (query, _, request) =>
-      forUser(request, (visible) => brokers.list(query, visible)),
+      forUser(request, () => brokers.list(query)),
     ),
     reading('/api/brokers/:id', ONLY_THE_ROLE, [], (_, { id = '' }, request) =>
-      forUser(request, (visible) => brokers.describe(brokerIdOf(id), visible)),
+      forUser(request, () => brokers.describe(brokerIdOf(id))),
     ),
     reading('/api/explain/brokers/:id', ONLY_THE_ROLE, [], (_, { id = '' }, request) =>
       admin.explainBroker(asUser(client, request), brokerIdOf(id)),

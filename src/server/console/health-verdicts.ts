@@ -13,9 +13,8 @@ import { logFault } from '../http/json-response.ts';
 import type { Verdict } from './api.ts';
 import type { ConsoleReader } from './console-client.ts';
 import { asOf } from './console-node.ts';
-import type { VisibleCounts } from './rights/visible-counts.ts';
 import { visibleFindings } from './rights/visible-findings.ts';
-import type { Viewer } from './rights/visible-topics.ts';
+import { DESCRIBE_TOPIC, type Viewer } from './rights/visible-topics.ts';
 
 const INTERVAL_MS = 5_000;
 /** Checks continue for this long after the last request. */
@@ -44,11 +43,11 @@ export class HealthVerdicts {
     client.node.history.watch(() => void setImmediate(() => this.#renew()));
   }
 
-  /** The last verdict, for the topics that the user sees. `visible`: null if that is all of them. */
-  async get(viewer: Viewer, visible: VisibleCounts | null): Promise<Verdict | null> {
+  /** The last verdict. It is about all topics, but names only those that the user sees. */
+  async get(viewer: Viewer): Promise<Verdict | null> {
     const [verdict, findings] = [this.#ofAllTopics(), this.#findings];
-    if (verdict === null || findings === null || visible === null) return verdict;
-    return { ...verdict, ...verdictOn(await visibleFindings(viewer, findings, visible)) };
+    if (verdict === null || findings === null || !viewer.rights.isLimited(DESCRIBE_TOPIC)) return verdict;
+    return { ...verdict, ...verdictOn(await visibleFindings(viewer, findings)) };
   }
 
   /** null: there is none yet, or the present leader contradicts it. */

@@ -2,12 +2,11 @@
 import type { Overview, Verdict } from './api.ts';
 import { withCommandLine } from './command-line.ts';
 import { type ConsoleNode, leaderOf } from './console-node.ts';
-import type { VisibleCounts } from './rights/visible-counts.ts';
 
 const MAX_FENCED_IDS = 10;
 
-/** `visible`: null if the user sees all topics. */
-export function overviewOf(node: ConsoleNode, verdict: Verdict | null, visible: VisibleCounts | null): Overview {
+/** Like the metrics, its numbers include the topics that the user may not describe. */
+export function overviewOf(node: ConsoleNode, verdict: Verdict | null): Overview {
   const { state, raft } = node.driver.inspect();
   const brokers = state.brokers.all();
   const fencedIds = brokers.flatMap(({ brokerId, fenced }) => (fenced ? [brokerId] : [])).sort((a, b) => a - b);
@@ -16,8 +15,8 @@ export function overviewOf(node: ConsoleNode, verdict: Verdict | null, visible: 
     verdict,
     leader: currentLeadership(node),
     voters: raft.voters.length,
-    topics: visible?.topics ?? state.topics.size,
-    partitions: visible === null ? node.metrics.survey.counts() : { ...visible.partitions, countedMs: Date.now() },
+    topics: state.topics.size,
+    partitions: node.metrics.survey.counts(),
     brokers: {
       registered: brokers.length,
       fenced: fencedIds.length,

@@ -40,10 +40,7 @@ export async function admit(client: Caller | null, route: Route, node: GuardedNo
   return { caller, refused: why && refusalOf(why, caller, route, node) };
 }
 
-/**
- * The login that decides what a route may ask the brokers. It has only the client's own rights. The caller of `admit`
- * must not stand in for it, because there a right on the cluster counts for all topics and groups.
- */
+/** The login that decides what a route may ask the brokers. */
 export async function loginAtBrokers(login: HttpRequest['login'], route: Route): Promise<HttpRequest['login']> {
   if (route.role === null || login === null || !('certificateOf' in login)) return login;
   return { certificateOf: await consulted(login.certificateOf, { api: apiOf(route) }, () => null) };

@@ -1,8 +1,7 @@
 /**
  * What the user of one HTTP request may see, beyond the right on the cluster that its route needs.
  *
- * 1. With the built-in ACLs, that right on the cluster is enough unless an ACL denies a need. A Java authorizer must
- *    allow each need, because it does not say why it refuses.
+ * 1. The ACLs or the Java authorizer must allow each need, as for the request of Kafka that shows the same.
  * 2. Each yes is remembered, so that the listener can confirm it if the ACLs change before the response is ready.
  */
 import { throwFailure } from '../../base/error.ts';
@@ -28,12 +27,7 @@ export class RequestRights {
     if (this.caller === null) return;
     const api = requestLike(need);
     // A Java authorizer is asked once, about a resource that the user has named, and so logs a denial.
-    const check = (caller: Caller) =>
-      caller.authorizeRequest(
-        api,
-        'readOnly',
-        caller.hasJavaAuthorizer === true || caller.aclsDeny(need) ? need : null,
-      );
+    const check = (caller: Caller) => caller.authorizeRequest(api, 'readOnly', need);
     throwFailure(await decide(this.caller, api, check));
     this.#granted.set(keyOf(need), need);
   }

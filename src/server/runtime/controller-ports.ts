@@ -54,7 +54,7 @@ interface Listener {
 
 /** The newest metadata of the node, with the ACLs, users and tokens. */
 export interface NodeMetadata extends LimitMetadata {
-  readonly state: () => Pick<ReadonlyState, 'acls' | 'brokers' | 'clientQuotas' | 'configs' | 'topics'> &
+  readonly state: () => Pick<ReadonlyState, 'acls' | 'brokers' | 'clientQuotas' | 'configs' | 'partitions' | 'topics'> &
     CredentialSource &
     TokenSource;
   /** Left out: the node serves no brokers. */
@@ -299,8 +299,8 @@ function kafkaNameOf({ names }: PortConfig): string {
 }
 
 function accessState({ state, lag }: NodeMetadata): AuthorizedState {
-  const { acls, brokers, configs, topics } = state();
-  return { acls, brokers, configs, topics, lag: lag() };
+  const { acls, brokers, configs, partitions, topics } = state();
+  return { acls, brokers, configs, partitions, topics, lag: lag() };
 }
 
 function loginWanted({ security: { sasl } }: PortConfig): string {

@@ -68,9 +68,21 @@ test('a denial of Describe on the cluster hides each topic that no ACL shows, as
   expect(hidden).toEqual(['salaries']);
 });
 
+test('a list says that topics are hidden, whichever of its parts would have had them', () => {
+  const names = Array.from({ length: 3000 }, (_, at) => `app-${at}`);
+  const world = worldWith([allow('DESCRIBE', 'app-', { patternType: 'PREFIXED' })], names);
+  const guarded = new GuardedController(world.controller, world.state, () => null);
+  const partsOf = () =>
+    [...guarded.ask(ALICE, { kind: 'DescribeTopics', topics: null }, world.now)].filter((part) => part !== null);
+  expect(joinReplies(partsOf())).not.toHaveProperty('hasHiddenTopics');
+  world.run({ kind: 'CreateTopics', topics: [topic('salaries', { replicationFactor: 1 })], validateOnly: false });
+  expect(partsOf().length).toBeGreaterThan(1);
+  expect(joinReplies(partsOf())).toMatchObject({ hasHiddenTopics: true, topics: { length: names.length } });
+});
+
 test('a long read hides what was hidden in the state that it shows, although the ACLs change meanwhile', () => {
   const hiding = deny('DESCRIBE', 'salaries');
-  const world = worldWith([allow('DESCRIBE', null), hiding], ['orders', 'salaries']);
+  const world = worldWith([allow('DESCRIBE', '*'), hiding], ['orders', 'salaries']);
   const guarded = new GuardedController(world.controller, world.state, () => null);
   const frozen = world.state.freeze();
   const steps = guarded.ask(ALICE, { kind: 'ListTopics' }, world.now, frozen);
@@ -111,10 +123,13 @@ describe('a node that has not caught up', () => {
     ]);
   });
 
-  test('shows the state of the quorum only while it knows no leader, and not against an ACL', () => {
-    expect(codeOf(ALICE, 'DescribeCluster', stateWith([], 'no leader'))).toBeUndefined();
-    expect(codeOf(ALICE, 'DescribeCluster', stateWith([], 'behind the leader'))).toBe(RETRY);
-    expect(codeOf(ALICE, 'DescribeCluster', stateWith([deny('ALL', null)], 'no leader'))).toBe(RETRY);
+  test('shows the state of the quorum only while it knows no leader, and only by an ACL that it knows', () => {
+    const acls = [allow('DESCRIBE', null)];
+    expect(codeOf(ALICE, 'DescribeCluster', stateWith(acls, 'no leader'))).toBeUndefined();
+    expect(codeOf(ALICE, 'DescribeCluster', stateWith(acls, 'behind the leader'))).toBe(RETRY);
+    expect(codeOf(ALICE, 'DescribeCluster', stateWith([], 'no leader'))).toBe(RETRY);
+    expect(codeOf(ALICE, 'GET /metrics', stateWith([], 'no leader'))).toBeUndefined();
+    expect(codeOf(ALICE, 'GET /metrics', stateWith([deny('ALL', null)], 'no leader'))).toBe(RETRY);
     expect(codeOf(ALICE, 'DescribeAuditLog', stateWith([allow('ALL', null)], 'no leader'))).toBe(RETRY);
   });
 

@@ -30,7 +30,7 @@ test.each([
   ['Create on a prefix', [allow('CREATE', 'o', { patternType: 'PREFIXED' })], OWN_TOPICS],
   ['AlterConfigs on a group', [allow('ALTER_CONFIGS', 'billing', { resourceType: 'GROUP' })], OWN_TOPICS],
   ['Read on all topics', [allow('READ', '*')], READER_OF_TOPICS],
-  ['Describe on the cluster', [allow('DESCRIBE', null)], READER_OF_TOPICS],
+  ['Describe on the cluster', [allow('DESCRIBE', null)], READER],
   ['Alter on the cluster', [allow('ALTER', null)], ANY],
   ['AlterConfigs on the cluster', [allow('ALTER_CONFIGS', null)], ANY],
   ['ClusterAction', [allow('CLUSTER_ACTION', null)], ANY],

@@ -53,11 +53,15 @@ function expectDifference(title: string, casesOn: (state: AccessState) => readon
       hasJavaAuthorizer: false,
       plannedTopics: [],
       mayDeleteOnCluster: false,
-      kafkaAllows: () => false,
+      seesAllTopics: false,
       kafkaLists: () => false,
     } as const;
-    for (const each of casesOn({ acls: table, topics: NO_TOPICS, lag: null })) {
-      const expectation = expectationFor({ ...each, ...facts, aclDenies: aclDenials(acls, 'alice', OWN_HOST) });
+    const state = { acls: table, topics: NO_TOPICS, lag: null };
+    const kafkaAllows = (request: string): boolean =>
+      request === 'DescribeQuorum' && verdictOn(onCluster('DESCRIBE'), state, alice()) === ALLOWED;
+    for (const each of casesOn(state)) {
+      const aclDenies = aclDenials(acls, 'alice', OWN_HOST);
+      const expectation = expectationFor({ ...each, ...facts, kafkaAllows, aclDenies });
       expect(each.quorate, `seed ${seed}: ${JSON.stringify(each)}`).toBe(expectation.expected);
       if (each.quorate !== each.kafka) seen.add(expectation.title);
     }
@@ -84,7 +88,7 @@ test('a controller without a leader shows only the state of the quorum', () => {
     'GET /api/acls',
     'Follow',
   ];
-  expectDifference('Without a leader, every user may ask why', (state) =>
+  expectDifference('Without a leader, an operator may ask why', (state) =>
     (['no leader', 'behind the leader'] as const).flatMap((lag) =>
       names.map((name) => ({
         ...({ name, like: 'DescribeQuorum', item: WHOLE, kafka: DENIED } as const),

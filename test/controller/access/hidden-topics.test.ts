@@ -14,12 +14,12 @@ import type {
 } from '../../../src/schema/commands/commands.ts';
 import { startBroker, topic } from '../requests.ts';
 import { activeWorld } from '../world.ts';
-import { allow, client, deny } from './clients.ts';
+import { allow, client } from './clients.ts';
 
 const HIDDEN = '(a hidden partition)';
 const world = activeWorld();
 startBroker(world, 1);
-world.run({ kind: 'CreateAcls', acls: [allow('ALTER', null), deny('DESCRIBE', 'salaries')], validateOnly: false });
+world.run({ kind: 'CreateAcls', acls: [allow('ALTER', null), allow('DESCRIBE', 'orders')], validateOnly: false });
 const topics = ['orders', 'salaries'].map((name) => topic(name, { replicationFactor: 1 }));
 world.run({ kind: 'CreateTopics', topics, validateOnly: false });
 

@@ -15,6 +15,7 @@ import { accessState, allow, client, deny, plugin } from './clients.ts';
 
 type Who = Parameters<typeof client>[1];
 const TOPICS = ['orders', 'salaries'];
+const ANY_TOPIC = onTopic('DESCRIBE', null);
 const onOrders = (operation: Need['operation']): Need => ({ operation, resourceType: 'TOPIC', resourceName: 'orders' });
 
 describe('ACLs', () => {
@@ -29,27 +30,22 @@ describe('ACLs', () => {
     ['accept the role that is sufficient for a command', { roles: ['broker'], orRole: 'broker' }, [], true],
     ['accept no other role for that command', { roles: ['admin'], orRole: 'broker' }, [], false],
     ['put a denial before that role', { roles: ['broker'], orRole: 'broker' }, [deny('ALL', '*')], false],
-    ['give no right of the console to other clients', {}, [allow('ALTER', null)], false],
-    [
-      'put a denial before the rights of the console',
-      { isAtConsole: true },
-      [allow('ALTER', null), deny('ALL', '*')],
-      false,
-    ],
+    ['let no right on the cluster add partitions', {}, [allow('ALTER', null)], false],
   ])('%s', (_, who, acls, isAllowed) => {
     expect(rightsWith(who, acls).allows(onOrders('ALTER'))).toBe(isAllowed);
   });
 
-  test('let Describe on the cluster read everything at the console, and Alter change it, but never as a member', () => {
-    const reads = [onOrders('DESCRIBE'), onOrders('DESCRIBE_CONFIGS'), onCluster('DESCRIBE_CONFIGS')];
-    const changes = [onOrders('ALTER'), onOrders('DELETE'), onCluster('ALTER_CONFIGS')];
-    const allowedBy = (...acls: Acl[]): Need[] =>
-      [...reads, ...changes, onCluster('CLUSTER_ACTION')].filter((need) =>
-        rightsWith({ isAtConsole: true }, acls).allows(need),
-      );
-    expect(allowedBy()).toEqual([]);
-    expect(allowedBy(allow('DESCRIBE', null))).toEqual(reads);
-    expect(allowedBy(allow('ALTER', null))).toEqual([...reads, ...changes]);
+  test.each([{}, { isAtConsole: true }] as const)('count a right on the cluster as Kafka does, for %j', (who) => {
+    const onTopics = (['DESCRIBE', 'DESCRIBE_CONFIGS', 'READ', 'ALTER_CONFIGS', 'CREATE', 'DELETE'] as const).map(
+      (operation) => onTopic(operation, 'orders'),
+    );
+    const allowedBy = (operation: Acl['operation']): string[] =>
+      [...onTopics, onCluster('DESCRIBE_CONFIGS')]
+        .filter((need) => rightsWith(who, [allow(operation, null)]).allows(need))
+        .map((need) => `${need.operation} ${need.resourceType}`);
+    expect(allowedBy('DESCRIBE')).toEqual([]);
+    expect(allowedBy('ALTER')).toEqual([]);
+    expect(allowedBy('ALL')).toEqual(['CREATE TOPIC', 'DELETE TOPIC', 'DESCRIBE_CONFIGS CLUSTER']);
   });
 
   test('allow nothing on a node that has not caught up', () => {
@@ -75,11 +71,12 @@ describe('ACLs', () => {
     ['deny a super user nothing', { isSuper: true }, [deny('ALL', '*')], onOrders('ALTER'), false],
     ['hide no topic from a controller', CONTROLLER, [deny('ALL', '*')], onOrders('DESCRIBE'), false],
     ['can deny a controller a change', CONTROLLER, [deny('ALL', '*')], onOrders('ALTER'), true],
-    ['do not deny what they only do not allow', {}, [], onOrders('DESCRIBE'), false],
-    ['deny no change by hiding the cluster', {}, [deny('DESCRIBE', null)], onOrders('ALTER'), false],
-    ['hide some topic if they hide the cluster', {}, [deny('DESCRIBE', null)], onTopic('DESCRIBE', null), true],
-    ['hide some topic if they hide one', {}, [deny('DESCRIBE', 'orders')], onTopic('DESCRIBE', null), true],
-    ['hide no topic without a denial', {}, [], onTopic('DESCRIBE', null), false],
+    ['deny what they do not allow', {}, [], onOrders('DESCRIBE'), true],
+    ['hide some topic without a right on all', {}, [allow('DESCRIBE', 'orders')], ANY_TOPIC, true],
+    ['take no prefix for all topics', {}, [allow('DESCRIBE', '*', { patternType: 'PREFIXED' })], ANY_TOPIC, true],
+    ['hide some topic if they deny one', {}, [allow('READ', '*'), deny('DESCRIBE', 'orders')], ANY_TOPIC, true],
+    ['hide no topic with a right on all', {}, [allow('READ', '*')], ANY_TOPIC, false],
+    ['hide no topic from the role broker', { roles: ['broker'] }, [], ANY_TOPIC, false],
   ])('%s', (_, who, acls, need, isDenied) => {
     expect(rightsWith(who, acls).denies(need)).toBe(isDenied);
   });
@@ -101,7 +98,9 @@ describe('ACLs', () => {
   test('filter only replies that list topics, and only for a client that may not see them all', () => {
     expect(rightsWith({}, []).visibleTopics('DescribeFeatures')).toBeNull();
     expect(rightsWith(CONTROLLER, [deny('ALL', '*')]).visibleTopics('ListTopics')).toBeNull();
-    expect(rightsWith({}, [allow('DESCRIBE', null)]).visibleTopics('ListTopics')).toBeNull();
+    expect(rightsWith({}, [allow('DESCRIBE', '*')]).visibleTopics('ListTopics')).toBeNull();
+    expect(rightsWith({}, [allow('DESCRIBE', null)]).visibleTopics('ListPartitionReassignments')).toBeNull();
+    expect(rightsWith({}, [allow('DESCRIBE', null)]).visibleTopics('DescribeStopImpact')?.('orders')).toBe(false);
     const maySee = rightsWith({}, [allow('DESCRIBE', 'orders')]).visibleTopics('ListTopics');
     expect(TOPICS.map((name) => maySee?.(name))).toEqual([true, false]);
   });

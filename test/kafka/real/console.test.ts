@@ -106,8 +106,8 @@ describe.skipIf(kafkaProblem() !== null)('console with passwords and TLS', () =>
     const { body } = await ask<MessagePage>('messages/orders/0', 'alice');
     expect(body.items.map(({ value }) => value?.parts)).toEqual([['unread'], ['<b>orders</b>']]);
     const refused = await ask('messages/salaries/0', 'alice');
-    expect([refused.status, refused.body.code]).toEqual([403, 'TOPIC_AUTHORIZATION_FAILED']);
-    expect(refused.body.message).toContain('you are not allowed to read this topic');
+    expect([refused.status, refused.body.code]).toEqual([403, 'CLUSTER_AUTHORIZATION_FAILED']);
+    expect(refused.body.message).toContain('is not allowed the operation DESCRIBE on TOPIC salaries');
   });
 
   test('shows groups with their lag, and topics with their message counts and sizes', async () => {

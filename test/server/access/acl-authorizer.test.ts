@@ -181,6 +181,8 @@ describe('authorization by ACLs', () => {
     const topics = names.map((name) => ({ name, topicId: ORDERS, partitions: 1 }));
     beforeEach(() => {
       allow({ resourceType: 'CLUSTER', resourceName: 'kafka-cluster' });
+      allow({ resourceName: '*', operation: 'DESCRIBE' });
+      allow({ resourceName: '*', operation: 'DESCRIBE_CONFIGS' });
       allow({ resourceName: 'secret', permissionType: 'DENY' });
     });
 
@@ -286,9 +288,9 @@ describe('authorization by ACLs', () => {
   });
 
   test('without certificates, every client is ANONYMOUS and needs an ACL', () => {
-    expect(mayDo(null, { kind: 'ListTopics' })).toBe(false);
+    expect(mayDo(null, { kind: 'DescribeFeatures' })).toBe(false);
     allow({ principal: 'User:ANONYMOUS', resourceType: 'CLUSTER', resourceName: 'kafka-cluster', host: '10.0.0.9' });
-    expect(mayDo(null, { kind: 'ListTopics' })).toBe(true);
+    expect(mayDo(null, { kind: 'DescribeFeatures' })).toBe(true);
     expect(callerOf(null).authorizePeer({ name: 'Fetch', sender: 'no voter' })).toBeNull();
   });
 

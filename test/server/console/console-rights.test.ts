@@ -7,6 +7,7 @@ import { must } from '../../../src/base/assert.ts';
 import { SeededRandom } from '../../../src/base/random.ts';
 import { randomUuid } from '../../../src/base/uuid.ts';
 import { AdminCalls } from '../../../src/client/admin-calls.ts';
+import { AdminClient } from '../../../src/client/admin-client.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
 import { nodeConfig } from '../../../src/config/node-config.ts';
 import { NodeDisk } from '../../../src/engine/storage/node-disk.ts';
@@ -23,8 +24,8 @@ import { format } from '../../fixtures/stored.ts';
 import { SILENT } from '../runtime/formatted-node.ts';
 
 const IDS = [1, 2] as const;
-const USERS = ['root', 'viewer', 'operator', 'limited', 'leaver'] as const;
-type User = (typeof USERS)[number] | 'carol';
+const USERS = ['root', 'viewer', 'operator', 'limited', 'leaver', 'monitor', 'steward'] as const;
+type User = (typeof USERS)[number] | 'carol' | 'dave';
 type Role = 'leader' | 'follower';
 const ROLES: readonly Role[] = ['leader', 'follower'];
 
@@ -109,7 +110,7 @@ beforeAll(async () => {
   dir = mkdtempSync(join(tmpdir(), 'quorate-console-'));
   ports = await freePorts(4);
   const sasl = {
-    mechanisms: ['PLAIN', 'SCRAM-SHA-512'],
+    mechanisms: ['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512'],
     controller: { name: 'controller', password: 'controller' },
     users: USERS.map((name) => ({ name, password: name })),
   };
@@ -135,8 +136,12 @@ beforeAll(async () => {
   await until(() => IDS.some((id) => nodeOf(id).service.status().active), 'a leader');
   await addBrokersAndTopics();
   const acls = [
-    ...(['viewer', 'leaver', 'carol'] as const).map((user) => acl(user, 'ALLOW', 'DESCRIBE')),
-    ...(['operator', 'limited'] as const).map((user) => acl(user, 'ALLOW', 'ALTER')),
+    ...(['viewer', 'leaver', 'carol', 'dave', 'monitor'] as const).map((user) => acl(user, 'ALLOW', 'DESCRIBE')),
+    ...(['operator', 'limited', 'steward'] as const).map((user) => acl(user, 'ALLOW', 'ALTER')),
+    ...(['operator', 'limited'] as const).map((user) => acl(user, 'ALLOW', 'ALL', '*')),
+    ...(['viewer', 'limited'] as const).map((user) => acl(user, 'ALLOW', 'CLUSTER_ACTION')),
+    ...(['DESCRIBE', 'DESCRIBE_CONFIGS'] as const).map((operation) => acl('viewer', 'ALLOW', operation, '*')),
+    acl('viewer', 'ALLOW', 'DESCRIBE_CONFIGS'),
     acl('limited', 'DENY', 'ALL', 'payroll'),
     ...(['READ', 'DELETE'] as const).map((operation) => acl('limited', 'DENY', operation, 'gone')),
     acl('limited', 'DENY', 'DESCRIBE_CONFIGS', 'ledger'),
@@ -180,6 +185,7 @@ test.each(ROLES)('the %s lists, restores and purges kept topics with the rights 
   node.follow(await run(node.report()));
   expect((await ask('viewer', role, '/api/kept-topics')).body).toMatchObject({ total: 2 });
   expect((await ask('limited', role, '/api/kept-topics')).body).toMatchObject({ items: [{ name: 'gone' }] });
+  expect(await run({ kind: 'CheckHealth' })).toMatchObject({ keptTopics: 2 });
   const which = { topic: 'gone', topicId: named('gone'), dryRun: true };
   const refusal = (need: string) => ({ status: 403, body: { message: expect.stringContaining(need) } });
   const restore = { kind: 'restore-topic', ...which, newName: 'copy' };
@@ -189,60 +195,109 @@ test.each(ROLES)('the %s lists, restores and purges kept topics with the rights 
   expect((await ask('operator', role, '/api/changes', purge)).status).toBe(200);
 });
 
-test.each(ROLES)('the %s counts no denied topic, not even in the verdict on health', async (role) => {
+test.each(ROLES)('the %s counts hidden topics, so that it calls no cluster healthy because of them', async (role) => {
   const overviewOf = async (user: User) => (await ask(user, role, '/api/overview')).body as Record<string, unknown>;
   const hasOffline = ({ verdict }: Record<string, unknown>) => JSON.stringify(verdict).includes('offline-partitions');
   await until(async () => hasOffline(await overviewOf('viewer')), 'a verdict');
-  const [all, limited] = [await overviewOf('viewer'), await overviewOf('limited')];
-  expect(all).toMatchObject({ topics: 3, partitions: { total: 4, offline: 1 } });
-  expect(limited).toMatchObject({ topics: 2, partitions: { total: 2, offline: 0 }, verdict: expect.anything() });
-  expect(hasOffline(limited)).toBe(false);
-  expect((await ask('viewer', role, '/api/brokers/11')).body).toMatchObject({ broker: { leads: 3, inIsrs: 3 } });
-  expect((await ask('limited', role, '/api/brokers/11')).body).toMatchObject({ broker: { leads: 2, inIsrs: 2 } });
+  for (const user of ['limited', 'monitor'] as const) {
+    const overview = await overviewOf(user);
+    expect(overview).toMatchObject({ topics: 3, partitions: { total: 4, offline: 1 }, verdict: { healthy: false } });
+    expect([hasOffline(overview), JSON.stringify(overview).includes('payroll')]).toEqual([true, false]);
+    expect((await ask(user, role, '/api/brokers/11')).body).toMatchObject({ broker: { leads: 3, inIsrs: 3 } });
+  }
   expect((await ask('limited', role, '/api/replicas/11')).body).toMatchObject({ total: 2 });
   expect((await ask('limited', role, '/api/partitions/map')).body).toMatchObject({ total: 2 });
 });
 
-test.each(ROLES)(
-  'the %s shows configs to a user who may describe the cluster, unless an ACL denies it',
-  async (role) => {
-    const statusOf = async (user: User, path: string) => (await ask(user, role, path)).status;
-    expect(await statusOf('viewer', '/api/settings/topics/payroll')).toBe(200);
-    expect(await statusOf('viewer', '/api/settings/brokers/11')).toBe(200);
-    expect(await statusOf('limited', '/api/settings/topics/orders')).toBe(200);
-    const denied = [
-      'settings/topics/ledger',
-      'settings/topics/payroll',
-      'topics/payroll',
-      'explain/partitions/payroll/0',
-    ];
-    for (const path of [...denied, 'kafka/messages/payroll/0', 'kafka/sizes/payroll'])
-      expect([path, await statusOf('limited', `/api/${path}`)]).toEqual([path, 403]);
-    for (const path of ['/api/topics', '/api/topics/ledger', '/api/log?type=Config', '/api/log?text=7777']) {
-      expect(JSON.stringify(await ask('viewer', role, path)), path).toContain('777777');
-      expect(JSON.stringify(await ask('limited', role, path)), path).not.toContain('777777');
-    }
-  },
-);
+test.each(ROLES)('the %s shows no topic and no config for Describe on the cluster alone', async (role) => {
+  for (const path of ['topics', 'partitions/map', 'replicas/11', 'brokers/12', 'jobs']) {
+    const response = await ask('monitor', role, `/api/${path}`);
+    expect([path, response.status]).toEqual([path, 200]);
+    expect(JSON.stringify(response), path).not.toMatch(/orders|ledger|payroll/);
+  }
+  for (const path of ['topics/orders', 'settings/topics/orders', 'settings/brokers/11', 'log'])
+    expect([path, (await ask('monitor', role, `/api/${path}`)).status]).toEqual([path, 403]);
+});
 
-test.each(ROLES)(
-  'the %s lets a user who may alter the cluster change a topic, unless an ACL denies it',
-  async (role) => {
-    const change = (user: User, body: object) => ask(user, role, '/api/changes', body);
-    expect((await change('viewer', retentionOf('orders'))).status).toBe(403);
-    expect((await change('limited', retentionOf('orders'))).status).toBe(200);
-    for (const topic of ['payroll', 'ledger'])
-      expect(await change('limited', retentionOf(topic))).toMatchObject({
-        status: 403,
-        body: {
-          message: expect.stringContaining(`User:limited at 127.0.0.1 is not allowed the operation ALTER_CONFIGS`),
-        },
-      });
-    // Without the right, the error would say that there is no such partition.
-    const move = { kind: 'move-partition', topic: 'payroll', partition: 9, replicas: [11], dryRun: true };
-    expect((await change('limited', move)).status).toBe(403);
-  },
-);
+test('keeps a node from stopping for the sake of topics that the monitoring user may not see', async () => {
+  expect((await send('monitor', idOf('leader'), '/metrics')).status).toBe(200);
+  expect(await ask('monitor', 'leader', '/api/ok-to-stop?id=11')).toMatchObject({
+    status: 503,
+    body: { okToStop: false, offlinePartitions: 3, topics: [] },
+  });
+});
+
+test.each(ROLES)('the %s changes no topic for Alter on the cluster alone, and plans nothing in part', async (role) => {
+  const refusalOf = async (change: object) => (await ask('steward', role, '/api/changes', change)).body;
+  const saying = (text: string) => ({ message: expect.stringContaining(text) });
+  const create = { kind: 'create-topic', name: 'new', partitions: 1, replicationFactor: 1 };
+  expect(await refusalOf(create)).toMatchObject(saying('CREATE on TOPIC new'));
+  expect(await refusalOf(retentionOf('orders'))).toMatchObject(saying('ALTER_CONFIGS on TOPIC orders'));
+  const decommission = { kind: 'decommission', brokerId: 12, throttle: 0, ignoresRacks: true, dryRun: true };
+  expect(await refusalOf(decommission)).toMatchObject(saying('you lack the permission Describe on some topics'));
+});
+
+test('replaces and removes the passwords of a user for all mechanisms', async () => {
+  const MECHANISMS = ['SCRAM-SHA-256', 'SCRAM-SHA-512'] as const;
+  const acceptedBy = (password: string) =>
+    Promise.all(
+      MECHANISMS.map((mechanism) => {
+        const bootstrap = [`127.0.0.1:${ports[idOf('leader') - 1]}`];
+        const admin = AdminClient.connect({ bootstrap, sasl: { mechanism, name: 'dave', password } });
+        const isRefused = (thrown: unknown): false => {
+          expect(String(thrown)).toMatch(/authentication|password/i);
+          return false;
+        };
+        return admin
+          .execute({ kind: 'DescribeFeatures' })
+          .then(() => true, isRefused)
+          .finally(() => admin.close());
+      }),
+    );
+  const old = await newCredential({ name: 'dave', mechanism: 'SCRAM-SHA-256' } as const, 'old');
+  await run({ kind: 'AlterUserScramCredentials', deletions: [], upsertions: [old] });
+  expect(await acceptedBy('old')).toEqual([true, false]);
+  await ask('root', 'leader', '/api/changes', { kind: 'set-password', user: 'dave', password: 'new' });
+  expect(await acceptedBy('old')).toEqual([false, false]);
+  expect(await acceptedBy('new')).toEqual([true, true]);
+  await ask('root', 'leader', '/api/changes', { kind: 'remove-user', user: 'dave' });
+  expect(await acceptedBy('new')).toEqual([false, false]);
+});
+
+test.each(ROLES)('the %s shows configs to a user who may describe them, unless an ACL denies it', async (role) => {
+  const statusOf = async (user: User, path: string) => (await ask(user, role, path)).status;
+  expect(await statusOf('viewer', '/api/settings/topics/payroll')).toBe(200);
+  expect(await statusOf('viewer', '/api/settings/brokers/11')).toBe(200);
+  expect(await statusOf('limited', '/api/settings/topics/orders')).toBe(200);
+  const denied = [
+    'settings/topics/ledger',
+    'settings/topics/payroll',
+    'topics/payroll',
+    'explain/partitions/payroll/0',
+  ];
+  for (const path of [...denied, 'kafka/messages/payroll/0', 'kafka/sizes/payroll'])
+    expect([path, await statusOf('limited', `/api/${path}`)]).toEqual([path, 403]);
+  for (const path of ['/api/topics', '/api/topics/ledger', '/api/log?type=Config', '/api/log?text=7777']) {
+    expect(JSON.stringify(await ask('viewer', role, path)), path).toContain('777777');
+    expect(JSON.stringify(await ask('limited', role, path)), path).not.toContain('777777');
+  }
+});
+
+test.each(ROLES)('the %s lets a user change the configs of all topics, unless an ACL denies it', async (role) => {
+  const change = (user: User, body: object) => ask(user, role, '/api/changes', body);
+  expect((await change('viewer', retentionOf('orders'))).status).toBe(403);
+  expect((await change('limited', retentionOf('orders'))).status).toBe(200);
+  for (const topic of ['payroll', 'ledger'])
+    expect(await change('limited', retentionOf(topic))).toMatchObject({
+      status: 403,
+      body: {
+        message: expect.stringContaining(`User:limited at 127.0.0.1 is not allowed the operation ALTER_CONFIGS`),
+      },
+    });
+  // Without the right, the error would say that there is no such partition.
+  const move = { kind: 'move-partition', topic: 'payroll', partition: 9, replicas: [11], dryRun: true };
+  expect((await change('limited', move)).status).toBe(403);
+});
 
 test("the leader records a change from a follower's console under its user, and hides it from a denied one", async () => {
   const change = { ...retentionOf('payroll'), name: 'segment.ms' };
@@ -321,7 +376,10 @@ test('asks a user to try again at a controller that has not caught up, and says 
     'the reason',
   );
   expect((await send('root', 1, '/api/topics')).status).toBe(200);
-  const quorum = async (): Promise<unknown> => (await send('viewer', 1, '/api/quorum')).json();
+  // It has no snapshot, so it knows no ACL yet.
+  expect((await send('viewer', 1, '/api/quorum')).status).toBe(503);
+  expect((await send('monitor', 1, '/metrics')).status).toBe(200);
+  const quorum = async (): Promise<unknown> => (await send('root', 1, '/api/quorum')).json();
   await expect
     .poll(quorum, { timeout: 30_000 })
     .toMatchObject({ leaderId: null, replicas: [{ id: 1 }, { id: 2, state: 'silent' }] });

@@ -22,6 +22,7 @@ function add(permissionType: Acl['permissionType'], topic: string | null, princi
 beforeEach(() => {
   acls = new AclTable();
   add('ALLOW', null);
+  add('ALLOW', '*');
 });
 
 /** Lists the topics for Alice. `meanwhile` runs after each list has been made. */

@@ -16,8 +16,14 @@ import { ServedConnection, TURNS_WITHOUT_DELAYS } from './served-connection.ts';
 
 const REFUSED = 31;
 const ROLES = { controller: [], broker: ['User:broker'], admin: [], readOnly: [] };
-/** alice may create her own topics, and bob may do nothing. */
-const STATE = accessState([allow('CREATE', 'alice-', { patternType: 'PREFIXED' })]);
+/** alice may create her own topics, carol may describe the cluster, and bob may do nothing. */
+const STATE = {
+  ...accessState([
+    allow('CREATE', 'alice-', { patternType: 'PREFIXED' }),
+    allow('DESCRIBE', null, { principal: 'User:carol' }),
+  ]),
+  partitions: { liveRows: 120_000 },
+};
 
 let service: FakeService;
 let lines: string[];
@@ -99,6 +105,17 @@ test('lets a permission on a topic count for no request that needs one on the cl
   expect(service.submitted).toEqual([]);
   await ask('root', 'AlterUserScramCredentials', 0, passwords(1001));
   expect(service.submitted).toHaveLength(1);
+});
+
+test.each([
+  ['carol', 120_000, 1],
+  ['carol', 240_000, 0],
+  ['alice', 120_000, 0],
+])('lets %s list the reassignments of %i partitions of 120,000: %i', async (user, count, submitted) => {
+  const partitionIndexes = listOf(count / 2, (at) => at);
+  const named = ['orders', 'salaries'].map((name) => ({ name, partitionIndexes }));
+  await ask(user, 'ListPartitionReassignments', 0, { timeoutMs: 0, topics: named });
+  expect(service.submitted).toHaveLength(submitted);
 });
 
 test('counts the bytes of names too', async () => {

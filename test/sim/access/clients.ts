@@ -81,7 +81,7 @@ export class Clients {
       if (user.isSuper) throw broken('A8', `${callText(call)} must try again: ${result.failure.message}`);
       counters.add('response.notCaughtUp');
     } else if (request.kind === 'DescribeQuorum' && node.driver?.lag === 'no leader')
-      // Operators must be able to find out why there is no leader, and the controller cannot know who they are.
+      // Operators must be able to find out why there is no leader, so the ACLs that the controller knows decide.
       counters.add('response.quorumWithoutLeader');
     else if (['DescribeQuorum', 'ChangeVoters', 'TransferLeadership'].includes(request.kind))
       this.#whenCommitted(node, (endOffset) => this.#responses.responded(call, result, endOffset));

@@ -27,7 +27,7 @@ const NOTHING = (): Needs => ({ whole: [] });
 const EFFECTS = {
   /** Only a client that can change ACLs could have got every right on the topic while that existed. */
   usesDeletedTopic: [cluster('ALTER')],
-  revealsContent: (name: string) => [topic('READ', name), topicOrCluster('DESCRIBE_CONFIGS', name)],
+  revealsContent: (name: string) => [topic('READ', name), topic('DESCRIBE_CONFIGS', name)],
   destroysKeptCopy: (name: string) => [topicOrCluster('DELETE', name)],
   fillsNewTopic: (name: string) => [topicOrCluster('CREATE', name), topic('WRITE', name)],
 };
@@ -82,7 +82,7 @@ const NEEDS: Table = {
   ExpireDelegationToken: NOTHING,
   Explain: ({ partitions }) => ({
     ...DESCRIBE(),
-    items: partitions.map((each) => [topicOrCluster('DESCRIBE', each.topic)]),
+    items: partitions.map((each) => [topic('DESCRIBE', each.topic)]),
   }),
   IncrementalAlterConfigs: ({ resources }) => onConfigs('ALTER_CONFIGS', resources),
   ListConfigResources: onCluster('DESCRIBE_CONFIGS'),
@@ -157,13 +157,13 @@ function namesIn(record: MetadataRecord, state: State): readonly string[] {
 function toDelete(selector: TopicSelector, state: State, user: User): readonly Right[] {
   const deleting = onSelected('DELETE', selector, state);
   if (!('name' in selector) || has(state, user, cluster('DELETE'))) return deleting;
-  return [topicOrCluster('DESCRIBE', selector.name), ...(exists(state, selector.name) ? deleting : [])];
+  return [topic('DESCRIBE', selector.name), ...(exists(state, selector.name) ? deleting : [])];
 }
 
 /** An unknown id names no topic, so it needs no right. */
 function onSelected(operation: AclOperation, selector: TopicSelector, state: State): readonly Right[] {
   const name = 'name' in selector ? selector.name : state.topics.get(selector.topicId);
-  return name === undefined ? [] : [topicOrCluster(operation, name)];
+  return name === undefined ? [] : [(operation === 'DESCRIBE' ? topic : topicOrCluster)(operation, name)];
 }
 
 function onConfigs(operation: AclOperation, resources: readonly ConfigResource[]): Needs {

@@ -7,7 +7,7 @@ import { exists, type History, type State } from './history.ts';
 import { broken } from './invariants.ts';
 import { needsOf, TO_FOLLOW } from './needs.ts';
 import type { Request } from './requests.ts';
-import { cluster, has, type Right, topicOrCluster } from './rights.ts';
+import { cluster, has, isDeniedByAcl, topic as onTopic, type Right, topicOrCluster } from './rights.ts';
 import { TOPICS, type User } from './users.ts';
 
 /** Whether the client gets what it has asked for: the request, each of its items, or each topic of a list. */
@@ -15,6 +15,8 @@ type Verdicts = readonly boolean[];
 
 /** These show the names in ACLs, which say nothing about the topics that exist. */
 const SHOW_ACLS: readonly Request['kind'][] = ['DescribeAcls', 'DeleteAcls'];
+/** Kafka's responses to these name every topic to a client that has the right on the cluster. */
+const LISTED_BY_KAFKA: readonly Request['kind'][] = ['ElectLeaders', 'ListPartitionReassignments'];
 const OF_BROKERS: readonly Request['kind'][] = ['AlterPartition', 'AssignReplicasToDirs'];
 
 export class ResponseOracle {
@@ -79,9 +81,9 @@ export class ResponseOracle {
 
   #checkNames(call: Call, result: Result, states: readonly State[]): void {
     const { request, user } = call;
-    const hidden = TOPICS.filter((name) =>
-      states.every((state) => !has(state, user, topicOrCluster('DESCRIBE', name))),
-    );
+    const isHidden = (state: State, right: Right): boolean =>
+      !has(state, user, right) && (!LISTED_BY_KAFKA.includes(request.kind) || isDeniedByAcl(state, user, right));
+    const hidden = TOPICS.filter((name) => states.every((state) => isHidden(state, onTopic('DESCRIBE', name))));
     if (hidden.length === 0 || SHOW_ACLS.includes(request.kind)) return;
     // A broker's commands name topics by id, and its right lets it read the whole log.
     if (states.some((state) => has(state, user, TO_FOLLOW)) && OF_BROKERS.includes(request.kind)) return;
@@ -104,7 +106,7 @@ export class ResponseOracle {
     if (!('reply' in result) || result.reply?.kind !== 'DescribeTopics') return;
     for (const topic of result.reply.topics) {
       if (isFailure(topic)) continue;
-      const verdicts = states.map((state) => has(state, call.user, topicOrCluster('DESCRIBE_CONFIGS', topic.name)));
+      const verdicts = states.map((state) => has(state, call.user, onTopic('DESCRIBE_CONFIGS', topic.name)));
       const isShown = topic.areConfigsHidden !== true;
       if (!verdicts.includes(isShown))
         throw broken(
@@ -142,7 +144,7 @@ function hasAll(state: State, user: User, rights: readonly Right[]): boolean {
 /** What the client must get on this state. */
 function verdictsOn({ request, user }: Call, state: State): Verdicts {
   if (isListing(request))
-    return TOPICS.map((name) => exists(state, name) && has(state, user, topicOrCluster('DESCRIBE', name)));
+    return TOPICS.map((name) => exists(state, name) && has(state, user, onTopic('DESCRIBE', name)));
   const { whole, items = [[]] } = needsOf(request, state, user);
   return items.map((rights) => hasAll(state, user, [...whole, ...rights]));
 }

@@ -46,6 +46,15 @@ export function has(rules: Rules, user: User, right: Right): boolean {
   return right.orOnCluster === true && has(rules, user, cluster(right.operation));
 }
 
+/** Whether an ACL denies it, which is more than that none allows it. */
+export function isDeniedByAcl(rules: Rules, user: User, right: Right): boolean {
+  const denials = rules.acls.filter(({ permissionType }) => permissionType === 'DENY');
+  return denials.some(
+    (acl) =>
+      coversName(acl, right.resourceType, right.resourceName) && matches(acl, user.name, user.host, right.operation),
+  );
+}
+
 export function rightText({ operation, resourceType, resourceName }: Right): string {
   return `${operation} on ${resourceType} ${resourceName}`;
 }

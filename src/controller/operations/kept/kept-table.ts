@@ -229,6 +229,13 @@ export class KeptTable {
     return this.entries(now).filter((entry) => this.#uncheckedFrom(entry) !== undefined).length;
   }
 
+  keptSizes(now: Now): readonly number[] {
+    return this.entries(now).flatMap(({ copies }) => {
+      const withFiles = [...copies.values()].filter(({ partitions }) => partitions.length > 0);
+      return withFiles.length === 0 ? [] : withFiles.reduce((sum, { bytes }) => sum + bytes, 0);
+    });
+  }
+
   describe(entry: KeptEntry, { monotonicMs, wallMs }: Now): KeptTopic {
     const { name, topicId, deletedMs, partitions } = entry.topic;
     const copies = [...entry.copies].filter(([, copy]) => copy.partitions.length > 0);

@@ -7,6 +7,7 @@ import { explainAfterReading } from '../../../client/early-failover/explain-brok
 import { findHealth, proposed } from '../../../client/health/find-health.ts';
 import type { ConfigsOf } from '../../../client/health/internal-topics.ts';
 import { orWhy, refusedCaller, type SurveyedController, surveyControllers } from '../../../client/health/survey.ts';
+import { allTopicsOf } from '../../../client/partitions/all-topics.ts';
 import { comingReplicas } from '../../../client/partitions/described-partitions.ts';
 import { brokerKindOf } from '../../../metadata/brokers.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../../metadata/configs.ts';
@@ -143,7 +144,7 @@ function shownConfig({ name, value, source }: ConfigDescription): BrokerConfigs[
 }
 
 async function summarizeTopics(admin: Admin, query: Query): Promise<readonly TopicSummary[]> {
-  const { topics } = await admin.execute({ kind: 'ListTopics', ...query });
+  const topics = allTopicsOf(await admin.execute({ kind: 'ListTopics', ...query }));
   const summaries: TopicSummary[] = [];
   let page: { readonly name: string }[] = [];
   let size = 0;
@@ -161,7 +162,10 @@ async function summarizeTopics(admin: Admin, query: Query): Promise<readonly Top
   return summaries;
 }
 
-function summaryOf({ name, configs, partitions }: TopicDescription): TopicSummary {
+/** Throws if the configs are hidden, because the checks would take them for defaults. */
+function summaryOf({ name, configs, areConfigsHidden, partitions }: TopicDescription): TopicSummary {
+  if (areConfigsHidden)
+    throw new QuorateError('TOPIC_AUTHORIZATION_FAILED', `you lack the permission DescribeConfigs on topic ${name}`);
   const degraded = partitions.filter(({ leader, isr, replicas }) => leader < 0 || isr.length < replicas.length);
   return {
     name,

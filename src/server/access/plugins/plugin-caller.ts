@@ -141,9 +141,9 @@ class PluginCaller implements Caller {
   }
 
   mayAskAgain({ kind }: Command): boolean {
-    // What a deletion needs depends on the topics that exist. Only the driver knows the names of kept topics.
-    const dependsOnTopics = kind === 'DeleteTopics' || kind === 'ListKeptTopics';
-    return this.#asked !== null && (this.#asked.verdicts.dependOnAcls || dependsOnTopics);
+    // What a deletion needs depends on the topics that exist. Only the driver knows kept topics and tokens.
+    const dependsOnState = kind === 'DeleteTopics' || kind === 'ListKeptTopics' || kind === 'DescribeDelegationToken';
+    return this.#asked !== null && (this.#asked.verdicts.dependOnAcls || dependsOnState);
   }
 
   authorizeRequest(what: string, role: Role, need?: Need | null): Failure | null {

@@ -236,3 +236,12 @@ test.each([
   expect([isRestored, uncheckedAs]).toEqual([true, count === 1 ? 'copy' : undefined]);
   expect(term.kept.uncheckedRestores(term.now)).toBe(count);
 });
+
+test('health counts a kept topic with the files of all nodes, until they are gone', () => {
+  const term = new KeptTerm();
+  term.reportCopy(1, ORDERS, { bytes: 100 });
+  term.reportCopy(2, ORDERS, { bytes: 50 });
+  expect(term.kept.keptSizes(term.now)).toEqual([150]);
+  for (const brokerId of [1, 2]) term.reportCopy(brokerId, ORDERS, OUT_OF_SPACE);
+  expect(term.kept.keptSizes(term.now)).toEqual([]);
+});

@@ -82,7 +82,7 @@ describe.skipIf(kafkaProblem() !== null || process.platform !== 'linux')('a clus
     outputOf(await nodes.quorate('certs issue read-only --name alice --dir /root/certs'));
     await allow('--operation Describe --cluster');
     await expect.poll(() => consoleShows('alice', 'groups'), POLL).toMatchObject({ total: 0 });
-    expect(JSON.stringify(await consoleShows('alice', 'messages/orders/0'))).toContain('TOPIC_AUTHORIZATION_FAILED');
+    expect(JSON.stringify(await consoleShows('alice', 'messages/orders/0'))).toContain('DESCRIBE on TOPIC orders');
     await allow('--consumer --topic orders --group app');
     await expect.poll(() => consoleShows('alice', 'groups'), POLL).toMatchObject(group);
     expect(await consoleShows('alice', 'messages/orders/0')).toHaveProperty('items.0.offset');

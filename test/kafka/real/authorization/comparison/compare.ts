@@ -7,6 +7,7 @@ import type { Acl } from '../../../../../src/metadata/security/security-records.
 import { BY_ID, type KafkaRequest, type RequestName } from '../requests.ts';
 import type { User } from '../staff.ts';
 import { aclDenials, allowsDeleteOnCluster, FORWARDED_HOST, OWN_HOST } from './acl-sets.ts';
+import { EXISTING_TOPICS } from './compared-node.ts';
 import { ALLOWED, DENIED, HIDDEN, SHOWN, type Verdict, WHOLE } from './differences.ts';
 import type { Attempt, Outcome } from './outcomes.ts';
 
@@ -62,6 +63,7 @@ function compareOutcome(round: Round, outcome: Outcome, at: number): readonly Co
     kafkaAllows: (request, about = WHOLE) => kafka.verdictOn(request, about) === ALLOWED,
     kafkaLists: (topic) => kafka.outcomeOf('MetadataOfAll').revealed.includes(topic),
     mayDeleteOnCluster,
+    seesAllTopics: EXISTING_TOPICS.every((topic) => kafka.outcomeOf('MetadataOfAll').revealed.includes(topic)),
     aclDenies,
   });
   const errors = [...codes.keys()].map((item) => {

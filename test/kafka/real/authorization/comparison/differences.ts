@@ -33,6 +33,8 @@ export interface Verdict {
   /** The topics that the request moves without naming them, as far as its response shows the console's plan. */
   readonly plannedTopics: readonly string[];
   readonly mayDeleteOnCluster: boolean;
+  /** Kafka's list of all topics leaves none out for the client. */
+  readonly seesAllTopics: boolean;
   /** Whether Kafka allows the client an item of a request. `item` left out: the whole request. */
   kafkaAllows(request: RequestName, item?: string): boolean;
   /** Whether Kafka's list of all topics shows this one to the client. */
@@ -47,14 +49,6 @@ export interface Difference {
   /** The verdict that Quorate must give; null: this difference does not apply. */
   readonly verdict: (verdict: Verdict) => string | null;
 }
-
-const DESCRIBES_TOPICS: readonly RequestName[] = [
-  'Metadata',
-  'MetadataOfAll',
-  'MetadataById',
-  'DescribeTopicPartitions',
-  'DescribeAllPartitions',
-];
 
 /** The operation that Kafka checks only on the cluster, if the client has it there. */
 const CLUSTER_WIDE: Partial<Record<RequestName, AclOperation>> = {
@@ -76,14 +70,6 @@ function topicOf({ like, item }: Verdict): string | undefined {
 function deletesMissingTopic({ like, item }: Verdict): boolean {
   return like === 'DeleteTopics' && MISSING.some((topic) => topic === item);
 }
-
-/** What the console does for a client that has only the right on the cluster. */
-const IN_CONSOLE: Partial<Record<RequestName, AclOperation>> = {
-  DescribeConfigs: 'DESCRIBE_CONFIGS',
-  Fetch: 'CLUSTER_ACTION',
-  CreateTopics: 'CREATE',
-  IncrementalAlterConfigs: 'ALTER_CONFIGS',
-};
 
 /** Whether the client has the right on the cluster that the route needs. */
 function mayUseRoute(verdict: Verdict): boolean {
@@ -107,18 +93,11 @@ function isChangeOf(kinds: readonly string[], { name }: Verdict): boolean {
   return kinds.some((kind) => name === `POST ${kind}`);
 }
 
-function maySeeInConsole(verdict: Verdict, topic: string): boolean {
-  if (verdict.hasJavaAuthorizer) return verdict.kafkaAllows('Metadata', topic);
-  return (
-    verdict.kafkaAllows('Metadata', topic) || (mayDescribeCluster(verdict) && !verdict.aclDenies('DESCRIBE', topic))
-  );
-}
-
 const STATE_OF_QUORUM = [
   'DescribeCluster',
   'DescribeQuorum',
   'DescribeElectionHistory',
-  ...['/metrics', '/api/quorum', '/api/elections', '/api/events'].map((path) => `GET ${path}`),
+  ...['/api/quorum', '/api/elections', '/api/events'].map((path) => `GET ${path}`),
 ];
 
 const ABOUT_REPLICAS = ['DescribeLeaderships', 'DescribeStopImpact'];
@@ -134,9 +113,12 @@ const OF_MEMBERS: Partial<Record<RequestName, AclOperation>> = {
 /** The first one that applies counts. */
 export const DIFFERENCES: readonly Difference[] = [
   {
-    title: 'Without a leader, every user may ask why',
-    verdict: (v) =>
-      v.situation === 'no leader' && STATE_OF_QUORUM.includes(v.name) && !v.aclDenies('DESCRIBE') ? ALLOWED : null,
+    title: 'Without a leader, an operator may ask why',
+    verdict: (v) => {
+      if (v.situation !== 'no leader') return null;
+      if (v.name === 'GET /metrics') return v.aclDenies('DESCRIBE') ? null : ALLOWED;
+      return STATE_OF_QUORUM.includes(v.name) && mayDescribeCluster(v) ? ALLOWED : null;
+    },
   },
   {
     title: 'Without authentication, a voter needs no ACL',
@@ -162,28 +144,11 @@ export const DIFFERENCES: readonly Difference[] = [
   {
     title: 'The console shows and changes only what its user may see',
     verdict: (v) => {
-      if (v.name === 'GET /api/moves' && v.aspect === 'list' && v.hasJavaAuthorizer)
-        return v.kafkaLists(v.item) ? null : HIDDEN;
+      if (v.name === 'GET /api/moves' && v.aspect === 'list') return v.kafkaLists(v.item) ? null : HIDDEN;
       if (v.aspect !== 'error') return null;
       if (isChangeOf(READS_CLUSTER, v) && !mayDescribeCluster(v)) return DENIED;
-      return isChangeOf(READS_TOPIC, v) && !maySeeInConsole(v, v.item) ? DENIED : null;
-    },
-  },
-  {
-    title: 'In the console, a permission on the cluster is enough',
-    verdict: (v) => {
-      const operation = IN_CONSOLE[v.like];
-      if (v.way !== 'HTTP' || v.hasJavaAuthorizer || v.aspect !== 'error' || operation === undefined) return null;
-      return v.aclDenies(operation, topicOf(v)) ? null : ALLOWED;
-    },
-  },
-  {
-    title: 'Describe on the cluster counts for all topics',
-    verdict: (v) => {
-      if (v.hasJavaAuthorizer || !mayDescribeCluster(v) || v.aclDenies('DESCRIBE', topicOf(v))) return null;
-      if (v.aspect === 'name' || v.aspect === 'list') return SHOWN;
-      const learnsOfAbsence = deletesMissingTopic(v) && !(v.mayDeleteOnCluster && v.aclDenies('DELETE', v.item));
-      return v.aspect === 'error' && (DESCRIBES_TOPICS.includes(v.like) || learnsOfAbsence) ? ALLOWED : null;
+      if (isChangeOf(['decommission', 'rebalance'], v) && !v.seesAllTopics) return DENIED;
+      return isChangeOf(READS_TOPIC, v) && !v.kafkaAllows('Metadata', v.item) ? DENIED : null;
     },
   },
   {
