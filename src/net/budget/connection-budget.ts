@@ -6,19 +6,22 @@
  * Invariants:
  * 1. At most `maxConnections` are open, and together they hold at most `maxBytes` after each check.
  * 2. Controllers and brokers are closed only if they themselves take most of the connections or of the memory.
+ * 3. Only a permitted request gives a connection a rank. Until then, its work counts as that of an unknown client.
  */
 import type { Socket } from 'node:net';
+import type { Duplex } from 'node:stream';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import { Containment } from './containment.ts';
 import { destroySocket } from './destroy-socket.ts';
 import { givingWay, type Holder, largestShare, type Rank } from './fair-share.ts';
 import type { BudgetLimits } from './process-limits.ts';
+import { type Unranked, UnrankedQueue } from './unranked-queue.ts';
 import { type Step, WorkQueue } from './work-queue.ts';
 
 /** The memory for a received chunk besides its bytes. It matters if a client sends byte by byte. */
 export const CHUNK_OVERHEAD_BYTES = 512;
 
-const ACCOUNTS = new WeakMap<Socket, Account>();
+const ACCOUNTS = new WeakMap<Duplex, Account>();
 
 export const UNLIMITED: BudgetLimits = { maxConnections: Number.POSITIVE_INFINITY, maxBytes: Number.POSITIVE_INFINITY };
 
@@ -35,11 +38,13 @@ function rethrow(thrown: unknown): never {
 }
 
 /** What one connection uses. */
-export class Account implements Holder {
+export class Account implements Holder, Unranked {
+  readonly address: string;
   readonly containment: Containment;
   readonly #budget: ConnectionBudget;
   #socket: Socket;
   #heldBytes = 0;
+  #isOver = false;
   rank: Rank = 'new';
   owner: string;
   hasPrincipal = false;
@@ -60,7 +65,8 @@ export class Account implements Holder {
     });
     this.#budget = budget;
     this.#socket = socket;
-    this.owner = socket.remoteAddress ?? 'unknown';
+    this.address = socket.remoteAddress ?? 'unknown';
+    this.owner = this.address;
     this.attach(socket);
   }
 
@@ -71,8 +77,13 @@ export class Account implements Holder {
   /** Continues with the TLS socket on top of the accepted one. */
   attach(socket: Socket): void {
     this.#socket = socket;
-    ACCOUNTS.set(socket, this);
-    this.containment.watch(socket);
+    this.include(socket);
+  }
+
+  /** For a stream that passes the bytes of this connection on. */
+  include(stream: Duplex): void {
+    ACCOUNTS.set(stream, this);
+    this.containment.watch(stream);
   }
 
   /** The client has authenticated. From now on, the connection counts for this name instead of its address. */
@@ -81,12 +92,23 @@ export class Account implements Holder {
     this.hasPrincipal = true;
   }
 
-  /** Notes a complete request. The rank never falls. */
-  noteRequest(rank: 'client' | 'member'): void {
+  /** Notes a complete request, or a response that the client has read. */
+  noteActivity(): void {
     this.activeMs = performance.now();
-    if (this.rank === 'member') return;
+  }
+
+  /** Notes a request that needs a principal, and that the client may send (invariant 3). The rank never falls. */
+  notePermitted(rank: 'client' | 'member'): void {
+    if (this.rank === 'member' || this.rank === rank) return;
     this.rank = rank;
+    for (const step of this.#budget.unrankedWork.release(this, 'permitted')) this.runLater(step);
     if (rank === 'member') this.onMember?.();
+  }
+
+  /** The last steps of a connection only clean up, and so do not wait for the turn of its address. */
+  noteClosed(): void {
+    this.#isOver = true;
+    for (const step of this.#budget.unrankedWork.release(this, 'closed')) this.runLater(step);
   }
 
   /** Counts memory outside of the socket; a negative number releases it. May close connections, also this one. */
@@ -102,7 +124,16 @@ export class Account implements Holder {
 
   /** Repeats `step` until it returns false, in turns with the work of other connections. */
   run(step: Step): void {
-    (this.rank === 'member' ? this.#budget.memberWork : this.#budget.clientWork).run(this, step);
+    this.#queue.run(this, step);
+  }
+
+  runLater(step: Step): void {
+    this.#queue.enqueue(this, step);
+  }
+
+  get #queue(): UnrankedQueue | WorkQueue {
+    if (this.rank === 'member') return this.#budget.memberWork;
+    return this.rank === 'client' || this.#isOver ? this.#budget.clientWork : this.#budget.unrankedWork;
   }
 
   /** Updates `bytes`, and returns by how much it has grown. */
@@ -119,6 +150,7 @@ export class Account implements Holder {
 }
 
 export class ConnectionBudget {
+  readonly unrankedWork: UnrankedQueue = new UnrankedQueue();
   readonly clientWork: WorkQueue = new WorkQueue();
   readonly memberWork: WorkQueue = new WorkQueue();
   readonly #accounts = new Set<Account>();
@@ -140,7 +172,10 @@ export class ConnectionBudget {
     this.clientWork.postpone();
     const account = new Account(this, socket, onFailure);
     this.#accounts.add(account);
-    socket.once('close', () => this.remove(account));
+    socket.once('close', () => {
+      this.remove(account);
+      account.noteClosed();
+    });
     return account;
   }
 

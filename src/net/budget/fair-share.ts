@@ -8,7 +8,7 @@
  * 3. In that group, the principal or address that has the most gives way.
  */
 
-/** `new`: has not sent a request yet. `member`: has sent a request of a controller or a broker. */
+/** `new`: has sent no permitted request yet. `member`: has sent one of a controller or a broker. */
 export const RANKS = ['new', 'client', 'member'] as const;
 export type Rank = (typeof RANKS)[number];
 

@@ -7,23 +7,47 @@ import { Duplex } from 'node:stream';
 import { type Account, accountOf } from './connection-budget.ts';
 import { destroySocket } from './destroy-socket.ts';
 
-/** This many bytes of HTTP/2 open fewer than a hundred streams. */
+/** This many bytes of HTTP begin fewer than a hundred requests. */
 const PIECE_BYTES = 1024;
+const ADDRESSES = ['remoteAddress', 'remotePort', 'localAddress', 'localPort'] as const;
 
 export class PacedSocket extends Duplex {
   readonly #socket: Socket;
   readonly #account: Account;
+  readonly #pieceBytes: number;
   #isWanted = false;
 
   /** Owns the socket from now on. */
-  constructor(socket: Socket) {
-    super({ readableHighWaterMark: PIECE_BYTES });
+  constructor(socket: Socket, pieceBytes: number = PIECE_BYTES) {
+    super({ readableHighWaterMark: pieceBytes });
+    this.#pieceBytes = pieceBytes;
     this.#socket = socket;
     this.#account = accountOf(socket);
-    this.#account.containment.watch(this);
+    this.#account.include(this);
     socket.setNoDelay(true);
-    socket.on('readable', this.#goOn).on('end', () => socket.destroy());
-    socket.once('close', this.#goOn);
+    socket.on('readable', this.#goOn).on('end', () => this.takeEnd());
+    socket.on('timeout', () => this.emit('timeout')).once('close', this.#goOn);
+  }
+
+  /** Gives a stream on top of the socket its addresses. */
+  lendAddressesTo(stream: Duplex): void {
+    for (const name of ADDRESSES) Object.defineProperty(stream, name, { get: () => this.#socket[name] });
+  }
+
+  /** Node's HTTP server ends idle connections with this. */
+  setTimeout(ms: number): this {
+    this.#socket.setTimeout(ms);
+    return this;
+  }
+
+  /** Called before a piece is passed on. False: the connection ends instead. */
+  protected admits(_piece: Buffer): boolean {
+    return true;
+  }
+
+  /** The client has ended its side, and all its bytes are passed on. */
+  protected takeEnd(): void {
+    this.#socket.destroy();
   }
 
   readonly #goOn = (): void => this.#account.run(this.#step);
@@ -32,9 +56,10 @@ export class PacedSocket extends Duplex {
     const socket = this.#socket;
     if (socket.destroyed) this.destroy();
     if (this.destroyed || !this.#isWanted) return false;
-    const piece: Buffer | null = socket.read(Math.min(PIECE_BYTES, socket.readableLength));
+    const piece: Buffer | null = socket.read(Math.min(this.#pieceBytes, socket.readableLength));
     if (piece === null) return false;
-    this.#isWanted = this.push(piece);
+    if (this.admits(piece)) this.#isWanted = this.push(piece);
+    else this.destroy();
     return true;
   };
 

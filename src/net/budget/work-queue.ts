@@ -4,9 +4,9 @@
  */
 import type { Containment } from './containment.ts';
 
-const SLICE_MS = 5;
+export const SLICE_MS = 5;
 /** How long one connection runs while others wait. */
-const QUANTUM_MS = 1;
+export const QUANTUM_MS = 1;
 /**
  * How many turns in a row may be left to new connections, and for how long. Turns count, and not only time, because the
  * driver's work on the last slice fills the first ones.
@@ -20,6 +20,12 @@ export type Step = () => boolean;
 export interface Worker {
   dueMs: number;
   readonly containment: Containment;
+}
+
+/** Repeats `step` at least once, and until `untilMs`. Returns whether it has more to do. */
+export function repeatUntil({ containment }: Pick<Worker, 'containment'>, step: Step, untilMs: number): boolean {
+  while (containment.run(step) === true) if (performance.now() >= untilMs) return true;
+  return false;
 }
 
 export class WorkQueue {
@@ -43,21 +49,16 @@ export class WorkQueue {
     if (this.#waiting.has(step)) return;
     if (this.#yieldAtMs !== null) {
       // Work within work is timed as a part of it.
-      if (this.#repeat(worker, step, this.#yieldAtMs)) this.#enqueue(worker, step);
+      if (repeatUntil(worker, step, this.#yieldAtMs)) this.enqueue(worker, step);
     } else if (this.#isScheduled || this.#spentMs >= SLICE_MS || this.#runQuantum(worker, step))
-      this.#enqueue(worker, step);
-  }
-
-  #repeat({ containment }: Worker, step: Step, untilMs: number): boolean {
-    while (containment.run(step) === true) if (performance.now() >= untilMs) return true;
-    return false;
+      this.enqueue(worker, step);
   }
 
   #runQuantum(worker: Worker, step: Step): boolean {
     const startMs = performance.now();
     this.#yieldAtMs = startMs + QUANTUM_MS;
     try {
-      return this.#repeat(worker, step, this.#yieldAtMs);
+      return repeatUntil(worker, step, this.#yieldAtMs);
     } finally {
       this.#yieldAtMs = null;
       const ms = performance.now() - startMs;
@@ -66,7 +67,8 @@ export class WorkQueue {
     }
   }
 
-  #enqueue(worker: Worker, step: Step): void {
+  /** Like {@link run}, but only in a later turn. */
+  enqueue(worker: Worker, step: Step): void {
     worker.dueMs = Math.max(worker.dueMs, performance.now());
     this.#waiting.set(step, worker);
     this.#schedule();
@@ -91,7 +93,7 @@ export class WorkQueue {
     for (const [step, worker] of [...this.#waiting].sort(([, a], [, b]) => a.dueMs - b.dueMs)) {
       if (this.#spentMs >= SLICE_MS) break;
       this.#waiting.delete(step);
-      if (this.#runQuantum(worker, step)) this.#enqueue(worker, step);
+      if (this.#runQuantum(worker, step)) this.enqueue(worker, step);
     }
     this.#sliceEndMs = performance.now();
     this.#isScheduled = false;

@@ -6,7 +6,7 @@ import type { Failure } from '../../base/error.ts';
 import { type Account, accountOf } from '../budget/connection-budget.ts';
 import { destroySocket } from '../budget/destroy-socket.ts';
 import type { FailedCall } from '../channel/status.ts';
-import { GREETINGS, type Greeting } from '../port/detect-protocol.ts';
+import type { Greeting } from '../port/detect-protocol.ts';
 import { type FramedStreamName, PeerFrames, STILL_RECEIVING } from './peer-frames.ts';
 
 const NOTHING = new Uint8Array(0);
@@ -55,7 +55,8 @@ export class FramedStreams {
             }
             calls.set(kind, call);
           }
-          account.noteRequest(greeting === GREETINGS.peer ? 'member' : 'client');
+          account.noteActivity();
+          account.notePermitted('client');
           call.emit('data', bytes);
         },
         closed: () => {

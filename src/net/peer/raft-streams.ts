@@ -71,6 +71,7 @@ export interface PeerGuard {
 interface Stream {
   /** null: everybody may do everything. */
   readonly guard: PeerGuard | null;
+  readonly onPermitted: () => void;
   stopWatching: () => void;
   /** Frees its place among the streams. */
   readonly release: () => void;
@@ -116,8 +117,14 @@ export class RaftStreams {
     this.#inbox = inbox;
   }
 
-  /** Serves one call of `Fetch` or `Epoch`. */
-  serve(name: RaftStreamName, call: RaftCall, limiters: RaftStreamLimiters, guard: PeerGuard | null = null): void {
+  /** Serves one call of `Fetch` or `Epoch`. `onPermitted` is called for each request that the guard has let pass. */
+  serve(
+    name: RaftStreamName,
+    call: RaftCall,
+    limiters: RaftStreamLimiters,
+    guard: PeerGuard | null = null,
+    onPermitted: () => void = () => {},
+  ): void {
     const inbox = this.#inbox;
     const refuse = (why: Failure): void => void call.emit('error', failedCall(why));
     if (inbox === null)
@@ -130,6 +137,7 @@ export class RaftStreams {
         name,
         call,
         guard,
+        onPermitted,
         stopWatching: () => {},
         release: () => limiters.streams.delete(giveWay),
         inbox,
@@ -208,6 +216,7 @@ export class RaftStreams {
       this.#waiting.set(replyTo, { stream, correlationId, from: message.replica.id });
       stream.inFlight.add(replyTo);
       stream.lastRequest = message;
+      stream.onPermitted();
       stream.inbox.request(replyTo, message);
     }
   }

@@ -37,6 +37,10 @@ export class FailedHandshakes {
     this.#end(socket, 'UNTRUSTED_CERTIFICATE', `a client is rejected: ${problem}`);
   }
 
+  noteBeyondLimit(socket: Socket, problem: string): void {
+    this.#end(socket, 'TLS_LIMIT_EXCEEDED', `a client is rejected: ${problem}`);
+  }
+
   #end(socket: Socket, code: string, message: string): void {
     const { remoteAddress = 'unknown' } = socket;
     socket.destroy();

@@ -15,7 +15,6 @@ import { lookup } from 'node:dns/promises';
 import { once } from 'node:events';
 import { createServer as createPlainServer, isIP, type Server, type Socket } from 'node:net';
 import type { TLSSocket } from 'node:tls';
-import { must } from '../../base/assert.ts';
 import { messageOf, QuorateError, systemCodeOf } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
 import { accountOf, ConnectionBudget, UNLIMITED } from '../budget/connection-budget.ts';
@@ -27,6 +26,7 @@ import { type ClientIdentity, clientOf, verifyCertificate, withoutCertificate } 
 import { detectProtocol, type Protocol } from './detect-protocol.ts';
 import { FailedConnections } from './failed-connections.ts';
 import { FailedHandshakes } from './failed-handshakes.ts';
+import { type HandshakeEvents, handshakesOf } from './paced-tls.ts';
 
 /** A new connection. All bytes that the client has sent are still to be read. */
 export interface Arrival {
@@ -158,26 +158,31 @@ export class Port {
       );
     // Browsers use the first of their protocols that the port offers. Kafka's clients do not choose one by TLS.
     const offered = this.#options.handlers.http === undefined ? 'h2' : 'http/1.1';
+    const asksForCertificate = mutual || tls.requestsCertificate;
     const server = createTlsServer(tls, {
-      mutual: mutual || tls.requestsCertificate,
+      mutual: asksForCertificate,
       offered,
       handshakeTimeoutMs: this.#timeoutMs,
     });
-    // Node's own listener would begin the handshake at once.
-    const beginHandshake = must(server.listeners('connection')[0], 'a TLS server must listen for connections');
-    server.removeAllListeners('connection');
-    server.on('connection', (socket) => this.#accept(socket, () => beginHandshake.call(server, socket)));
-    server.on('tlsClientError', (error, socket) => this.#failures.note(error, socket));
-    server.on('secureConnection', (socket) => {
-      const accepted = acceptedSocketOf(socket);
-      const account = accountOf(accepted);
-      account.attach(socket);
-      account.containment.run(() => {
-        const identity = this.#identify(socket, tls);
-        if (identity !== null) this.#begin(accepted, { socket, identity });
-      });
-    });
-    return server;
+    const beginHandshake = handshakesOf(server, asksForCertificate);
+    return createPlainServer((accepted) =>
+      this.#accept(accepted, () => beginHandshake(accepted, this.#handshakeEvents(accepted, tls))),
+    );
+  }
+
+  #handshakeEvents(accepted: Socket, tls: TlsSource): HandshakeEvents {
+    const account = accountOf(accepted);
+    return {
+      failed: (error) => this.#failures.note(error, accepted),
+      refused: (problem) => this.#failures.noteBeyondLimit(accepted, problem),
+      secured: (socket) => {
+        account.attach(socket);
+        account.containment.run(() => {
+          const identity = this.#identify(socket, tls);
+          if (identity !== null) this.#begin(accepted, { socket, identity });
+        });
+      },
+    };
   }
 
   /** null: the connection has been ended. */
@@ -243,11 +248,6 @@ const NO_HTTP = [
   '',
   "This port of a Quorate controller speaks gRPC and Kafka's protocol, not HTTP/1.\n",
 ].join('\r\n');
-
-/** Node has no public way from a TLS socket to the one below it. */
-function acceptedSocketOf(socket: TLSSocket): Socket {
-  return must(Reflect.get(socket, '_parent'), 'a TLS socket of a server must wrap an accepted socket');
-}
 
 export function isNotHere(thrown: unknown): boolean {
   return ['EADDRNOTAVAIL', 'EAFNOSUPPORT'].includes(systemCodeOf(thrown) ?? '');

@@ -1,7 +1,9 @@
 /** Makes a real handshake in memory, with the code that serves and opens connections. */
 import { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
+import { chainSizeProblem } from './chain-size.ts';
 import { checkPeer } from './peer-verdict.ts';
+import { certificatesOf } from './read-certificates.ts';
 import { secureAsClient, UntrustedServerError } from './tls-client.ts';
 import type { TlsContext } from './tls-context.ts';
 import { createTlsServer } from './tls-server.ts';
@@ -27,6 +29,8 @@ const TIMEOUT_MS = 30_000;
 
 /** null: both ends accept each other. */
 export async function tryHandshake({ client, server, host, mutual }: Trial): Promise<FailedTrial | null> {
+  const tooLong = mutual ? chainSizeProblem(certificatesOf(client.cert ?? '')) : null;
+  if (tooLong !== null) return { atFault: 'client', problem: tooLong };
   const [near, far] = connectedPair();
   const options = { mutual, offered: 'h2', handshakeTimeoutMs: TIMEOUT_MS } as const;
   const listener = createTlsServer({ context: server, onReload: () => {} }, options);

@@ -265,7 +265,7 @@ export class CommandStream {
     const reads = isRead(command) ? 1 : 0;
     this.#readsInFlight += reads;
     noteBroker(this.#broker, caller, command);
-    if (this.#broker.isIdentified) this.#account.noteRequest('member');
+    if (this.#broker.isIdentified) this.#account.notePermitted('member');
     const parts = new EncodedParts((reply) => encodeResultFrame(number, { kind: 'reply', reply }));
     const done = (result: CommandResult): void => {
       this.#submittedBytes -= Math.ceil(this.#submittedBytes / this.#inFlight--);

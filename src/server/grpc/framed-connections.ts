@@ -5,21 +5,17 @@ import { accountOf } from '../../net/budget/connection-budget.ts';
 import type { GrpcLimits } from '../../net/channel/options.ts';
 import { ADMIN_SERVICE, type BytesMethod, RAFT_SERVICE } from '../../net/channel/service-definitions.ts';
 import type { FramedStreams } from '../../net/peer/framed-streams.ts';
-import type { RaftStreamLimiters, RaftStreams } from '../../net/peer/raft-streams.ts';
 import { GREETINGS, type Greeting, greetingOf } from '../../net/port/detect-protocol.ts';
 import type { Caller } from '../access/caller.ts';
 import { consultOnMethod, methodRefusal } from './access-control.ts';
 import type { CommandStreams } from './command-streams.ts';
-import { type IdentifyPeer, peerGuard } from './peer-guard.ts';
+import { type RaftServices, serveRaftStream } from './peer-guard.ts';
 
 /** Requests of controllers contain no records, and have a few hundred bytes. */
 const MAX_RAFT_REQUEST_BYTES = 256 * 1024;
 
-export interface FramedServices {
+export interface FramedServices extends RaftServices {
   readonly streams: FramedStreams;
-  readonly raft: RaftStreams;
-  readonly raftLimiters: RaftStreamLimiters;
-  readonly identifyPeer: IdentifyPeer;
   readonly commands: CommandStreams;
   readonly limits: GrpcLimits;
 }
@@ -46,15 +42,15 @@ function methodOf(greeting: Greeting): BytesMethod {
 }
 
 function serve(socket: Socket, greeting: Greeting, caller: Caller | null, services: FramedServices): void {
-  const { streams, raft, raftLimiters, identifyPeer, commands, limits } = services;
+  const { streams, commands, limits } = services;
   const refusal = caller && methodRefusal(caller, methodOf(greeting));
   if (greeting === GREETINGS.peer) {
     streams.take(socket, {
       greeting,
       refusal,
-      serve: (name, call, { containment }) => {
+      serve: (name, call, account) => {
         if (name !== 'fetch' && name !== 'epoch') return false;
-        raft.serve(name, call, raftLimiters, peerGuard(name, call, caller, identifyPeer, containment));
+        serveRaftStream(name, call, caller, account, services);
         return true;
       },
       maxBytes: MAX_RAFT_REQUEST_BYTES,

@@ -87,13 +87,13 @@ export function meterCall(call: Readable & Pick<Writable, 'write'>, account: Acc
     hold(-held);
     isClosed = true;
   });
-  account.noteRequest('client');
+  account.noteActivity();
   const write = call.write.bind(call);
   call.write = (message: Buffer, written?: unknown): boolean => {
     hold(message.length + CHUNK_OVERHEAD_BYTES);
     return write(message, (error) => {
       hold(-message.length - CHUNK_OVERHEAD_BYTES);
-      if (error == null) account.noteRequest('client');
+      if (error == null) account.noteActivity();
       if (typeof written === 'function') account.containment.run(() => written(error));
     });
   };

@@ -2,9 +2,10 @@
 import type { Failure } from '../../base/error.ts';
 import type { NodeId } from '../../base/ids.ts';
 import type { PeerRequest } from '../../controller/access/authorize-peer.ts';
+import type { Account } from '../../net/budget/connection-budget.ts';
 import type { Containment } from '../../net/budget/containment.ts';
 import type { RaftStreamName } from '../../net/peer/raft-messages.ts';
-import type { PeerGuard, RaftCall } from '../../net/peer/raft-streams.ts';
+import type { PeerGuard, RaftCall, RaftStreamLimiters, RaftStreams } from '../../net/peer/raft-streams.ts';
 import type { Caller } from '../access/caller.ts';
 import { watchVerdict } from '../access/plugins/watch-verdict.ts';
 
@@ -13,8 +14,26 @@ export type IdentifyPeer = (id: NodeId, host: string) => NonNullable<PeerRequest
 
 const METHODS = { fetch: 'Fetch', epoch: 'Epoch' } as const satisfies Record<RaftStreamName, string>;
 
+export interface RaftServices {
+  readonly raft: RaftStreams;
+  readonly raftLimiters: RaftStreamLimiters;
+  readonly identifyPeer: IdentifyPeer;
+}
+
+/** The connection counts as that of a controller from its first permitted request on. */
+export function serveRaftStream(
+  name: RaftStreamName,
+  call: RaftCall,
+  caller: Caller | null,
+  account: Account,
+  { raft, raftLimiters, identifyPeer }: RaftServices,
+): void {
+  const guard = peerGuard(name, call, caller, identifyPeer, account.containment);
+  raft.serve(name, call, raftLimiters, guard, () => account.notePermitted('member'));
+}
+
 /** null: everybody may do everything. */
-export function peerGuard(
+function peerGuard(
   stream: RaftStreamName,
   call: Pick<RaftCall, 'getPeer'>,
   caller: Caller | null,

@@ -53,7 +53,7 @@ import { takeFramed } from './framed-connections.ts';
 import { Health } from './health.ts';
 import { connectionOf, Http2Connections } from './http2-connections.ts';
 import { meterCall } from './metered-streams.ts';
-import { type IdentifyPeer, peerGuard } from './peer-guard.ts';
+import { type IdentifyPeer, serveRaftStream } from './peer-guard.ts';
 import { reflection } from './reflection.ts';
 import { UnaryConnection } from './unary-connection.ts';
 import { UnaryMethods } from './unary-methods.ts';
@@ -163,17 +163,17 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
       register(http2.server, methods[name], handlers[name]);
     }
   };
-  const ofController = (name: 'fetch' | 'epoch'): Handler =>
-    ofMember((call, { containment }) =>
-      raft.serve(name, call, raftLimiters, peerGuard(name, call, callerOf(call), identifyPeer, containment)),
-    );
+  const ofController =
+    (name: 'fetch' | 'epoch'): Handler =>
+    (call, account) =>
+      serveRaftStream(name, call, callerOf(call), account, { raft, raftLimiters, identifyPeer });
   add(RAFT_SERVICE, {
     Fetch: ofController('fetch'),
     Epoch: ofController('epoch'),
   });
   add(BROKER_SERVICE, {
     ...calls,
-    Session: ofMember((call, account) => commands.serve('session', call, callerOf(call), account)),
+    Session: (call, account) => commands.serve('session', call, callerOf(call), account),
     Follow: (call) =>
       serveFollow(call, connectionOf(call).service, limits, callerOf(call), options.hasBrokerWithoutLevels),
   });
@@ -252,14 +252,6 @@ function channelOptions(limits: GrpcLimits): ChannelOptions {
 type Call = ServerDuplexStream<Buffer, Buffer> & ServerWritableStream<Buffer, Buffer>;
 type Handler = (call: Call, account: Account) => void;
 
-/** Marks the connection as that of a controller or a broker. */
-function ofMember(handler: Handler): Handler {
-  return (call, account) => {
-    account.noteRequest('member');
-    handler(call, account);
-  };
-}
-
 /** Serves a method: checks the client's role, runs the handler, and ends the call with the error that it throws. */
 function register(server: Server, method: BytesMethod, handler: Handler): void {
   const serve = (call: Call): void => {
@@ -302,6 +294,7 @@ function register(server: Server, method: BytesMethod, handler: Handler): void {
     try {
       const caller = callerOf(call);
       const refusal = caller && methodRefusal(caller, method);
+      if (refusal === null && method.role !== 'anyone') account.notePermitted('client');
       if (refusal === null) handler(call, account);
       else call.emit('error', failedCall(refusal));
     } catch (error) {

@@ -9,6 +9,7 @@
 import type { Socket } from 'node:net';
 import { status as Status } from '@grpc/grpc-js';
 import type { Failure } from '../../base/error.ts';
+import { accountOf } from '../../net/budget/connection-budget.ts';
 import { HEALTH_SERVICE } from '../../net/channel/service-definitions.ts';
 import { type FailedCall, failedCall } from '../../net/channel/status.ts';
 
@@ -74,15 +75,20 @@ export class UnauthenticatedCalls {
     if (!this.#socket.writable) return;
     this.#unread = Buffer.concat([this.#unread, chunk]);
     if (!this.#hasPreface) this.#readPreface();
-    while (this.#hasPreface && this.#socket.writable && this.#unread.length >= HEAD_BYTES) {
-      const end = HEAD_BYTES + this.#unread.readUIntBE(0, 3);
-      if (this.#unread.length < end) return;
-      this.#take(this.#unread.subarray(0, HEAD_BYTES), this.#unread.subarray(HEAD_BYTES, end));
-      this.#unread = this.#unread.subarray(end);
-      // A health check that has begun gets a few more frames.
-      if (++this.#frames >= (this.#healthChecks.size === 0 ? MAX_FRAMES : 2 * MAX_FRAMES)) this.#end();
-    }
+    accountOf(this.#socket).run(this.#takeNextFrame);
   }
+
+  /** Returns whether there was one. */
+  readonly #takeNextFrame = (): boolean => {
+    if (!this.#hasPreface || !this.#socket.writable || this.#unread.length < HEAD_BYTES) return false;
+    const end = HEAD_BYTES + this.#unread.readUIntBE(0, 3);
+    if (this.#unread.length < end) return false;
+    this.#take(this.#unread.subarray(0, HEAD_BYTES), this.#unread.subarray(HEAD_BYTES, end));
+    this.#unread = this.#unread.subarray(end);
+    // A health check that has begun gets a few more frames.
+    if (++this.#frames >= (this.#healthChecks.size === 0 ? MAX_FRAMES : 2 * MAX_FRAMES)) this.#end();
+    return true;
+  };
 
   #readPreface(): void {
     if (this.#unread.length < PREFACE.length) return;

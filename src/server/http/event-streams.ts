@@ -7,7 +7,7 @@
  * 3. A stream ends with its connection, even if it still waits behind another response there.
  */
 import type { ServerResponse } from 'node:http';
-import type { Socket } from 'node:net';
+import type { Duplex } from 'node:stream';
 import { setTimeout as after } from 'node:timers/promises';
 import { FairLimiter } from '../../base/collections/fair-limiter.ts';
 import { QuorateError } from '../../base/error.ts';
@@ -25,7 +25,7 @@ export interface CheckedEvents extends HttpEvents {
 }
 
 interface OpenStream {
-  readonly socket: Socket;
+  readonly socket: Duplex;
   /** Does nothing if it has ended. */
   end(): void;
 }
@@ -45,7 +45,7 @@ export class EventStreams {
   }
 
   /** Call this when a connection has closed. Node does not close the responses that wait there (invariant 3). */
-  endAllOf(socket: Socket): void {
+  endAllOf(socket: Duplex): void {
     for (const stream of this.#open) if (stream.socket === socket) stream.end();
   }
 

@@ -14,12 +14,15 @@
 
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
+import type { Duplex } from 'node:stream';
+import { TLSSocket } from 'node:tls';
 import { must } from '../../base/assert.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import type { Log } from '../../base/log.ts';
 import { LogRate } from '../../base/log-rate.ts';
 import { accountOf } from '../../net/budget/connection-budget.ts';
 import { givingWay } from '../../net/budget/fair-share.ts';
+import { PacedSocket } from '../../net/budget/paced-socket.ts';
 import { clientOf } from '../../net/port/client-identity.ts';
 import type { Caller } from '../access/caller.ts';
 import { type CheckedEvents, EventStreams } from './event-streams.ts';
@@ -72,7 +75,7 @@ const REQUEST_LIMITS: TurnLimits = { maxPerOwner: 16, max: Number.POSITIVE_INFIN
 export class HttpListener {
   readonly #options: HttpListenerOptions;
   readonly #server: Server;
-  readonly #clients = new WeakMap<Socket, Client>();
+  readonly #clients = new WeakMap<Duplex, Client>();
   readonly #connections = new Set<Socket>();
   readonly #maxConnections = new Limiter('http_connections', MAX_CONNECTIONS);
   readonly #maxLogins = new Limiter('http_logins', LOGIN_LIMITS.max);
@@ -107,14 +110,15 @@ export class HttpListener {
   ): void {
     if (!this.#maxConnections.tryAdmit(this.#connections.size))
       for (const idle of givingWay([...this.#connections].map(accountOf).filter(({ isOpen }) => isOpen))) idle.close();
+    const served = pacedForHttp(socket);
     this.#connections.add(socket);
     socket.once('close', () => {
       this.#connections.delete(socket);
-      this.#streams.endAllOf(socket);
+      this.#streams.endAllOf(served);
     });
     const senders = new RequestSenders(socket, caller, login, this.#logins);
-    this.#clients.set(socket, { senders, consoleRefusal, requests: 0 });
-    this.#server.emit('connection', socket);
+    this.#clients.set(served, { senders, consoleRefusal, requests: 0 });
+    this.#server.emit('connection', served);
   }
 
   bounds(): readonly BoundUse[] {
@@ -146,7 +150,7 @@ export class HttpListener {
     account.containment.watch(request);
     account.containment.watch(response);
     response.once('close', () => client.requests--);
-    account.noteRequest('client');
+    account.noteActivity();
     account.run(() => {
       if (account.isOpen) this.#respond(request, response).catch(account.containment.fail);
       return false;
@@ -221,6 +225,7 @@ export class HttpListener {
     const { caller, refused } = await admit(sender.caller, route, node);
     if (refused?.status === 401 && senders.takesPasswords) return { ...refused, headers: ASK_FOR_PASSWORD };
     if (refused !== null) return refused;
+    if (route.role !== null && excluded === null) accountOf(request.socket).notePermitted('client');
     const foreign = needsOwnHost(route, sender) ? foreignHost(request, this.#options.names) : null;
     if (foreign !== null && route.isProbe !== true) return refusal('CLUSTER_AUTHORIZATION_FAILED', foreign, 403);
     const body = route.method === 'POST' ? await this.#readChange(request) : { json: null };
@@ -255,6 +260,14 @@ export class HttpListener {
       return refusal('INVALID_ARGUMENT', 'the request body is not valid JSON', 400);
     }
   }
+}
+
+/** Node would parse thousands of requests that have arrived together. The bytes of TLS come in pieces already. */
+function pacedForHttp(socket: Socket): Duplex {
+  if (socket instanceof TLSSocket) return socket;
+  const paced = new PacedSocket(socket);
+  paced.lendAddressesTo(paced);
+  return paced;
 }
 
 /** A browser sends a password only to the host for which it was typed. Probes and Prometheus use any name. */

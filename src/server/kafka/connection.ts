@@ -152,7 +152,7 @@ export class KafkaConnection {
     this.#size = null;
     this.#chunks = [];
     this.#receivedBytes = 0;
-    this.account.noteRequest('client');
+    this.account.noteActivity();
     return frame;
   }
 

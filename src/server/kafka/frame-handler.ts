@@ -1,13 +1,14 @@
 /** Handles the frames of one connection: checks their size, and passes each to the login or to its request handler. */
 import { ERROR_NUMBERS, QuorateError } from '../../base/error.ts';
 import type { Account } from '../../net/budget/connection-budget.ts';
-import { APIS } from '../../net/kafka/wire/apis.ts';
+import { API_NAMES, APIS } from '../../net/kafka/wire/apis.ts';
 import { apiKeyOf, encodeResponse, headerOf } from '../../net/kafka/wire/frames.ts';
 import type { VerifiedLogin } from '../../net/port/client-identity.ts';
 import { onCluster } from '../../schema/commands/needs.ts';
 import type { Caller } from '../access/caller.ts';
 import type { SendResponse } from './connection.ts';
 import { serveFrame } from './dispatch.ts';
+import { isOpen } from './refusals.ts';
 import type { Context } from './serving.ts';
 
 /** Logs the errors of one client. */
@@ -34,7 +35,6 @@ export class FrameHandler {
   readonly #account: Account;
   readonly #maxRequestBytes: number;
   readonly #log: ClientLog;
-  #isMember = false;
   /** Of the frame that is read or served now, only the beginning is kept. */
   #isTooLarge = false;
 
@@ -70,7 +70,7 @@ export class FrameHandler {
     const context = this.#context;
     const { sasl } = context;
     const done = (bytes: Uint8Array | null, servedFor?: Caller | null): void => {
-      if (bytes !== null && servedFor !== undefined && isOfBroker(frame)) this.#noteBrokerRequest(servedFor);
+      if (bytes !== null && servedFor !== undefined) this.#noteServed(apiKeyOf(frame), servedFor);
       respond(bytes, sasl?.isOver === true);
     };
     try {
@@ -85,9 +85,12 @@ export class FrameHandler {
   }
 
   /** At a limit, the connections of members are closed last. So only a client that may act as a broker is one. */
-  #noteBrokerRequest(caller: Caller | null): void {
-    this.#isMember ||= caller === null || (caller.canReadSecrets && caller.aclsAllow(CLUSTER_ACTION));
-    if (this.#isMember) this.#account.noteRequest('member');
+  #noteServed(key: number, caller: Caller | null): void {
+    const api = API_NAMES.get(key);
+    if (this.#account.rank === 'member' || api === undefined || isOpen(api)) return;
+    const isOfBroker = api === 'BrokerHeartbeat' || api === 'Fetch';
+    const isMember = isOfBroker && (caller === null || (caller.canReadSecrets && caller.aclsAllow(CLUSTER_ACTION)));
+    this.#account.notePermitted(isMember ? 'member' : 'client');
   }
 
   /** Calls `handOver` if the client's login is valid for gRPC too. Returns whether it is. */
@@ -107,10 +110,4 @@ function responseToTooLarge(beginning: Uint8Array): Uint8Array | null {
   const { apiKey, apiVersion, correlationId } = headerOf(beginning);
   if (apiKey !== APIS.Envelope.key) return null;
   return encodeResponse('Envelope', apiVersion, correlationId, { errorCode: ERROR_NUMBERS.INVALID_REQUEST });
-}
-
-/** Whether the request is a heartbeat or a fetch of the metadata. */
-function isOfBroker(frame: Uint8Array): boolean {
-  const key = apiKeyOf(frame);
-  return key === APIS.BrokerHeartbeat.key || key === APIS.Fetch.key;
 }

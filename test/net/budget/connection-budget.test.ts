@@ -33,7 +33,9 @@ test('shares the time between new connections and the work of clients', async ()
   });
   const budget = new ConnectionBudget(LIMITS);
   let steps = 0;
-  budget.open(new Socket()).run(() => {
+  const account = budget.open(new Socket());
+  account.notePermitted('client');
+  account.run(() => {
     nowMs += 5;
     steps++;
     return !isOver;

@@ -130,7 +130,7 @@ describe.runIf(HAS_ADDRESSES)('the limits at a port', () => {
     const { ask, served, world } = await limitedPort({ [PER_IP]: '2' });
     for (const bytes of ['QPC1', versionsRequest('raft-client-7')]) expect(await ask(OTHER, bytes)).toBe('served');
     expect(await ask(OTHER, 'QPC1')).toBe('closed');
-    for (const socket of served.slice(1)) accountOf(socket).noteRequest('member');
+    for (const socket of served.slice(1)) accountOf(socket).notePermitted('member');
     for (const bytes of [...OF_NODES, OF_TOOL, OF_TOOL]) expect(await ask(OTHER, bytes)).toBe('served');
     expect(await ask(OTHER)).toBe('closed');
     world.state.configs.set('BROKER', '', OVERRIDES, `${OTHER}:0`);

@@ -14,6 +14,7 @@ const TIMEOUT_MS = 100;
 const VERSIONS = framed(
   encodeRequest('ApiVersions', 3, 1, 'test', { clientSoftwareName: 'a', clientSoftwareVersion: '1' }),
 );
+const PERMITTED = framed(encodeRequest('Vote', 1, 1, null, voteOf({ id: 2, epoch: 0, clusterId: 'another' })));
 
 let cluster: SmallCluster;
 let server: Server;
@@ -22,8 +23,8 @@ let lines: string[];
 let sockets: Socket[];
 
 beforeEach(async () => {
-  // Timeouts expire only when a test says so.
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  // Timeouts expire only when a test says so. No work takes time, so no client waits for a timer of the budget.
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
   lines = [];
   sockets = [];
   cluster = new SmallCluster([1], []);
@@ -82,8 +83,8 @@ async function timeOut(slow: readonly Socket[]): Promise<void> {
   await Promise.all(slow.map(closed)).finally(() => clearInterval(clock));
 }
 
-async function isServed(socket: Socket): Promise<void> {
-  socket.write(VERSIONS);
+async function isServed(socket: Socket, request: Uint8Array = VERSIONS): Promise<void> {
+  socket.write(request);
   const [response] = (await once(socket, 'data')) as [Buffer];
   expect(response.readInt32BE(4)).toBe(1);
 }
@@ -136,7 +137,8 @@ test('disconnects a client that never finishes a request, but not an idle one', 
 
 test('closes an idle connection for each one above the limit, and logs that once', async () => {
   const active = await client(null);
-  await isServed(active);
+  await isServed(active, PERMITTED);
+  lines = [];
   const idle = [];
   for (let i = 0; i < 49; i++) idle.push(await client(null));
   for (let i = 0; i < 3; i++) await isServed(await client(null));

@@ -334,7 +334,7 @@ describe('a login that Java checks', () => {
   });
 
   test('may take longer than a controller waits for a connection', async () => {
-    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
     onTestFinished(() => void vi.useRealTimers());
     accept({});
     const check = must(checkInJava, 'there is no check');

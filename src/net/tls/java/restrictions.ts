@@ -2,9 +2,11 @@
  * What Java refuses in a chain that OpenSSL has verified. These rules only ever keep a peer out. Each function returns
  * the end of a sentence that begins with "it", or null if Java accepts the peer too.
  */
+
 import type { X509Certificate } from 'node:crypto';
 import { allowsUsage, EXTENSIONS, fieldsOf, type KeyUsage } from '../certificate-fields.ts';
 import { formProblem } from '../certificate-form.ts';
+import { chainSizeProblem } from '../chain-size.ts';
 import { isCurrent, isSelfIssued, shownName } from '../chains.ts';
 import { membersOf, numberOf } from '../der.ts';
 import { certificateFromDer } from '../read-certificates.ts';
@@ -13,10 +15,6 @@ import { genuinePaths, type Path } from './genuine-paths.ts';
 import { isSameName, type JavaTrust } from './java-trust.ts';
 import { forbiddenCommonName } from './name-constraints.ts';
 import { policyProblem } from './policies.ts';
-
-/** The defaults of `jdk.tls.maxCertificateChainLength` and `jdk.tls.maxHandshakeMessageSize`. */
-const MAX_CERTIFICATES = 10;
-const MAX_CHAIN_BYTES = 32_768;
 
 /** The extensions that may be critical. OpenSSL allows a few more, such as the places of revocation lists. */
 const SUPPORTED: ReadonlySet<string> = new Set([
@@ -51,8 +49,8 @@ export function entryProblem(entry: X509Certificate): string | null {
 export function chainProblem(presented: readonly X509Certificate[], trust: JavaTrust): string | null {
   const [own, ...others] = presented;
   if (own === undefined) return 'its chain cannot be read';
-  if (presented.length > MAX_CERTIFICATES || presented.reduce((sum, { raw }) => sum + raw.length, 0) > MAX_CHAIN_BYTES)
-    return `its chain has more than ${MAX_CERTIFICATES} certificates or ${MAX_CHAIN_BYTES} bytes, which Java refuses`;
+  const tooLarge = chainSizeProblem(presented);
+  if (tooLarge !== null) return tooLarge;
   const paths = genuinePaths(own, others, trust);
   if (paths === null) return 'its chain has too many CAs with the same name';
   let problem = orderProblem(orderedPath(presented, trust), paths);

@@ -1,0 +1,120 @@
+/** What a port lets OpenSSL work on. */
+import { once } from 'node:events';
+import { connect as connectTcp, type Socket } from 'node:net';
+import { type ConnectionOptions, connect, TLSSocket } from 'node:tls';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { type Arrival, Port } from '../../../src/net/port/port.ts';
+import { TlsSource } from '../../../src/net/tls/tls-source.ts';
+import { extension, type Holder, issue, keyFor } from '../tls/any-certificate.ts';
+import { KEYS_TIMEOUT_MS, TestCertificates } from '../tls/test-certificates.ts';
+
+const REQUEST = '\x00\x00\x00\x20 and so on';
+const VERSIONS: readonly (readonly [string, ConnectionOptions])[] = [
+  ['TLS 1.2', { maxVersion: 'TLSv1.2' }],
+  ...['TLS_AES_128_GCM_SHA256', 'TLS_AES_256_GCM_SHA384', 'TLS_CHACHA20_POLY1305_SHA256'].map(
+    (ciphers) => [ciphers, { ciphers }] as const,
+  ),
+  ['a second ClientHello', { ecdhCurve: 'ffdhe4096:P-256', minVersion: 'TLSv1.3' }],
+];
+
+let certificates: TestCertificates;
+let source: TlsSource;
+
+beforeAll(async () => {
+  certificates = await TestCertificates.create();
+  source = new TlsSource(await certificates.files('server'), { reloaded: () => {}, refused: () => {} });
+}, KEYS_TIMEOUT_MS);
+afterAll(() => {
+  source.close();
+  certificates.remove();
+});
+
+/** A port that echoes. */
+async function open(): Promise<{ port: number; lines: unknown[] }> {
+  const lines: unknown[] = [];
+  const kafka = ({ socket }: Arrival): void => void socket.pipe(socket);
+  const log = (_level: unknown, _event: unknown, detail?: { message?: unknown }): void =>
+    void lines.push(detail?.message);
+  const port = await Port.open({ host: '127.0.0.1', port: 0, tls: source, mutual: true, handlers: { kafka }, log });
+  onTestFinished(() => port.close());
+  return { port: port.number, lines };
+}
+
+/** A chain that the port does not trust. */
+function chainOf(length: number, extensions: readonly Buffer[] = []): ConnectionOptions {
+  const key = keyFor('P-256', 'long chain');
+  const holderAt = (at: number): Holder => ({ name: [[['CN', `link ${at}`]]], key });
+  const chain = Array.from({ length }, (_, at) =>
+    issue({ ...holderAt(at), isAuthority: at > 0, extensions }, holderAt(at + 1)),
+  );
+  return { cert: chain.join(''), key: key.privateKey.export({ type: 'pkcs8', format: 'pem' }) };
+}
+
+function clientAt(port: number, options: ConnectionOptions = {}): TLSSocket {
+  const socket = connect({ host: '127.0.0.1', port, rejectUnauthorized: false, ...options });
+  onTestFinished(() => void socket.destroy());
+  return socket;
+}
+
+function outcomeOf(socket: Socket, bytes: Uint8Array | string = REQUEST): Promise<'served' | 'closed'> {
+  // A connection that is closed with unread bytes is reset.
+  socket.on('error', () => socket.destroy()).write(bytes);
+  return new Promise((resolve) => socket.once('data', () => resolve('served')).once('close', () => resolve('closed')));
+}
+
+test.each(VERSIONS)('passes ten certificates on to OpenSSL, but not eleven, with %s', async (_name, version) => {
+  const { port, lines } = await open();
+  expect(await outcomeOf(clientAt(port, { ...version, ...chainOf(10) }))).toBe('served');
+  expect(await outcomeOf(clientAt(port, { ...version, ...chainOf(11) }))).toBe('closed');
+  expect(lines).toEqual([expect.stringContaining('its chain has more than 10 certificates')]);
+});
+
+test.each(VERSIONS)(
+  'passes a chain of several records on, but not one above 32 KiB, with %s',
+  async (_name, version) => {
+    const { port, lines } = await open();
+    const padded = (bytes: number): ConnectionOptions => chainOf(3, [extension('1.2.3.4', Buffer.alloc(bytes))]);
+    expect(await outcomeOf(clientAt(port, { ...version, ...padded(10_000) }))).toBe('served');
+    expect(await outcomeOf(clientAt(port, { ...version, ...padded(11_000) }))).toBe('closed');
+    expect(lines).toEqual([expect.stringContaining('only 32768 are allowed')]);
+  },
+);
+
+test('refuses a ClientHello in the format of SSL 2, behind which it could not count certificates', async () => {
+  const { port, lines } = await open();
+  expect(await outcomeOf(connectTcp(port, '127.0.0.1'), Buffer.from('802e010303', 'hex'))).toBe('closed');
+  expect(lines).toEqual([expect.stringContaining('its handshake cannot be read')]);
+});
+
+test('passes on megabytes that directly follow a short chain', async () => {
+  const { port } = await open();
+  const bytes = Buffer.concat([Buffer.from(REQUEST), Buffer.alloc(3_000_000, 'abc')]);
+  const client = clientAt(port, chainOf(1));
+  client.write(bytes);
+  let received = 0;
+  client.on('data', ({ length }: Buffer) => {
+    received += length;
+    if (received === bytes.length) client.end();
+  });
+  await once(client, 'close');
+  expect(received).toBe(bytes.length);
+});
+
+test("gives a handler the client's address, and the bytes that came with the end of the connection", async () => {
+  const arrived = Promise.withResolvers<{ readonly socket: Socket; readonly peer: string }>();
+  const kafka = ({ socket, identity: { peer } }: Arrival): void => arrived.resolve({ socket, peer });
+  const options = { host: '127.0.0.1', port: 0, tls: source, mutual: false, handlers: { kafka }, log: () => {} };
+  const port = await Port.open(options);
+  onTestFinished(() => port.close());
+  const client = clientAt(port.number).resume();
+  await once(client, 'secureConnect');
+  const { localPort } = client;
+  await new Promise<void>((ended) => client.end(REQUEST, ended));
+  const { socket, peer } = await arrived.promise;
+  expect([peer, socket.localAddress, socket instanceof TLSSocket]).toEqual([
+    `127.0.0.1:${localPort}`,
+    '127.0.0.1',
+    true,
+  ]);
+  expect(Buffer.concat(await socket.toArray()).toString()).toBe(REQUEST);
+});
