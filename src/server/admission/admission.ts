@@ -6,7 +6,7 @@
  * 2. The addresses of nodes are those of this machine and of the controllers. So is each address from which a broker or
  *    a controller has been served, unless the limits exclude it.
  * 3. A connection from any other address is refused or waits before its TLS handshake.
- * 4. The connections that wait at a listener go on in the order of their arrival.
+ * 4. The addresses that wait at a listener take turns (`waiting-connections.ts`).
  * 5. A change of the limits closes no connection, as in Kafka. But one that came in before the node knew the limits is
  *    closed if they exclude its address.
  */
@@ -34,6 +34,7 @@ import { canonicalAddress } from './connection-limits.ts';
 import { CurrentLimits, type LimitMetadata } from './current-limits.ts';
 import { IdleWatch } from './idle-watch.ts';
 import { FIRST_BYTES, isOfNodeProgram } from './node-program.ts';
+import { WaitingConnections } from './waiting-connections.ts';
 
 export interface AdmissionOptions {
   readonly config: Pick<NodeConfig, 'nodeId' | 'controllers' | 'connectionLimits' | 'limits' | 'timers'>;
@@ -52,13 +53,8 @@ interface Connection extends Route {
   isOfNodeProgram: boolean;
 }
 
-interface Waiting {
-  readonly proceed: () => void;
-  readonly sinceMs: number;
-}
-
-/** Kafka's clients have given up by then, and nothing reads the end of a connection that waits. */
-const MAX_WAIT_MS = 30_000;
+/** Kafka's default for `connections.max.idle.ms`. */
+const DEFAULT_MAX_IDLE_MS = 600_000;
 const LOOK_UP_INTERVAL_MS = 1_000;
 const MAX_SERVED_NODES = 10_000;
 const LOOPBACK: readonly string[] = ['127.0.0.1', canonicalAddress('::1')];
@@ -72,7 +68,7 @@ export class Admission {
   readonly #lines: RefusalLog;
   readonly #counted = new Set<Connection>();
   /** By listener. */
-  readonly #waiting = new Map<string, Map<Connection, Waiting>>();
+  readonly #waiting = new Map<string, WaitingConnections<Connection>>();
   /** Those that came in before the node knew the limits. */
   readonly #early = new Set<Connection>();
   readonly #servedNodes = new BoundedMap<string, true>(MAX_SERVED_NODES);
@@ -84,10 +80,11 @@ export class Admission {
     this.#nowMs = nowMs;
     this.#counts = new ConnectionCounts({ count: config.limits.quotaWindows, sizeMs: config.timers.quotaWindowMs });
     this.#current = new CurrentLimits({ ...options, changed: () => this.#applyChange() });
-    const maxIdleMs = limitOf(this.#current.file.values[MAX_IDLE]);
-    this.#idle = maxIdleMs === null ? null : new IdleWatch(maxIdleMs);
+    const { values, ignored } = this.#current.file;
+    const maxIdleMs = limitOf(values[MAX_IDLE], Number.NEGATIVE_INFINITY) ?? DEFAULT_MAX_IDLE_MS;
+    this.#idle = maxIdleMs < 0 || ignored.includes(MAX_IDLE) ? null : new IdleWatch(maxIdleMs);
     this.#lines = new RefusalLog((peer, message) => log('warn', 'connection-limited', { peer, message }), nowMs);
-    for (const listener of listeners) this.#waiting.set(listener, new Map());
+    for (const listener of listeners) this.#waiting.set(listener, new WaitingConnections());
     this.#current.readMetadata();
   }
 
@@ -102,7 +99,7 @@ export class Admission {
     return {
       beforeHandshake: (proceed) => {
         if (this.#current.isLimited && this.#isFromNode(connection)) proceed();
-        else this.#admit(connection, proceed);
+        else this.#admit(connection, socket, proceed);
       },
       beforeServing: (decrypted, proceed) => {
         connection.isOfNodeProgram = isOfNodeProgram(firstBytesOf(decrypted, FIRST_BYTES));
@@ -110,7 +107,7 @@ export class Admission {
         account.maxLoginBytes = this.#maxLoginBytes(listener, isOfNode);
         if (isOfNode) this.#uncount(connection);
         if (isOfNode || this.#counted.has(connection)) proceed();
-        else this.#admit(connection, proceed);
+        else this.#admit(connection, decrypted, proceed);
       },
     };
   }
@@ -132,8 +129,7 @@ export class Admission {
     this.#current.readVoters();
     this.#closeEarly();
     for (const { account } of this.#idle?.findIdle(this.#counted, nowMs) ?? []) account.close();
-    for (const waiting of this.#waiting.values())
-      for (const [{ account }, { sinceMs }] of waiting) if (nowMs - sinceMs >= MAX_WAIT_MS) account.close();
+    for (const waiting of this.#waiting.values()) waiting.closeOverdue(nowMs);
     this.#admitWaiting();
     if (!this.#hasLimited || nowMs < this.#nextLookUpMs) return;
     this.#hasLimited = false;
@@ -173,22 +169,23 @@ export class Admission {
     return limit !== null && isOfNode ? Math.max(limit, MAX_MESSAGE_BYTES) : limit;
   }
 
-  #admit(connection: Connection, proceed: () => void): void {
+  /** `reader`: the socket from which the next step reads. */
+  #admit(connection: Connection, reader: Socket, proceed: () => void): void {
     const nowMs = this.#nowMs();
     if (this.#refuseAtLimit(connection, nowMs)) return;
     const waiting = must(this.#waiting.get(connection.listener), 'each listener has a queue');
     const reached = this.#counts.reasonToWait(connection.listener, nowMs);
     if (reached !== null) this.#report(connection, 'has to wait', reached);
-    if (reached === null && waiting.size === 0) this.#count(connection, proceed, nowMs);
-    else waiting.set(connection, { proceed, sinceMs: nowMs }); // invariant 4
+    if (reached === null && waiting.isEmpty) this.#count(connection, proceed, nowMs);
+    else waiting.add(connection, reader, proceed, nowMs); // invariant 4
   }
 
   #admitWaiting(): void {
     for (const [listener, waiting] of this.#waiting) {
-      for (const [connection, { proceed }] of waiting) {
+      while (!waiting.isEmpty) {
         const nowMs = this.#nowMs();
         if (this.#counts.reasonToWait(listener, nowMs) !== null) break;
-        waiting.delete(connection);
+        const { connection, proceed } = waiting.takeNext();
         if (connection.account.isOpen && !this.#refuseAtLimit(connection, nowMs))
           this.#count(connection, connection.account.containment.around(proceed), nowMs);
       }

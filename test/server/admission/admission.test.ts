@@ -152,6 +152,50 @@ describe.runIf(HAS_ADDRESSES)('the limits at a port', () => {
     expect(served).toHaveLength(2);
   });
 
+  test('let addresses take turns, however many connections one of them has', async () => {
+    const { ask, from, served, untilAccepted } = await limitedPort({ 'max.connections': '1' });
+    expect(await ask(OTHER)).toBe('served');
+    for (let count = 0; count < 5; count++) void ask(OTHER);
+    await untilAccepted(6);
+    const outcome = send(from(THIRD));
+    await untilAccepted(7);
+    for (const turn of [0, 1]) {
+      served[turn]?.destroy();
+      await until(() => served.length === turn + 2, 'the next connection');
+    }
+    expect(served.map(({ remoteAddress }) => remoteAddress)).toEqual([OTHER, OTHER, THIRD]);
+    expect(await outcome).toBe('served');
+  });
+
+  test.each([OTHER, OWN])('give no turn to a connection from %s whose client has left', async (address) => {
+    const { ask, from, served, untilAccepted, areOpen, lines } = await limitedPort({ 'max.connections': '1' });
+    expect(await ask(THIRD)).toBe('served');
+    const leaving = from(address);
+    void send(leaving);
+    await until(() => lines.length === 1, 'a connection that waits');
+    leaving.destroy();
+    await until(() => areOpen()[1] === false, 'its end');
+    const outcome = ask(address);
+    await untilAccepted(3);
+    served[0]?.destroy();
+    expect(await outcome).toBe('served');
+    expect(served).toHaveLength(2);
+  });
+
+  test("close an idle connection after Kafka's ten minutes, unless the file turns that off", async () => {
+    const [usual, unlimited] = [await limitedPort({}), await limitedPort({ 'connections.max.idle.ms': '-1' })];
+    for (const { ask, checkAt, areOpen } of [usual, unlimited]) {
+      expect([await ask(OTHER), await ask(OWN, 'QPR1')]).toEqual(['served', 'served']);
+      for (const nowMs of [0, 540_000]) checkAt(nowMs);
+      expect(areOpen()).toEqual([true, true]);
+      checkAt(600_000);
+    }
+    expect([usual.areOpen(), unlimited.areOpen()]).toEqual([
+      [false, true],
+      [true, true],
+    ]);
+  });
+
   test('count the connections from before a change, and close none of them', async () => {
     const { ask, world, checkAt, areOpen } = await limitedPort({});
     for (const address of [OTHER, THIRD]) expect(await ask(address)).toBe('served');
