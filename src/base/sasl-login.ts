@@ -17,6 +17,13 @@ export interface StoredPassword {
   readonly isOld: () => boolean;
 }
 
+/** A user of the controller's configuration, whose password a client has proved. It has no secret. */
+export interface ProvedUser {
+  /** Without `User:`. */
+  readonly name: string;
+  readonly mechanism: string;
+}
+
 export interface SaslLogin {
   readonly mechanism: string;
   /** The client has used a delegation token. */

@@ -10,6 +10,8 @@ const ADVICE: Readonly<Partial<Record<string, string>>> = {
   CLUSTER_AUTHORIZATION_FAILED: 'you are not allowed to see this: an ACL must allow Describe on the cluster',
 };
 
+const REJECTED = 'the broker rejects the credentials, or their principal lacks a permission';
+
 /** A broker has responded with an error. Unlike a broker that is silent, it speaks for the others too. */
 export class BrokerRejection extends QuorateError {
   /** `name`: Kafka's name of the error. The code is the same if Quorate has it too. */
@@ -40,10 +42,16 @@ export function notAvailable(cause: unknown): QuorateError {
   return new QuorateError('BROKER_NOT_AVAILABLE', `the request to the brokers failed: ${why}`, { cause });
 }
 
+/** Turns a rejection of the credentials into an error that says what to do. */
+export function withAdvice(thrown: unknown, advice: string | undefined): unknown {
+  if (advice === undefined || !(thrown instanceof QuorateError) || !thrown.code.endsWith('_AUTHORIZATION_FAILED'))
+    return thrown;
+  return new QuorateError('INVALID_ARGUMENT', `${REJECTED}. ${advice}`, { cause: thrown });
+}
+
 /** Why a request to a broker has failed, and whether that lasts until an operator acts. */
 export function requestFailure(thrown: unknown): LogEndFailure {
   const code = thrown instanceof QuorateError ? thrown.code : null;
-  if (code === 'CLUSTER_AUTHORIZATION_FAILED')
-    return { reason: 'the broker rejects the credentials, or their principal lacks a permission', isPermanent: true };
+  if (code === 'CLUSTER_AUTHORIZATION_FAILED') return { reason: REJECTED, isPermanent: true };
   return { reason: messageOf(thrown), isPermanent: code === 'INVALID_ARGUMENT' };
 }

@@ -16,6 +16,8 @@ export interface BrokerLogin {
   readonly tls: { readonly context: TlsContext; readonly checksHostName: boolean } | null;
   /** Tried in this order until the brokers accept one; empty: connect without a login. */
   readonly users: readonly ClientLogin[];
+  /** What to do if the brokers reject these users, or deny them a permission. Left out: that is obvious. */
+  readonly advice?: string;
   /** Set for a query that goes to every broker that registers (`broker-addresses.ts`). */
   readonly skipsLinkLocal?: true;
 }

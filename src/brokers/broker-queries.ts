@@ -4,6 +4,7 @@
  */
 
 import { BrokerConnections } from './broker-connections.ts';
+import { withAdvice } from './broker-errors.ts';
 import type { BrokerLogin } from './broker-login.ts';
 import { configs } from './config-reader.ts';
 import { configTrial } from './config-trial.ts';
@@ -53,6 +54,8 @@ export class BrokerQueries {
     const connections = new BrokerConnections(login);
     try {
       return await this.#running.run(() => this.#readers[query](connections, args));
+    } catch (thrown) {
+      throw withAdvice(thrown, login.advice);
     } finally {
       connections.close();
     }

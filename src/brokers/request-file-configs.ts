@@ -1,7 +1,7 @@
 /** Asks a Kafka broker for the values that it would use if the log had none: those of its file, or Kafka's defaults. */
 import type { BrokerRegistration } from '../metadata/brokers.ts';
+import type { BrokerLogin } from './broker-login.ts';
 import type { BrokerQueries } from './broker-queries.ts';
-import { controllerLogin } from './choose-login.ts';
 import { isDynamic } from './effective-configs.ts';
 
 /** Resolves to the values by name, without the configs that have none. */
@@ -10,14 +10,13 @@ export type RequestFileConfigs = (
   names: readonly string[],
 ) => Promise<ReadonlyMap<string, string>>;
 
-/** Uses the login of the node that has this `config`. */
 export function requestFileConfigs(
   brokers: Pick<BrokerQueries, 'ask'>,
-  config: Parameters<typeof controllerLogin>[1],
+  loginFor: (broker: BrokerRegistration) => BrokerLogin | Promise<BrokerLogin>,
 ): RequestFileConfigs {
   return async (broker, names) => {
     const resources = [{ resourceType: 'BROKER', resourceName: String(broker.brokerId) }] as const;
-    const login = { ...controllerLogin(broker, config), skipsLinkLocal: true } as const;
+    const login = { ...(await loginFor(broker)), skipsLinkLocal: true } as const;
     const [report] = await brokers.ask(login, 'configs', { resources, names });
     const values = new Map<string, string>();
     for (const found of report?.resources[0] ?? []) {

@@ -7,11 +7,16 @@ import type { BrokerQueries } from './broker-queries.ts';
 /** One result for each partition. If the broker cannot be asked, each result says why. `login` may throw. */
 export async function requestLogEnds(
   brokers: Pick<BrokerQueries, 'ask'>,
-  login: () => BrokerLogin,
+  login: () => BrokerLogin | Promise<BrokerLogin>,
   partitions: readonly RequestedPartition[],
 ): Promise<readonly LogEndResult[]> {
   try {
-    return await brokers.ask(login(), 'logEnds', partitions);
+    const chosen = await login();
+    const results = await brokers.ask(chosen, 'logEnds', partitions);
+    if (chosen.advice === undefined) return results;
+    return results.map((one) =>
+      'reason' in one && one.isPermanent ? { ...one, reason: `${one.reason}. ${chosen.advice}` } : one,
+    );
   } catch (thrown) {
     const failure = requestFailure(thrown);
     return partitions.map(() => failure);

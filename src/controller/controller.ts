@@ -23,10 +23,12 @@ import type { MetadataRecord } from '../metadata/records.ts';
 import { newestRestart } from '../metadata/restart-job.ts';
 import type { StateView } from '../metadata/state-view.ts';
 import {
+  type BrokerHeartbeatCommand,
   type Command,
   type HealingStatus,
   isRead,
   type ReadCommand,
+  type RegisterBrokerCommand,
   type ReportNodeCommand,
   type ReportNodeReply,
   type Sickness,
@@ -108,10 +110,13 @@ import { describeTopics, listTopics } from './topics/describe-topics.ts';
 type Decide<C> = (decision: Decision, command: C) => Outcome;
 
 /** A client whose command for a broker is accepted is that broker. */
-function notingClient<C extends { readonly brokerId: number }>(handle: Decide<C>): Decide<C> {
+function notingClient<C extends RegisterBrokerCommand | BrokerHeartbeatCommand>(handle: Decide<C>): Decide<C> {
   return (decision, command) => {
     const outcome = handle(decision, command);
-    if (outcome.kind !== 'failed') decision.brokerClients.note(command.brokerId, decision.author);
+    if (outcome.kind === 'failed') return outcome;
+    const sent: RegisterBrokerCommand | BrokerHeartbeatCommand = command;
+    const broker = sent.kind === 'RegisterBroker' ? sent : decision.state.brokers.get(sent.brokerId);
+    if (broker !== undefined) decision.brokerClients.note(broker, decision.author);
     return outcome;
   };
 }
@@ -197,7 +202,7 @@ export class ControllerCore {
     this.#standbyContext = newContext(this.#lasting, 0);
   }
 
-  get brokerClients(): Pick<BrokerClients, 'needsOldPassword'> {
+  get brokerClients(): Pick<BrokerClients, 'needsOldPassword' | 'userOf'> {
     return this.#lasting.brokerClients;
   }
 

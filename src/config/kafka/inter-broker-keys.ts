@@ -2,9 +2,10 @@
 import type { KafkaFile } from './kafka-file.ts';
 import { isSecurityKey } from './kafka-keys.ts';
 
-const LISTENER_KEY = 'inter.broker.listener.name';
+export const LISTENER_KEY = 'inter.broker.listener.name';
 const PROTOCOL_KEY = 'security.inter.broker.protocol';
 export const MECHANISM_KEY = 'sasl.mechanism.inter.broker.protocol';
+export const CONTROLLER_MECHANISM_KEY = 'sasl.mechanism.controller.protocol';
 
 /** null: the file says nothing about brokers. */
 export function interBrokerListener(file: KafkaFile): string | null {

@@ -8,7 +8,7 @@ import { configError, problem, problemLines } from '../config-problem.ts';
 import { ENVIRONMENT } from '../environment/environment-source.ts';
 import { type HostEnvironment, workingDirectoryOf } from '../host-environment.ts';
 import { readConfigFile } from '../load-config.ts';
-import { interBrokerListener } from './inter-broker-keys.ts';
+import { CONTROLLER_MECHANISM_KEY, interBrokerListener } from './inter-broker-keys.ts';
 import {
   missingLoginWarning,
   type ReplicaListener,
@@ -75,12 +75,7 @@ export function loadBrokerDetails(name: string, nodeId: number, host: HostEnviro
     controllerLogin() {
       const own = openKafkaFile(input, host);
       const [listener = ''] = own.controllerListeners;
-      const { tls, sasl, checksHostName } = readListenerLogin(
-        own,
-        listener,
-        'sasl.mechanism.controller.protocol',
-        base,
-      );
+      const { tls, sasl, checksHostName } = readListenerLogin(own, listener, CONTROLLER_MECHANISM_KEY, base);
       if (own.problems.length > 0) throw configError(own.source(), own.problems);
       return { tls: tls && { ...tls, checkHostName: checksHostName }, sasl };
     },

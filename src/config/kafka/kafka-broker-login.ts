@@ -7,11 +7,16 @@ import { ENVIRONMENT } from '../environment/environment-source.ts';
 import { type HostEnvironment, thisMachine, workingDirectoryOf } from '../host-environment.ts';
 import { withPaths } from '../listeners.ts';
 import { isKafkaFile, readConfigFile } from '../load-config.ts';
-import { interBrokerListener, MECHANISM_KEY, prefixOf, protocolOf } from './inter-broker-keys.ts';
+import {
+  CONTROLLER_MECHANISM_KEY,
+  interBrokerListener,
+  MECHANISM_KEY,
+  prefixOf,
+  protocolOf,
+} from './inter-broker-keys.ts';
 import type { KafkaClient } from './kafka-client.ts';
 import type { KafkaFile } from './kafka-file.ts';
 import { openKafkaFile } from './kafka-input.ts';
-import { brokerItems, listenerName } from './kafka-listeners.ts';
 import {
   jaasKey,
   loginUser,
@@ -26,7 +31,7 @@ import { readHostCheck, readStores } from './kafka-stores.ts';
 import { hasJavaModule, javaLoginIn, KERBEROS, logsInByJava, missingModuleText } from './login-classes.ts';
 
 export interface InterBrokerLogin extends KafkaClient {
-  /** The listener that brokers use for each other. If that needs Java, one that has a password comes first. */
+  /** The listener that brokers use for each other. */
   readonly listener: string;
   /** False if the file turns off the check of host names in certificates. */
   readonly checksHostName: boolean;
@@ -48,7 +53,7 @@ export function readInterBrokerLogin(
 ): InterBrokerLogin | null {
   const file = openKafkaFile({ name, text, bytes }, host);
   const listener = interBrokerListener(file);
-  if (listener === null) return null;
+  if (listener === null || hasOnlyVotersLogin(file, listener)) return null;
   const base = workingDirectoryOf(host);
   const login = needsJava(file, listener)
     ? otherLogin(file, listener, base)
@@ -63,6 +68,22 @@ export function missingLoginWarning(file: KafkaFile): string | null {
   if (listener === null || !needsJava(file, listener) || findLogin(file, listener) !== null) return null;
   const effect = "The controller may not learn the brokers' disk space, log ends and min.insync.replicas";
   return problemLines(file.source(), [problem([MECHANISM_KEY], `${noLoginText(file, listener)}. ${effect}`)]).join('');
+}
+
+/**
+ * Whether the file of a controller without a broker takes the credentials for this listener from where it takes those
+ * for the quorum, such as the section KafkaServer of a JAAS file. Then nothing says that the brokers have them.
+ */
+function hasOnlyVotersLogin(file: KafkaFile, listener: string): boolean {
+  const [ofVoters] = file.controllerListeners;
+  const hasSasl = (name: string): boolean => protocolOf(file, name).startsWith('SASL');
+  if (file.isForBroker || ofVoters === undefined || !hasSasl(listener) || !hasSasl(ofVoters)) return false;
+  const mechanism = file.value(MECHANISM_KEY) ?? KERBEROS;
+  const login = isSaslMechanism(mechanism) ? { mechanism } : (findLogin(file, listener)?.sasl ?? { mechanism });
+  if (login.mechanism === KERBEROS) return false;
+  const { section } = tryLogins(file, listener, login.mechanism);
+  const own = tryLogins(file, ofVoters, file.value(CONTROLLER_MECHANISM_KEY) ?? KERBEROS);
+  return listener === ofVoters || (section !== null && section === own.section);
 }
 
 /** Whether brokers log in to each other by a mechanism that only Java has. */
@@ -84,24 +105,25 @@ function otherLogin(file: KafkaFile, first: string, base: string): InterBrokerLo
   return null;
 }
 
-/** A password comes first, because it needs no JVM. */
+/**
+ * A node with a broker sends only what that broker sends to the others too. For a controller alone, a password comes
+ * first, because it needs no JVM.
+ */
 function findLogin(
   file: KafkaFile,
   listener: string,
 ): { readonly listener: string; readonly sasl: ClientLogin } | null {
   const mechanism = file.value(MECHANISM_KEY) ?? KERBEROS;
   const hasModule = hasJavaModule(tryLogins(file, listener, mechanism));
-  return findUser(file, listener) ?? (hasModule ? { listener, sasl: javaLoginIn(file, listener, mechanism) } : null);
+  const inJava = hasModule ? { listener, sasl: javaLoginIn(file, listener, mechanism) } : null;
+  return file.isForBroker ? inJava : (findUser(file, listener) ?? inJava);
 }
 
-/** The first user with a password in the login modules of the broker's listeners, beginning with `first`. */
-function findUser(file: KafkaFile, first: string): { readonly listener: string; readonly sasl: SaslUser } | null {
-  const listeners = [first, ...brokerItems(file, 'listeners').map(listenerName)];
-  for (const listener of listeners.filter((name) => protocolOf(file, name).startsWith('SASL'))) {
-    for (const mechanism of file.list(mechanismsKey(file, listener)).filter(isSaslMechanism)) {
-      const user = loginUser(tryLogins(file, listener, mechanism));
-      if (user !== null) return { listener, sasl: { mechanism, ...user } };
-    }
+/** The first user with a password in the login modules of the listener. */
+function findUser(file: KafkaFile, listener: string): { readonly listener: string; readonly sasl: SaslUser } | null {
+  for (const mechanism of file.list(mechanismsKey(file, listener)).filter(isSaslMechanism)) {
+    const user = loginUser(tryLogins(file, listener, mechanism));
+    if (user !== null) return { listener, sasl: { mechanism, ...user } };
   }
   return null;
 }

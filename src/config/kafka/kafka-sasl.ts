@@ -2,7 +2,7 @@
 import { isSaslMechanism, type NamedPassword, type SaslUser } from '../../base/sasl.ts';
 import { QUORATE, type SaslConfig } from '../config.ts';
 import { shown } from '../config-problem.ts';
-import { prefixOf } from './inter-broker-keys.ts';
+import { CONTROLLER_MECHANISM_KEY, prefixOf } from './inter-broker-keys.ts';
 import type { KafkaFile } from './kafka-file.ts';
 import { MAX_REAUTH_KEY } from './kafka-keys.ts';
 import {
@@ -28,8 +28,6 @@ import {
   SERVER_HANDLER,
 } from './login-classes.ts';
 
-const AMONG_CONTROLLERS = 'sasl.mechanism.controller.protocol';
-
 /** One mechanism that a listener accepts. */
 interface Accepted {
   readonly mechanism: string;
@@ -46,7 +44,7 @@ export function readSasl(file: KafkaFile, name: string, as: string): SaslConfig 
   const hasPasswords = enabled.some(isSaslMechanism);
   const isForNodes = as === QUORATE || name === file.controllerListeners[0];
   const usesKerberos = isForNodes && enabled.includes(KERBEROS) && (file.isForBroker || !hasPasswords);
-  const wanted = file.value(AMONG_CONTROLLERS) ?? (usesKerberos ? KERBEROS : null);
+  const wanted = file.value(CONTROLLER_MECHANISM_KEY) ?? (usesKerberos ? KERBEROS : null);
   const problems = file.problems.length;
   const accepted = enabled
     .filter((mechanism) => mechanism === wanted || !hasPasswords || !warnIfUnusable(file, name, mechanism))
@@ -105,10 +103,13 @@ function chooseOwn(
   const own = usable.find(({ mechanism }) => mechanism === wanted) ?? null;
   if (own === null && !isSaslMechanism(wanted)) {
     const allowed = accepted.map(({ mechanism }) => mechanism).join(', ');
-    file.refuse(AMONG_CONTROLLERS, `is ${shown(wanted)}, which ${listener} does not accept; allowed: ${allowed}`);
+    file.refuse(
+      CONTROLLER_MECHANISM_KEY,
+      `is ${shown(wanted)}, which ${listener} does not accept; allowed: ${allowed}`,
+    );
   } else if (own === null && usable.some(({ login }) => login !== 'java')) {
     const why = `there are no username and password for it in ${jaasKey(listener, wanted)}`;
-    file.refuse(AMONG_CONTROLLERS, `is ${shown(wanted)}, but ${why}`);
+    file.refuse(CONTROLLER_MECHANISM_KEY, `is ${shown(wanted)}, but ${why}`);
   }
   return own;
 }

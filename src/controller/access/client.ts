@@ -1,7 +1,7 @@
 /** The two inputs of a verdict: the client that sends a request, and the metadata on which it is decided. */
 import type { Failure } from '../../base/error.ts';
 import type { Role } from '../../base/roles.ts';
-import type { StoredPassword } from '../../base/sasl-login.ts';
+import type { ProvedUser, StoredPassword } from '../../base/sasl-login.ts';
 import type { ReadonlyAclIndex } from '../../metadata/security/acl-index.ts';
 import type { Attempt } from '../../metadata/security/authorize.ts';
 import type { AclOperation, AclResourceType, DelegationToken } from '../../metadata/security/security-records.ts';
@@ -38,6 +38,8 @@ export interface Client {
   readonly isCurrent: () => boolean;
   /** That password, if the metadata has it. For a forwarded request, both are those of the forwarder. */
   readonly password?: StoredPassword | undefined;
+  /** The user of its connection, unless the credentials are in the metadata, which a broker can change. */
+  readonly provedUser?: ProvedUser | undefined;
   /** Called for each request that is refused, in whole or in part, so that the node can log it. */
   readonly onRefusal: (refusal: Refusal) => void;
 }

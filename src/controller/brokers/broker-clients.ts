@@ -3,22 +3,38 @@
  * so a controller knows it only of the brokers that it has served while it was active.
  */
 
-import type { StoredPassword } from '../../base/sasl-login.ts';
+import type { ProvedUser, StoredPassword } from '../../base/sasl-login.ts';
+import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { Client } from '../access/client.ts';
+
+type Process = Pick<BrokerRegistration, 'brokerId' | 'incarnationId' | 'listeners'>;
 
 export class BrokerClients {
   readonly #state: Pick<ReadonlyState, 'brokers'>;
   readonly #byBroker = new Map<number, Client>();
+  /** The process that each of these clients has spoken for. */
+  readonly #processes = new Map<number, Process>();
 
   constructor(state: Pick<ReadonlyState, 'brokers'>) {
     this.#state = state;
   }
 
   /** `client` null: everybody may do everything on its listener. */
-  note(brokerId: number, client: Client | null): void {
-    if (client === null) this.#byBroker.delete(brokerId);
-    else this.#byBroker.set(brokerId, client);
+  note(broker: Process, client: Client | null): void {
+    this.#processes.set(broker.brokerId, broker);
+    if (client === null) this.#byBroker.delete(broker.brokerId);
+    else this.#byBroker.set(broker.brokerId, client);
+  }
+
+  /**
+   * Whose password the process at these addresses has proved. null: nobody's. undefined: it has not been here yet. The
+   * addresses count, because another client may have registered this id while another controller was active.
+   */
+  userOf(broker: Process): ProvedUser | null | undefined {
+    const known = this.#processes.get(broker.brokerId);
+    if (known?.incarnationId !== broker.incarnationId || addsAddress(known, broker)) return undefined;
+    return this.#byBroker.get(broker.brokerId)?.provedUser ?? null;
   }
 
   /** Those of the registered brokers, by id. */
@@ -39,4 +55,8 @@ export class BrokerClients {
       return old?.user === user && old.mechanism === mechanism;
     });
   }
+}
+
+export function addsAddress(before: Process, { listeners }: Process): boolean {
+  return listeners.some(({ host, port }) => !before.listeners.some((old) => old.host === host && old.port === port));
 }

@@ -8,6 +8,7 @@ import type { RegisterBrokerCommand, RegisterBrokerReply } from '../../schema/co
 import type { Decision } from '../context.ts';
 import { featureProblem, featureRangeProblem, registeredFeatures } from '../features/broker-features.ts';
 import { failed, type Outcome, unit } from '../outcome.ts';
+import { addsAddress } from './broker-clients.ts';
 import { departureSteps, directoryLossSteps } from './broker-moves.ts';
 import { firstRegistrationSteps } from './restored-replicas.ts';
 
@@ -120,7 +121,8 @@ function duplicateProblem(
   command: RegisterBrokerCommand,
   existing: BrokerRegistration | undefined,
 ): Failure | null {
-  if (existing === undefined || existing.incarnationId === command.incarnationId) return null;
+  if (existing === undefined) return null;
+  if (existing.incarnationId === command.incarnationId) return movedProblem(decision, command, existing);
   const isOver =
     existing.inControlledShutdown || (existing.fenced && command.previousBrokerEpoch === existing.brokerEpoch);
   const isSuccessor = existing.logDirs.length === 0 || existing.logDirs.some((id) => command.logDirs.includes(id));
@@ -137,6 +139,23 @@ function duplicateProblem(
     `broker ${command.brokerId} is registered by another process (incarnation ${existing.incarnationId}), whose last heartbeat was ` +
       `${Math.round(nowMs - lastContactMs)} ms ago; if that process was stopped, the registration succeeds within ` +
       `${decision.options.brokerSessionTimeoutMs} ms of its last heartbeat; otherwise two brokers have the same id`,
+  );
+}
+
+/**
+ * A Kafka broker keeps its addresses until it restarts. So this is another client, which would get the password that
+ * the broker proves with its heartbeats.
+ */
+function movedProblem(
+  { author }: Decision,
+  command: RegisterBrokerCommand,
+  existing: BrokerRegistration,
+): Failure | null {
+  const isAuthenticated = author !== null && !author.isOnOpenListener;
+  if (!isAuthenticated || command.brokerKind !== 'kafka' || !addsAddress(existing, command)) return null;
+  return failure(
+    'DUPLICATE_BROKER_REGISTRATION',
+    `broker ${command.brokerId} has registered other addresses in this incarnation: restart it to change its listeners`,
   );
 }
 

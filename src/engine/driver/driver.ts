@@ -16,10 +16,12 @@
 import type { BrokerEvidence, FetchEvidence } from '../../base/brokers/broker-evidence.ts';
 import { type Offset, offset } from '../../base/ids.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
+import type { ProvedUser } from '../../base/sasl-login.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import type { Lag } from '../../controller/access/client.ts';
 import { CrashDetector } from '../../controller/brokers/crash-detector.ts';
 import type { StopCheck, StopRequest } from '../../controller/effects.ts';
+import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import { MetadataState } from '../../metadata/metadata-state.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { EpochSeen, RaftEffect, RaftEvent } from '../../raft/events.ts';
@@ -214,6 +216,11 @@ export class Driver implements ControllerService {
   /** Whether a registered broker has logged in as this user before the password changed. */
   needsOldPassword(user: string, mechanism: string): boolean {
     return this.#machine.controller.brokerClients.needsOldPassword(user, mechanism);
+  }
+
+  /** Whose password this broker has proved. null: nobody's. undefined: it has not been at this controller yet. */
+  userOf(broker: BrokerRegistration): ProvedUser | null | undefined {
+    return this.#machine.controller.brokerClients.userOf(broker);
   }
 
   follow(request: LocalFollowRequest, sink: FollowSink): FollowHandle {

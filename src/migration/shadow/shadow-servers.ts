@@ -3,6 +3,7 @@
 import { errorOf } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
 import { BrokerQueries } from '../../brokers/broker-queries.ts';
+import { controllerLogin } from '../../brokers/choose-login.ts';
 import { requestFileConfigs } from '../../brokers/request-file-configs.ts';
 import type { MetricsConfig, NodeConfig } from '../../config/config.ts';
 import { FileMinimums } from '../../controller/configs/file-minimums.ts';
@@ -116,7 +117,8 @@ export class ShadowServers {
     });
     this.#checkReadiness();
     // Kafka's controllers do not know the values in the brokers' files, so each follower of theirs asks by itself.
-    const request = minimumRequest(requestFileConfigs(new BrokerQueries(this.#stopped), config));
+    const queries = new BrokerQueries(this.#stopped);
+    const request = minimumRequest(requestFileConfigs(queries, (broker) => controllerLogin(broker, config)));
     const minimums = watchMinimums(fileMinimums, request, log);
     const learnMinimums = (): void => {
       if (view.hasMetadata()) minimums.update(view.state());

@@ -20,7 +20,7 @@ import { memoryLimit } from '../../net/budget/process-limits.ts';
 import type { NodeBroker } from '../configured-node.ts';
 import { releaseClassPath, releaseProblem } from '../supervisor/broker/kafka-program.ts';
 import { hideSecrets } from '../supervisor/description/hide-secrets.ts';
-import { brokerSettings } from '../supervisor/description/node-settings.ts';
+import { brokerFileWithoutSecrets, brokerSettings } from '../supervisor/description/node-settings.ts';
 import { type Finding, ok, problem, warning } from './doctor-finding.ts';
 import { heapProblem } from './heap-size.ts';
 import { isProperty, optionsProblem, runJava } from './java-trial.ts';
@@ -91,10 +91,10 @@ function checkScript(home: string, version: string, env: Environment): readonly 
   return findings;
 }
 
-/** Whether the last start had the same settings. Then a restart does not wait for a second Java process. */
+/** Whether the last start had the same settings, secrets aside. Then a restart does not wait for a second JVM. */
 function hasStartedWith({ dirs: [dir], properties }: NodeBroker): boolean {
   try {
-    return readFileSync(join(dir, BROKER_PROPERTIES)).subarray(0, properties.length).equals(properties);
+    return readFileSync(join(dir, BROKER_PROPERTIES), 'utf8').startsWith(brokerFileWithoutSecrets(properties));
   } catch {
     // The settings are checked instead.
     return false;

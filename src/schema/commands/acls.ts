@@ -59,7 +59,7 @@ const aclFilter = message<AclFilter>({
   permissionType: [7, enumOrAny(ACL_PERMISSION_TYPES)],
 });
 
-const ANYTHING: AclFilter = {
+export const ANYTHING: AclFilter = {
   resourceType: null,
   resourceName: null,
   patternType: null,

@@ -25,7 +25,7 @@ import { PrincipalCaller } from './principal-caller.ts';
 import { type AccessRules, Principals } from './principals.ts';
 
 /** The connection of a caller, which is the same for all principals that a broker names on it. */
-type Connection = Required<Pick<ClientIdentity, 'peer' | 'isCurrent'>> & Pick<Client, 'password'>;
+type Connection = Required<Pick<ClientIdentity, 'peer' | 'isCurrent'>> & Pick<Client, 'password' | 'provedUser'>;
 
 /** Number of refusals that are remembered as logged. */
 const MAX_LOGGED = 1000;
@@ -77,8 +77,8 @@ export class Authorizer {
     const usual = this.#withoutPlugins(connected);
     const { plugins = null } = this.#options;
     if (plugins === null || !usual.isKnown) return usual;
-    const { peer, isCurrent = () => true, login } = connected;
-    const connection = { peer, isCurrent, password: login?.password };
+    const connection = connectionOf(connected);
+    const { peer } = connection;
     const options: PluginCallerOptions = {
       plugins,
       connected,
@@ -99,15 +99,9 @@ export class Authorizer {
     return { ...principal, roles: new Set(ROLES), isSuper: principal.isSuper || anonymous !== null };
   }
 
-  #withoutPlugins({
-    peer,
-    certificate,
-    certificateProblem,
-    user,
-    login,
-    isCurrent = () => true,
-  }: ClientIdentity): Caller {
-    const connection = { peer, isCurrent, password: login?.password };
+  #withoutPlugins(connected: ClientIdentity): Caller {
+    const { peer, certificate, certificateProblem, user, login } = connected;
+    const connection = connectionOf(connected);
     const host = hostOf(peer);
     const { anonymous } = this.#options;
     if (user !== undefined)
@@ -150,6 +144,7 @@ export class Authorizer {
       isOnOpenListener: this.#options.anonymous !== null,
       isCurrent: connection.isCurrent,
       password: connection.password,
+      provedUser: connection.provedUser,
       onRefusal: ({ request, message, denials }) => {
         if (this.#isInTrial) return;
         for (const denial of denials) logDenial(this.#log, denial);
@@ -186,6 +181,12 @@ export class Authorizer {
     }
     return failure('CLUSTER_AUTHORIZATION_FAILED', message);
   }
+}
+
+function connectionOf({ peer, isCurrent = () => true, user: name, login }: ClientIdentity): Connection {
+  const isConfigured = name !== undefined && login !== undefined && !login.isByToken && login.password === undefined;
+  const provedUser = isConfigured ? { name, mechanism: login.mechanism } : undefined;
+  return { peer, isCurrent, password: login?.password, provedUser };
 }
 
 /** Only the authorizer decides about it. */

@@ -2,11 +2,13 @@
 
 import { setTimeout } from 'node:timers/promises';
 import { must } from '../../base/assert.ts';
+import { QuorateError } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
+import type { ProvedUser } from '../../base/sasl-login.ts';
 import { requestFailure } from '../../brokers/broker-errors.ts';
 import type { BrokerLogin } from '../../brokers/broker-login.ts';
 import { BrokerQueries } from '../../brokers/broker-queries.ts';
-import { controllerLogin } from '../../brokers/choose-login.ts';
+import { controllerLogin, SecretWithheld } from '../../brokers/choose-login.ts';
 import type { TriedChange } from '../../brokers/config-trial.ts';
 import { requestFileConfigs } from '../../brokers/request-file-configs.ts';
 import { requestLogEnds } from '../../brokers/request-log-ends.ts';
@@ -26,12 +28,17 @@ import { RestoreWatch } from './restore-watch.ts';
 
 const APPLY_WAIT_MS = 1_000;
 const APPLY_POLL_MS = 20;
+/** Kafka's brokers send a heartbeat every 2 s. */
+const HEARTBEAT_WAIT_MS = 3_000;
+const HEARTBEAT_POLL_MS = 50;
 
 export interface BrokerAccessOptions {
   readonly config: NodeConfig;
   /** null: this directory was never restored. */
   readonly restorePoint: RestorePoint | null;
   readonly state: () => ReadonlyState;
+  /** Whose password the broker has proved. null: nobody's. undefined: it has not been at this controller yet. */
+  readonly userOf: (broker: BrokerRegistration) => ProvedUser | null | undefined;
   readonly log: Log;
   /** Settles when the controller stops. */
   readonly stopped: Promise<unknown>;
@@ -56,17 +63,18 @@ export class BrokerAccess implements ReplicaLogs {
   readonly #withoutDisks = new Set<number>();
 
   constructor(options: BrokerAccessOptions) {
-    const { config, restorePoint: point, state, log, stopped } = options;
+    const { restorePoint: point, state, log, stopped } = options;
     this.#options = options;
     this.#brokers = new BrokerQueries(stopped);
     this.#spaceQueries = new BrokerQueries(stopped);
     this.#trialQueries = new BrokerQueries(stopped);
-    this.requestMinimum = minimumRequest(requestFileConfigs(this.#brokers, config));
-    this.defaultsWatch = watchDefaults(requestFileConfigs(new BrokerQueries(stopped), config));
+    const loginFor = this.#loginFor.bind(this);
+    this.requestMinimum = minimumRequest(requestFileConfigs(this.#brokers, loginFor));
+    this.defaultsWatch = watchDefaults(requestFileConfigs(new BrokerQueries(stopped), loginFor));
     const configQueries = new BrokerQueries(stopped);
     this.configWatch = new ConfigWatch(async (broker, names) => {
       const resources = [{ resourceType: 'BROKER', resourceName: String(broker.brokerId) }] as const;
-      const [report] = await configQueries.ask(this.#loginFor(broker), 'configs', { resources, names });
+      const [report] = await configQueries.ask(await this.#routineLoginFor(broker), 'configs', { resources, names });
       return report?.resources[0] ?? [];
     });
     this.restore =
@@ -75,7 +83,7 @@ export class BrokerAccess implements ReplicaLogs {
         point,
         state,
         log,
-        hostedReplicas: async (broker) => this.#brokers.ask(controllerLogin(broker, config), 'hostedReplicas', null),
+        hostedReplicas: async (broker) => this.#brokers.ask(await loginFor(broker), 'hostedReplicas', null),
       });
   }
 
@@ -84,7 +92,7 @@ export class BrokerAccess implements ReplicaLogs {
     const heldBack = guard?.logEndFailureOf(broker) ?? null;
     const results =
       heldBack === null
-        ? requestLogEnds(this.#brokers, () => controllerLogin(broker, this.#options.config), partitions)
+        ? requestLogEnds(this.#brokers, () => this.#loginFor(broker), partitions)
         : Promise.resolve(partitions.map(() => heldBack));
     void results.then((received) => {
       this.#logFailure(broker.brokerId, received);
@@ -95,7 +103,7 @@ export class BrokerAccess implements ReplicaLogs {
   requestDisks({ broker, orders }: DiskRequest, done: (result: DiskResult) => void): void {
     const { brokerId } = broker;
     const request = async (): Promise<DiskResult> => {
-      const login = controllerLogin(broker, this.#options.config);
+      const login = await this.#loginFor(broker);
       if (orders.length > 0) return this.#brokers.ask(login, 'orderDirectories', orders);
       const [report] = await this.#brokers.ask(login, 'diskReports', null);
       return must(report, 'a broker that answers has a report');
@@ -115,7 +123,7 @@ export class BrokerAccess implements ReplicaLogs {
   /** Logs no failure: health and `brokers describe` show it. */
   requestSpace(broker: BrokerRegistration, done: (result: SpaceResult) => void): void {
     const request = async (): Promise<SpaceResult> => {
-      const login = this.#spaceLogins.get(broker) ?? controllerLogin(broker, this.#options.config);
+      const login = this.#spaceLogins.get(broker) ?? (await this.#loginFor(broker));
       this.#spaceLogins.delete(broker);
       const totals = await this.#spaceQueries.ask(login, 'diskTotals', null);
       this.#spaceLogins.set(broker, login);
@@ -127,7 +135,7 @@ export class BrokerAccess implements ReplicaLogs {
   /** Resolves to why the broker rejects the change, or null. */
   async tryChange(broker: BrokerRegistration, change: TriedChange): Promise<string | null> {
     await this.#untilApplied(broker);
-    return this.#trialQueries.ask(this.#loginFor(broker), 'configTrial', change);
+    return this.#trialQueries.ask(await this.#routineLoginFor(broker), 'configTrial', change);
   }
 
   /** A broker tries a change together with the configs that it knows. So it gets a moment to apply the last change. */
@@ -140,8 +148,25 @@ export class BrokerAccess implements ReplicaLogs {
     }
   }
 
-  #loginFor(broker: BrokerRegistration): BrokerLogin {
-    return { ...controllerLogin(broker, this.#options.config), skipsLinkLocal: true };
+  /** A new active controller may first have to learn from a heartbeat which password the broker holds. */
+  async #loginFor(broker: BrokerRegistration): Promise<BrokerLogin> {
+    const { config, userOf } = this.#options;
+    try {
+      return controllerLogin(broker, config, userOf(broker) ?? null);
+    } catch (thrown) {
+      if (!(thrown instanceof SecretWithheld) || userOf(broker) !== undefined) throw thrown;
+    }
+    // Few requests run at a time, so none waits for a broker that is probably down.
+    for (let waitedMs = 0; waitedMs < HEARTBEAT_WAIT_MS && !broker.fenced; waitedMs += HEARTBEAT_POLL_MS) {
+      await setTimeout(HEARTBEAT_POLL_MS, null, { ref: false });
+      const user = userOf(broker);
+      if (user !== undefined) return controllerLogin(broker, config, user);
+    }
+    throw new QuorateError('BROKER_NOT_AVAILABLE', 'it has not sent a heartbeat to this controller yet');
+  }
+
+  async #routineLoginFor(broker: BrokerRegistration): Promise<BrokerLogin> {
+    return { ...(await this.#loginFor(broker)), skipsLinkLocal: true };
   }
 
   /** Other failures are usual while a broker starts. `partitions explain` shows them. */

@@ -235,7 +235,14 @@ export async function startHoldingController(
     needsOldPassword: (user: string, mechanism: string) => driver.needsOldPassword(user, mechanism),
   };
   const { stopped } = life;
-  const brokers = new BrokerAccess({ config, restorePoint: readRestorePoint(disk), state, log, stopped });
+  const brokers: BrokerAccess = new BrokerAccess({
+    config,
+    restorePoint: readRestorePoint(disk),
+    state,
+    userOf: (broker) => driver.userOf(broker),
+    log,
+    stopped,
+  });
   const fileMinimums = new FileMinimums();
   const parts = { transport, scheduler, clock: systemClock, random, observer, replicaLogs: brokers, fileMinimums };
   const { configWatch } = brokers;

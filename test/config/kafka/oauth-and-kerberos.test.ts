@@ -117,27 +117,20 @@ describe('the login at brokers that use Kerberos among each other', () => {
   const warning = (...lines: string[]) => missingLoginWarning(openKafkaFile({ name: FILE, text: textOf(lines) }, HOST));
   const AT_CLIENTS = `listener.name.clients.plain.sasl.jaas.config=${PLAIN} username="a" password="1";`;
 
-  test('is a user of their own listener, before one of another listener', () => {
-    const own = [
-      'listener.name.inner.sasl.enabled.mechanisms=GSSAPI,SCRAM-SHA-512',
-      `listener.name.inner.scram-sha-512.sasl.jaas.config=${SCRAM} username="b" password="2";`,
-    ];
-    expect(login(AT_CLIENTS, ...own)).toMatchObject({ listener: 'INNER', sasl: { name: 'b' } });
-    expect(login(AT_CLIENTS)).toMatchObject({ listener: 'CLIENTS', sasl: { mechanism: 'PLAIN', name: 'a' } });
-    expect(warning(AT_CLIENTS)).toBeNull();
+  const OWN_USER = [
+    'listener.name.inner.sasl.enabled.mechanisms=GSSAPI,SCRAM-SHA-512',
+    `listener.name.inner.scram-sha-512.sasl.jaas.config=${SCRAM} username="b" password="2";`,
+  ];
+  const MODULE = `listener.name.inner.gssapi.sasl.jaas.config=${KERBEROS}`;
+
+  test('is their own ticket, and no password that the broker never sends', () => {
+    expect(login(MODULE, AT_CLIENTS, ...OWN_USER)?.sasl).toMatchObject({ mechanism: 'GSSAPI', listener: 'INNER' });
+    expect(warning(MODULE)).toBeNull();
+    expect(() => login(AT_CLIENTS)).toThrow('names no login module');
   });
 
-  test('is their own ticket if the file has no password', () => {
-    const module = `listener.name.inner.gssapi.sasl.jaas.config=${KERBEROS}`;
-    expect(login(module)?.sasl).toMatchObject({ mechanism: 'GSSAPI', listener: 'INNER' });
-    expect(warning(module)).toBeNull();
-    expect(login(module, AT_CLIENTS)?.sasl).toMatchObject({ name: 'a' });
-  });
-
-  test('skips an entry that only the broker can read', () => {
-    const vault = ['config.providers=vault', 'config.providers.vault.class=com.example.Vault'];
-    const hidden = `listener.name.inner.plain.sasl.jaas.config=\${vault:kafka:jaas}`;
-    expect(login(AT_CLIENTS, ...vault, hidden)?.listener).toBe('CLIENTS');
+  test('is a user of their listener for a controller without a broker, which may have no Java', () => {
+    expect(login('process.roles=controller', MODULE, ...OWN_USER)?.sasl).toMatchObject({ name: 'b' });
   });
 
   test('is missing without a login module, and the messages say how to add one', () => {

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import type { Client } from '../../../src/controller/access/client.ts';
 import { fencingOf, REMEDIES, WAS_SHUT_DOWN } from '../../../src/controller/brokers/explain-broker.ts';
 import { FailedLogins } from '../../../src/controller/brokers/failed-logins.ts';
+import { registerCommand } from '../../fixtures/records.ts';
 import { client } from '../access/clients.ts';
 import { BareTerm } from './bare-term.ts';
 
@@ -17,12 +18,12 @@ function failOften(logins: FailedLogins, host: string, nowMs: number): void {
 
 test('an old password is needed only while a registered broker has logged in with it', () => {
   const { brokerClients } = new BareTerm([1, 2]).context;
-  brokerClients.note(1, loggedIn('one', 'old'));
-  brokerClients.note(2, loggedIn('two', 'current'));
-  brokerClients.note(3, loggedIn('three', 'old'));
+  brokerClients.note(registerCommand({ brokerId: 1 }), loggedIn('one', 'old'));
+  brokerClients.note(registerCommand({ brokerId: 2 }), loggedIn('two', 'current'));
+  brokerClients.note(registerCommand({ brokerId: 3 }), loggedIn('three', 'old'));
   expect(['one', 'two', 'three'].filter((user) => brokerClients.needsOldPassword(user, MECHANISM))).toEqual(['one']);
   expect(brokerClients.needsOldPassword('one', 'SCRAM-SHA-512')).toBe(false);
-  brokerClients.note(1, null);
+  brokerClients.note(registerCommand({ brokerId: 1 }), null);
   expect(brokerClients.known().map(([brokerId]) => brokerId)).toEqual([2]);
 });
 
@@ -46,7 +47,7 @@ test('remembers the 256 hosts whose logins have failed last', () => {
 
 test('the active controller blames a changed password for a fencing, but not for a clean stop', () => {
   const term = new BareTerm();
-  term.context.brokerClients.note(1, loggedIn('one', 'old'));
+  term.context.brokerClients.note(registerCommand({ brokerId: 1 }), loggedIn('one', 'old'));
   expect(fencingOf(term.view(), term.broker(1))).toBeNull();
   term.fence(1);
   expect(fencingOf(term.view(), term.broker(1))).toEqual({
@@ -65,4 +66,13 @@ test('names failing hosts only for a fenced broker that is silent', () => {
   expect(fencingOf(term.view(), term.broker(1))?.why).toContain('attempts to authenticate from a keep failing');
   term.beat(1, { wantFence: true });
   expect(fencingOf(term.view(), term.broker(1))?.why).not.toContain('attempts to authenticate');
+});
+
+test("a broker's user is not known for addresses that were registered at another controller", () => {
+  const { brokerClients } = new BareTerm([1]).context;
+  const at = (host: string) =>
+    registerCommand({ listeners: [{ name: 'INNER', host, port: 9092, securityProtocol: 'SASL_SSL' }] });
+  const provedUser = { name: 'voter', mechanism: 'PLAIN' };
+  brokerClients.note(at('own'), client('voter', { provedUser }));
+  expect([brokerClients.userOf(at('own')), brokerClients.userOf(at('other'))]).toEqual([provedUser, undefined]);
 });

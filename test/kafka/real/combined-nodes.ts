@@ -117,8 +117,8 @@ export class CombinedNodes {
     );
   }
 
-  startByQuorate(id: number): void {
-    this.spawn(id, QUORATE, ['server', '-c', this.file(id)]);
+  startByQuorate(id: number, program: string = QUORATE, ...options: readonly string[]): void {
+    this.spawn(id, program, ['server', '-c', this.file(id), ...options]);
   }
 
   adopt(id: number, ...flags: readonly string[]): Promise<string> {

@@ -1,10 +1,10 @@
 /**
  * Demotes, restarts and promotes three combined nodes with the loop in the manual, while Kafka's own producer writes
- * with acks=all.
+ * with acks=all. Upgrades a cluster of the last release under the same load.
  */
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { appendFileSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
@@ -12,6 +12,7 @@ import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import { freePorts, quorate } from '../../e2e/cluster.ts';
+import { installLastRelease, installQuorate } from '../../e2e/installed-copy.ts';
 import { QUORATE, run } from '../../e2e/program.ts';
 import { until } from '../../e2e/until.ts';
 import { scratchForAllTests } from '../../fixtures/scratch.ts';
@@ -114,3 +115,93 @@ describe.skipIf(kafkaProblem() !== null)('a rolling restart', () => {
     expect({ lost, failed }, load.errors).toEqual({ lost: 0, failed: 0 });
   });
 });
+
+describe.skipIf(kafkaProblem() !== null)(
+  'a cluster of the last release with separate controllers, PLAIN and ACLs',
+  () => {
+    const dir = scratchForAllTests();
+    const [CONTROLLERS, BROKERS] = [
+      [1, 2, 3],
+      [4, 5, 6],
+    ];
+    const login = (user: string): string =>
+      `org.apache.kafka.common.security.plain.PlainLoginModule required username="${user}" password="of-${user}"`;
+    const jaas = (listener: string, user: string): string =>
+      `listener.name.${listener}.plain.sasl.jaas.config=${login(user)} user_voter="of-voter" user_broker="of-broker";`;
+    const AMONG_BROKERS = [
+      'inter.broker.listener.name=INNER',
+      'sasl.mechanism.inter.broker.protocol=PLAIN',
+      jaas('inner', 'broker'),
+    ];
+
+    test('upgrades without a failed send, and its controllers still ask the brokers', {
+      timeout: 900_000,
+    }, async () => {
+      const ports = await freePorts(6);
+      const address = (id: number): string => `127.0.0.1:${ports[id - 1]}`;
+      const nodes = await CombinedNodes.create((id) => {
+        const isBroker = BROKERS.includes(id);
+        const listener = `${isBroker ? 'INNER' : 'CONTROLLER'}://${address(id)}`;
+        return [
+          ...[`process.roles=${isBroker ? 'broker' : 'controller'}`, `listeners=${listener}`],
+          ...[`advertised.listeners=${listener}`, `controller.quorum.bootstrap.servers=${CONTROLLERS.map(address)}`],
+          `controller.quorum.voters=${CONTROLLERS.map((each) => `${each}@${address(each)}`)}`,
+          'listener.security.protocol.map=CONTROLLER:SASL_PLAINTEXT,INNER:SASL_PLAINTEXT',
+          ...['sasl.enabled.mechanisms=PLAIN', 'sasl.mechanism.controller.protocol=PLAIN'],
+          jaas('controller', isBroker ? 'broker' : 'voter'),
+          ...(isBroker ? [...AMONG_BROKERS, 'min.insync.replicas=2'] : []),
+          'authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer',
+          'super.users=User:voter;User:broker',
+        ];
+      }, 6);
+      onTestFinished(() => nodes.destroy());
+      const command = (line: string): string[] => [...line.split(' '), '-c', nodes.file(1)];
+      /** Whether the active controller has had a response from each broker. */
+      const knowsDisks = async (): Promise<boolean> => {
+        const results = BROKERS.map(async (id) => (await run(command(`brokers describe ${id} -o json`))).stdout);
+        return (await Promise.all(results)).every((text) => text.includes('"freeBytes"'));
+      };
+      const copyOf = (id: number): string =>
+        readFileSync(join(nodes.dir, `node-${id}`, 'kraft-combined-logs', 'broker.properties'), 'utf8');
+      const program = await installLastRelease(dir);
+      for (const id of nodes.ids)
+        nodes.startByQuorate(id, program, '--format-if-empty', '-t', 'vPeOCWypqUOSepEvx0cbog');
+      await until(knowsDisks, 'three brokers', 300_000);
+      const clientFile = join(dir, 'client.properties');
+      const client = [
+        'security.protocol=SASL_PLAINTEXT',
+        'sasl.mechanism=PLAIN',
+        `sasl.jaas.config=${login('broker')};`,
+      ];
+      writeFileSync(clientFile, client.join('\n'));
+      const load = await LoadProcess.java(BROKERS.map(address).join(), [], 'java', { wrapper: [], clientFile });
+      onTestFinished(() => load.stop());
+      await load.execute('create', 'java', LOAD_PARTITIONS);
+      await load.execute('start');
+      await load.execute('settle');
+      expect(copyOf(4)).toContain('of-broker');
+
+      installQuorate(dir, '9.1.0');
+      // Such a broker's own user would not be enough. Only the first controller gets the changelog's lines.
+      await quorate(...command('acls add --broker --allow-principal User:broker-7'));
+      appendFileSync(nodes.file(1), AMONG_BROKERS.join('\n'));
+      const refused = await run(command('cluster restart --dry-run --id 1 2'));
+      expect(refused.code, refused.stdout + refused.stderr).toBe(10);
+      expect(refused.stdout).toMatch(/node 2[^\n]*inter\.broker\.listener\.name/);
+      expect(refused.stdout).not.toMatch(/node 1[^\n]*inter\.broker\.listener\.name: the controller/);
+      await quorate(...command('acls remove --broker --allow-principal User:broker-7 --force'));
+      const restarted = await promisify(execFile)(QUORATE, command('cluster restart --yes'));
+      expect(restarted.stdout, restarted.stderr).toContain('is complete: 6 of 6 nodes done.');
+
+      for (const id of BROKERS) expect(copyOf(id)).not.toContain('of-broker');
+      for (const id of [2, 1]) {
+        await quorate(...command(`quorum transfer-leader --to ${id}`));
+        await until(knowsDisks, `controller ${id} to ask the brokers`, 60_000);
+      }
+      await load.execute('settle');
+      const { acknowledged, lost, failed } = await load.execute('verify');
+      expect(acknowledged).toBeGreaterThan(1_000);
+      expect({ lost, failed }, load.errors).toEqual({ lost: 0, failed: 0 });
+    });
+  },
+);

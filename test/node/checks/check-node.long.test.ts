@@ -173,10 +173,17 @@ test('config validate only warns about a machine that has no directory of the no
 
 test("server takes Kafka's command line: the file, overrides, and options with an equals sign", async () => {
   write('broker');
-  const args = [file, '--override', 'node.id=8', '--override=broker.rack=a=b', '--format-if-empty', `-t=${CLUSTER}`];
+  const args = [
+    file,
+    '--override',
+    'node.id=8',
+    '--override=super.users=User:CN=a',
+    '--format-if-empty',
+    `-t=${CLUSTER}`,
+  ];
   expect(await run(['server', ...args], { interrupted: AbortSignal.abort() })).toMatchObject({ exitCode: 0 });
   expect(readFileSync(join(second, 'meta.properties'), 'utf8')).toMatch(new RegExp(`^cluster.id=${CLUSTER}$`, 'm'));
   expect(readFileSync(join(second, 'meta.properties'), 'utf8')).toMatch(/^node.id=8$/m);
-  expect(readFileSync(join(first, 'broker.properties'), 'utf8')).toMatch(/^broker.rack=a\\?=b$/m);
+  expect(readFileSync(join(first, 'broker.properties'), 'utf8')).toMatch(/^super.users=User:CN=a$/m);
   expect((await run(['server', file, '-c', 'other'])).err).toContain('two configurations are named');
 });

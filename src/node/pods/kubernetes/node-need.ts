@@ -3,17 +3,13 @@ import { isFailure, QuorateError } from '../../../base/error.ts';
 import type { Host } from '../../../base/host.ts';
 import { counted } from '../../../base/text/sentences.ts';
 import { isBrokerServing } from '../../../brokers/probe/is-serving.ts';
-import { type Admin, type AdminAccess, type OpenAdminOptions, withConnection } from '../../../client/admin.ts';
+import { type Admin, type AdminAccess, withConnection } from '../../../client/admin.ts';
 import { type BrokerClientAccess, requestMinimums } from '../../../client/broker-requests.ts';
-import { clientCredentials } from '../../../client/credentials.ts';
 import { checkStop } from '../../../client/health/check-stop.ts';
 import { markedBrokers } from '../../../client/moves/marked-brokers.ts';
 import { hostedReplicas } from '../../../client/partitions/hosted-replicas.ts';
-import { addressText } from '../../../config/address.ts';
-import { quorateAddresses } from '../../../config/listeners.ts';
-import { type ConfigOptions, type Configuration, loadConfiguration, nodeOf } from '../../configured-node.ts';
-
-const TIMEOUT_MS = 10_000;
+import { type ConfigOptions, loadConfiguration, nodeOf } from '../../configured-node.ts';
+import { connectionOf } from '../../own-connection.ts';
 
 /**
  * Why the node that the options name must not stop now; null: it may, or waiting would not help. The outage of topics
@@ -23,9 +19,9 @@ export async function whyNotStop(
   io: Pick<Host, 'pause'> & AdminAccess & BrokerClientAccess,
   options: ConfigOptions,
 ): Promise<string | null> {
-  const configuration = loadConfiguration(options);
-  const { nodeId, file } = nodeOf(configuration, null);
-  return withConnection(io, await connectionOf(configuration), async (admin) => {
+  const node = nodeOf(loadConfiguration(options), null);
+  const { nodeId, file } = node;
+  return withConnection(io, await connectionOf(node), async (admin) => {
     const { voters, observers } = await admin.describeQuorum();
     const { brokers } = await admin.execute({ kind: 'DescribeBrokers', brokerIds: [nodeId] });
     const isMember = [...voters, ...observers].some(({ id }) => id === nodeId);
@@ -42,15 +38,6 @@ export async function whyNotStop(
     );
     return problems.find(({ isLasting }) => !isLasting)?.message ?? null;
   });
-}
-
-/** As the node itself connects to the controllers. */
-async function connectionOf({ config, broker }: Configuration): Promise<OpenAdminOptions> {
-  if (config === null)
-    return { bootstrap: broker.controllers.map(addressText), timeoutMs: TIMEOUT_MS, ...broker.controllerLogin() };
-  const voters = config.controllers.flatMap(({ endpoints }) => quorateAddresses(endpoints));
-  const bootstrap = [...voters, ...config.bootstrapServers.map(addressText)];
-  return { bootstrap, timeoutMs: TIMEOUT_MS, ...(await clientCredentials({}, config)) };
 }
 
 export interface NodeNeed {

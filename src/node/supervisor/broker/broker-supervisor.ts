@@ -26,7 +26,7 @@ import { type MetricsSender, settlesWithin } from '../../children/child-process.
 import { hideSecrets } from '../description/hide-secrets.ts';
 import { brokerSettings } from '../description/node-settings.ts';
 import type { CommandWithAdditions } from './broker-additions.ts';
-import { untilDiskResponds, writeBrokerFile } from './broker-files.ts';
+import { removeBrokerFile, untilDiskResponds, writeBrokerFile } from './broker-files.ts';
 import { isListening, localAddressOf } from './broker-listeners.ts';
 import { BrokerProcess } from './broker-process.ts';
 import { BrokerProcessState, MAX_FAILED_STARTS, type Registration, STUCK_MS } from './broker-process-state.ts';
@@ -240,7 +240,10 @@ export class BrokerSupervisor {
     await this.#orphan?.ended;
     await this.#child?.stop(broker.stopTimeoutMs);
     this.#stopChecks();
-    if (!(await settlesWithin(Promise.all([this.#status.close(), this.#diskWork]), STUCK_MS)))
+    const removal = this.#diskWork
+      .then(() => removeBrokerFile(broker))
+      .catch((thrown: unknown) => logger.log('error', 'process-failed', { during: 'stop', error: messageOf(thrown) }));
+    if (!(await settlesWithin(Promise.all([this.#status.close(), removal]), STUCK_MS)))
       logger.log('warn', 'kafka-broker-status-failed', { error: 'the disk does not respond' });
     try {
       // This may wait for the disk. But the next start needs it, and without a leader there is nothing to hand over.

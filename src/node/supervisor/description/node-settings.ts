@@ -6,7 +6,7 @@ import { type NodeConfig, SECRET_KEYS } from '../../../config/config.ts';
 import type { Environment } from '../../../config/environment/placeholders.ts';
 import { readJaas } from '../../../config/kafka/jaas.ts';
 import { fillKafkaValue } from '../../../config/kafka/kafka-providers.ts';
-import { readProperties } from '../../../config/kafka/properties-text.ts';
+import { propertyLine, readProperties } from '../../../config/kafka/properties-text.ts';
 import { isMap } from '../../../config/plain-data.ts';
 import { withoutSecrets } from '../../../config/shown-settings.ts';
 import type { NodeSetting } from '../../../schema/node-description.ts';
@@ -54,14 +54,25 @@ export function brokerSettings(file: Uint8Array, environment: Environment): Spli
   const secrets = Object.entries(environment).flatMap(([name, value = '']) => secretsOf(name, value));
   for (const [key, property] of properties) {
     const { value } = property;
-    // After a missing backslash or equals sign, a password is read as a key.
-    const isKey = isLikeKey(key) && (value !== '' || isKnownKey(key));
-    if (isKey) shown.push({ name: shownKey(key), value: shownValue(key, value) });
+    if (isKey(key, value)) shown.push({ name: shownKey(key), value: shownValue(key, value) });
     else secrets.push(...secretsOf('', key));
     const filled = fillKafkaValue({ ...property, variable: null }, source);
     secrets.push(...secretsOf(key, 'text' in filled ? filled.text : value));
   }
   return { shown, secrets };
+}
+
+/** The lines keep their order, so the text for a longer file begins with that for a shorter one. */
+export function brokerFileWithoutSecrets(file: Uint8Array): string {
+  const lines = readProperties(new TextDecoder().decode(file))
+    .filter(({ key, value }) => isKey(key, value))
+    .map(({ key, value }) => propertyLine(shownKey(key), shownValue(key, value)));
+  return `# The settings of the broker's last start, without secrets. The broker does not read this copy.\n${lines.join('')}`;
+}
+
+/** After a missing backslash or equals sign, a password is read as a key. */
+function isKey(key: string, value: string): boolean {
+  return isLikeKey(key) && (value !== '' || isKnownKey(key));
 }
 
 /** The hidden parts of a value that could appear alone in a log line. */

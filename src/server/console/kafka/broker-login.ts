@@ -1,12 +1,13 @@
 /**
  * Chooses how the console connects to Kafka's brokers for its user: with the name and password that the user gave to
  * the console. For a user with a certificate it has the node's login, which `user-rights.ts` limits. Without a login,
- * it connects only to brokers that ask no client for one.
+ * it connects only to brokers that ask no client for a password or a certificate.
  */
 import { QuorateError } from '../../../base/error.ts';
 import type { SaslMechanism } from '../../../base/sasl.ts';
 import type { BrokerLogin } from '../../../brokers/broker-login.ts';
 import { controllerLogin } from '../../../brokers/choose-login.ts';
+import { whyClosed } from '../../../brokers/probe/closed-listener.ts';
 import type { NodeConfig } from '../../../config/config.ts';
 import type { BrokerRegistration } from '../../../metadata/brokers.ts';
 import type { TlsContext } from '../../../net/tls/tls-context.ts';
@@ -19,11 +20,11 @@ const OPEN = ['PLAINTEXT', 'SSL'];
 const SCRAM: readonly SaslMechanism[] = ['SCRAM-SHA-512', 'SCRAM-SHA-256'];
 
 /** Throws BROKER_NOT_AVAILABLE, CLUSTER_AUTHORIZATION_FAILED and INVALID_ARGUMENT. */
-export function brokerLogin(
+export async function brokerLogin(
   login: HttpRequest['login'],
   brokers: readonly BrokerRegistration[],
   config: NodeConfig,
-): BrokerLogin {
+): Promise<BrokerLogin> {
   const active = brokers.filter(({ fenced }) => !fenced);
   const [first] = active;
   if (first === undefined)
@@ -39,14 +40,17 @@ export function brokerLogin(
   }
   const firstOf = (protocols: readonly string[]): (typeof listeners)[number] | undefined =>
     protocols.map((one) => listeners.find(({ securityProtocol }) => securityProtocol === one)).find(Boolean);
-  const withPasswords = firstOf(WITH_PASSWORDS);
-  // Brokers that ask clients for passwords may have an open listener for each other, which is not for clients.
-  const chosen = login === null ? (withPasswords === undefined ? firstOf(OPEN) : undefined) : withPasswords;
+  // Brokers that authenticate their clients may have an open listener for each other, which is not for clients.
+  const closed = login === null ? await whyClosed(active) : null;
+  if (closed !== null) {
+    const todo =
+      'protect the console with passwords or certificates, by the protocol of the controller listener in ' +
+      'listener.security.protocol.map';
+    throw new QuorateError('CLUSTER_AUTHORIZATION_FAILED', `${closed}, and the console has no credentials: ${todo}`);
+  }
+  const chosen = firstOf(login === null ? OPEN : WITH_PASSWORDS);
   if (chosen === undefined) {
-    const why =
-      login === null
-        ? 'the brokers require authentication, but the console has no credentials to pass on: protect the console with passwords'
-        : 'the brokers have no listener that accepts passwords (SASL_SSL or SASL_PLAINTEXT)';
+    const why = 'the brokers have no listener that accepts passwords (SASL_SSL or SASL_PLAINTEXT)';
     throw new QuorateError('CLUSTER_AUTHORIZATION_FAILED', why);
   }
   const isEncrypted = chosen.securityProtocol.endsWith('SSL');

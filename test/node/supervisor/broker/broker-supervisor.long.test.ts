@@ -13,7 +13,8 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { createServer } from 'node:net';
-import { join } from 'node:path';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { loadKafkaBroker } from '../../../../src/config/kafka/kafka-broker.ts';
 import { identityOfProcess, isAlive } from '../../../../src/engine/storage/directory-lock.ts';
@@ -69,7 +70,7 @@ function supervise(script: string, registration: () => Registration, more: Parti
   return { supervisor, events };
 }
 
-test('restarts a broker that dies, stops it on request, and writes its file with owner-only access', async () => {
+test('restarts a broker that dies, and stops it on request', async () => {
   const seen = join(dir, 'seen');
   const script = `[ -e ${seen} ] && { echo "[main] WARN again"; exec sleep 600; }; touch ${seen}; exit 3`;
   const { supervisor, events } = supervise(script, () => ({ kind: 'unregistered' }));
@@ -77,10 +78,29 @@ test('restarts a broker that dies, stops it on request, and writes its file with
   expect(events).toContainEqual(expect.objectContaining({ how: 'ended with exit code 3', startsAgainInMs: 1000 }));
   expect(events.filter(({ event }) => event === 'gone')).toHaveLength(2);
   expect(events.find(({ event }) => event === 'kafka-log')?.level).toBe('warn');
-  const written = join(data, 'broker.properties');
-  expect([statSync(written).mode & 0o777, readFileSync(written, 'utf8').includes('secret')]).toEqual([0o600, true]);
   await supervisor.stop();
   expect(events.at(-1)).toMatchObject({ event: 'kafka-broker-ended', how: 'was ended by SIGTERM' });
+});
+
+test('gives the broker its passwords in a private folder off the data disk, and removes that at the stop', async () => {
+  const copy = join(data, 'broker.properties');
+  writeFileSync(copy, 'ssl.key.password=secret');
+  const files: string[] = [];
+  const command = (written: string): readonly string[] => {
+    files.push(written);
+    return ['sh', '-c', files.length === 1 ? 'exit 3' : 'exec sleep 600'];
+  };
+  const { supervisor } = supervise('', () => ({ kind: 'unregistered' }), { command });
+  await until(() => files.length === 2, 'the second start');
+  const [first = '', second = ''] = files;
+  expect(dirname(dirname(second))).toBe(existsSync('/dev/shm') ? '/dev/shm' : tmpdir());
+  expect([second, dirname(second)].map((path) => statSync(path).mode & 0o777)).toEqual([0o600, 0o700]);
+  expect(readFileSync(second, 'utf8')).toContain('ssl.key.password=secret');
+  expect(readFileSync(copy, 'utf8')).toContain('\nnode.id=7\n');
+  expect(readFileSync(copy, 'utf8')).not.toContain('=secret');
+  expect(existsSync(dirname(first))).toBe(false);
+  await supervisor.stop();
+  expect(existsSync(dirname(second))).toBe(false);
 });
 
 test('kills a broker that takes longer to stop than its setting allows', async () => {

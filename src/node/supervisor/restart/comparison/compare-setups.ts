@@ -14,14 +14,16 @@ export interface Comparison {
   readonly refusals: readonly string[];
 }
 
+/** `ofUpgrade`: what speaks against the new release itself. */
 export async function compareSetups(
   old: NodeSetup,
   next: NodeSetup,
   around: Circumstances,
   acceptedKeys: readonly string[],
+  ofUpgrade: readonly Objection[] = [],
 ): Promise<Comparison> {
   const [warnings, refusals] = [new Set<string>(), new Set<string>()];
-  for (const { kind, key, text } of await objectionsTo(old, next, around)) {
+  for (const { kind, key, text } of [...(await objectionsTo(old, next, around)), ...ofUpgrade]) {
     if (kind === 'never') refusals.add(`${key}: ${text}`);
     else if (kind === 'warning') warnings.add(`${key}: ${text}`);
     else if (acceptedKeys.includes(key)) warnings.add(`${key} (accepted): ${text}`);

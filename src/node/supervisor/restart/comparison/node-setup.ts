@@ -10,6 +10,8 @@ import type { TlsContext } from '../../../../net/tls/tls-context.ts';
 export type Values = Readonly<Record<string, string>>;
 
 export interface NodeSetup {
+  /** Left out by release 0.9.0 and earlier ones, whose defaults allow more (`upgrade-rules.ts`). */
+  readonly isClosedByDefault?: true;
   readonly nodeId: number;
   readonly roles: string;
   /** The settings as they are written. */

@@ -9,6 +9,7 @@ import { asksForCertificate, type CertificateFiles, type NodeConfig, QUORATE } f
 import { ENVIRONMENT } from '../../../../config/environment/environment-source.ts';
 import { workingDirectoryOf } from '../../../../config/host-environment.ts';
 import {
+  CONTROLLER_MECHANISM_KEY,
   interBrokerListener,
   MECHANISM_KEY,
   prefixOf,
@@ -41,7 +42,6 @@ import { controllerSettings } from '../../description/node-settings.ts';
 import { kafkaHomeOf } from '../installation.ts';
 import type { ListenerSetup, NodeSetup, Stores, Values } from './node-setup.ts';
 
-const CONTROLLER_MECHANISM_KEY = 'sasl.mechanism.controller.protocol';
 const DEFAULT_MECHANISM = 'GSSAPI';
 const NO_ROLES: AccessRules['roles'] = { controller: [], broker: [], admin: [], readOnly: [] };
 
@@ -52,6 +52,7 @@ export function readSetup(node: ConfiguredNode, wallMs: number): NodeSetup {
   const file = kafkaFileOf(node);
   const home = kafkaHomeOf(around.environment, broker !== null, workingDirectoryOf(around));
   return {
+    isClosedByDefault: true,
     nodeId: node.nodeId,
     roles: [broker && 'broker', controller && 'controller'].filter(Boolean).join(),
     written: writtenValues(file, controller),
