@@ -1,3 +1,5 @@
+// First, so that no view takes the token in the address for a filter.
+import './live/token.ts';
 import { render } from 'preact';
 import { startRouting } from './address.ts';
 import { startListening } from './live/ticks.ts';

@@ -3,6 +3,7 @@
  * after an error response, and would not notice a process that hangs.
  */
 import type { Tick } from '../../../src/server/console/api.ts';
+import { withToken } from './token.ts';
 
 const RETRY_MS = 1_000;
 /** Ticks come every second. Without one for this time, connect again. */
@@ -19,7 +20,7 @@ export function openEventStream(onTick: (tick: Tick) => void): () => void {
   };
   const open = (): void => {
     source?.close();
-    source = new EventSource('/api/events');
+    source = new EventSource(withToken('/api/events'));
     source.addEventListener('tick', ({ data }: MessageEvent<string>) => {
       later(SILENCE_MS);
       onTick(JSON.parse(data) as Tick);

@@ -6,6 +6,7 @@ import { type ReadonlySignal, signal } from '@preact/signals';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import type { ApiFailure, Tick } from '../../../src/server/console/api.ts';
 import { noteMissing, noteRefusal, noteStatus, tick } from './ticks.ts';
+import { withToken } from './token.ts';
 
 export interface ApiResponse<T> {
   /** null: no response yet. */
@@ -170,7 +171,7 @@ export function post(path: string, body: unknown): Promise<Exchanged> {
 
 async function exchange(path: string, init: RequestInit, timeoutMs: number): Promise<Exchanged> {
   try {
-    const response = await fetch(path, { ...init, signal: AbortSignal.timeout(timeoutMs) });
+    const response = await fetch(withToken(path), { ...init, signal: AbortSignal.timeout(timeoutMs) });
     noteStatus(response.status);
     const body: unknown = await response.json();
     return response.ok ? { data: body } : { failure: body as ApiFailure };

@@ -1,13 +1,16 @@
 /** The life of a shadow: it loads Kafka's metadata, serves it, and reports each change of its verdict. */
 import type { Host } from '../../base/host.ts';
+import { shellWord } from '../../base/text/shell-word.ts';
 import type { ClientCredentials } from '../../client/admin.ts';
 import { ClientSecurity } from '../../client/client-tls.ts';
-import type { Address } from '../../config/address.ts';
+import { type Address, addressText, isWildcardHost } from '../../config/address.ts';
 import type { NodeConfig } from '../../config/config.ts';
+import { TOKEN_PARAMETER } from '../../server/console/query.ts';
 import { createLogger } from '../../server/runtime/logger.ts';
 import type { MigrationVerdict } from '../verdict.ts';
 import { checkAddresses } from './check-addresses.ts';
 import { Shadow } from './shadow.ts';
+import { newToken, tokenFile } from './shadow-token.ts';
 
 const START_POLL_MS = 50;
 const VERDICT_INTERVAL_MS = 2_000;
@@ -63,9 +66,19 @@ async function untilLoaded(io: Host, shadow: Shadow, timeoutMs: number): Promise
   }
 }
 
-async function serve(io: Host, shadow: Shadow, { config, report, writeLog }: ShadowRun): Promise<ShadowEnd> {
+async function serve(
+  io: Host,
+  shadow: Shadow,
+  { config, credentials, report, writeLog }: ShadowRun,
+): Promise<ShadowEnd> {
   const destination = { write: writeLog };
-  await shadow.serve(createLogger({ level: config.log.level, nodeId: config.nodeId, destination, pretty: true }));
+  const token = newToken(config, credentials);
+  await shadow.serve(
+    createLogger({ level: config.log.level, nodeId: config.nodeId, destination, pretty: true }),
+    token,
+  );
+  using file = token === null ? null : tokenFile(config, token);
+  if (token !== null && file !== null) for (const line of accessLines(config, token, file.path)) io.err(`${line}\n`);
   let [reported, before] = ['', ''];
   while (!io.interrupted.aborted) {
     if (await shadow.hasQuorateTakenOver()) return { kind: 'takenOver' };
@@ -82,6 +95,18 @@ async function serve(io: Host, shadow: Shadow, { config, report, writeLog }: Sha
     await io.pause(VERDICT_INTERVAL_MS, io.interrupted);
   }
   return { kind: 'interrupted' };
+}
+
+function accessLines({ http, ports, security }: NodeConfig, token: string, file: string): readonly string[] {
+  const reachable = (address: Address): string =>
+    addressText(isWildcardHost(address.host) ? { ...address, host: 'localhost' } : address);
+  const scheme = security.listeners.QUORATE.protocol === 'plaintext' ? 'http' : 'https';
+  const options = `--bootstrap-controller ${ports.map(reachable).join()} --command-config ${shellWord(file)}`;
+  return [
+    'This shadow has credentials for the cluster, so it serves only those who have its token.',
+    ...(http === null ? [] : [`Console:  ${scheme}://${reachable(http)}/?${TOKEN_PARAMETER}=${token}`]),
+    `Commands: quorate cluster health ${options}`,
+  ];
 }
 
 /** The text of a failed attempt to follow changes with each address that is tried. */

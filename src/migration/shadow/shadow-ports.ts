@@ -10,6 +10,7 @@ import { ownNode } from '../../server/runtime/own-node.ts';
 import type { FollowedQuorum } from '../follower/ports.ts';
 import type { KafkaLink } from '../kafka-link.ts';
 import { ShadowServers } from './shadow-servers.ts';
+import { withTokenLogin } from './shadow-token.ts';
 
 /** Quorate's clients log in with Kafka's protocol. Any other request in that protocol ends the connection. */
 const ONLY_LOGINS: Interceptor = {
@@ -29,15 +30,17 @@ export interface ServedShadow {
 export async function serveShadow(
   quorum: FollowedQuorum,
   link: KafkaLink,
-  config: NodeConfig,
+  given: NodeConfig,
   logger: NodeLogger,
+  token: string | null = null,
 ): Promise<ServedShadow> {
+  const config = token === null ? given : withTokenLogin(given, token);
   const log: Log = (level, event, detail) => {
     if (event === 'listener-open') warnOpen(config, logger);
     else logger.log(level, event, detail);
   };
   const ports = new ControllerPorts(config, log);
-  const servers = new ShadowServers({ quorum, link, config, ports, log, program: 'shadow' });
+  const servers = new ShadowServers({ quorum, link, config, ports, log, program: 'shadow', token });
   const kafka = new KafkaListener({
     service: servers.service,
     node: ownNode(config, logger),

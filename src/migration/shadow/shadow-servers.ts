@@ -34,6 +34,7 @@ import { FollowedView } from './followed-view.ts';
 import { FollowerMeasures } from './follower-measures.ts';
 import { shadowRoutes } from './shadow-routes.ts';
 import { lacking, ShadowService } from './shadow-service.ts';
+import { behindToken } from './shadow-token.ts';
 
 const READINESS_CHECK_MS = 200;
 
@@ -51,6 +52,15 @@ export interface ShadowServersOptions {
   readonly mbeans?: MBeanFeed | undefined;
   /** More routes. They replace those with the same path. */
   readonly routes?: readonly Route[];
+  /** For a shadow: what the console's API asks for, in place of a login. */
+  readonly token?: string | null;
+}
+
+/** The routes check the token themselves. So metrics need none, and the console passes no password on to brokers. */
+class ListenerWithoutLogins extends HttpListener {
+  override take(...[socket, , , consoleRefusal]: Parameters<HttpListener['take']>): void {
+    super.take(socket, null, null, consoleRefusal);
+  }
 }
 
 export class ShadowServers {
@@ -86,6 +96,7 @@ export class ShadowServers {
     standIn,
     mbeans,
     routes = [],
+    token = null,
   }: ShadowServersOptions) {
     const view = new FollowedView(quorum, config, program);
     this.#ports = ports;
@@ -103,7 +114,7 @@ export class ShadowServers {
       voterAddresses: () => quorum.status().voters.map(({ address }) => address),
     };
     this.grpc = this.#grpcServer(log, standIn);
-    this.http = new HttpListener({
+    this.http = new (token === null ? HttpListener : ListenerWithoutLogins)({
       node: { acls: () => this.metadata.state().acls, whyNotReady: () => this.#readiness.problem },
       routes: [
         ...routes,
@@ -111,7 +122,7 @@ export class ShadowServers {
         metricsRoute({ text: (compat) => this.#metricsText(compat ?? config.metrics.compat) }),
         ...shadowRoutes(this.#consoleNode(log), view, this.service.slices, link),
         ...consolePage(),
-      ],
+      ].map((route) => (token === null ? route : behindToken(route, token))),
       names: namesOf(config),
       log,
     });

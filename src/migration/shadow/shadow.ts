@@ -75,8 +75,8 @@ export class Shadow {
   }
 
   /** Opens its ports. Call this once it has the metadata, because that has the users and ACLs for its own readers. */
-  async serve(logger: NodeLogger): Promise<void> {
-    this.#served = await serveShadow(this.#follower, this.#link, this.#options.config, logger);
+  async serve(logger: NodeLogger, token: string | null): Promise<void> {
+    this.#served = await serveShadow(this.#follower, this.#link, this.#options.config, logger, token);
   }
 
   /** It asks the voters only about topics that are new or differ, so it may be called often. */

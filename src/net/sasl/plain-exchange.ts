@@ -13,7 +13,7 @@ export function plainExchange(passwordsOf: (user: string) => readonly string[]):
     if (user === '' || password === '') return refused('the user name or the password is empty');
     const wanted = passwordsOf(user);
     // Always compared, so that the response time does not reveal whether the user exists.
-    const isRight = (wanted.length === 0 ? [''] : wanted).some((each) => areEqual(password, each));
+    const isRight = (wanted.length === 0 ? [''] : wanted).some((each) => isSameSecret(password, each));
     if (wanted.length === 0) return refused('there is no such user for PLAIN');
     if (!isRight) return refused('the password is wrong');
     if (authorizedAs !== '' && authorizedAs !== user) return refused('it wants to act as another user');
@@ -22,7 +22,8 @@ export function plainExchange(passwordsOf: (user: string) => readonly string[]):
   return { next };
 }
 
-function areEqual(a: string, b: string): boolean {
+/** Takes the same time wherever the two differ. */
+export function isSameSecret(a: string, b: string): boolean {
   const digest = (text: string): Buffer => createHash('sha256').update(text).digest();
   return timingSafeEqual(digest(a), digest(b));
 }

@@ -19,12 +19,18 @@ export function commandLine(config: NodeConfig, ...words: readonly string[]): st
   const { listeners, client } = config.security;
   const { protocol, sasl } = listeners.QUORATE;
   const needsPassword = sasl !== null && protocol !== 'mtls';
-  const login = needsPassword && client.sasl === null && !sasl.java?.ofNodes ? ['--command-config', CLIENT_FILE] : [];
+  const needsFile = (needsPassword && client.sasl === null && !sasl.java?.ofNodes) || hasShadowToken(config);
+  const login = needsFile ? ['--command-config', CLIENT_FILE] : [];
   const isOpen = protocol === 'plaintext' && !needsPassword && own !== undefined;
   // The file does not have the address of a shadow.
   const address = own !== undefined && (isOpen || config.nodeId < 0) ? ['--bootstrap-server', addressText(own)] : [];
   const line = ['quorate', ...(isOpen ? [] : ['-c', config.file]), ...words, ...address, ...login];
   return line.map(shellWord).join(' ');
+}
+
+/** Only the port of a shadow can ask for a password that its listener's settings do not have. */
+function hasShadowToken({ nodeId, ports, security }: NodeConfig): boolean {
+  return nodeId < 0 && security.listeners.QUORATE.sasl === null && ports.some((port) => port.security.sasl !== null);
 }
 
 /** Which controller answers, and the command that prints the same. */

@@ -5,6 +5,8 @@ import { didYouMean } from '../../base/text/closest-name.ts';
 
 export const MAX_PAGE = 1_000;
 const DEFAULT_PAGE = 100;
+/** The token of a shadow. Every route accepts it, because a browser keeps it for whatever serves that address next. */
+export const TOKEN_PARAMETER = 'token';
 
 export class Query {
   readonly #search: URLSearchParams;
@@ -13,6 +15,7 @@ export class Query {
   constructor(search: URLSearchParams, names: readonly string[]) {
     this.#search = search;
     for (const name of search.keys()) {
+      if (name === TOKEN_PARAMETER) continue;
       const allowed = names.length === 0 ? '; this route takes no parameters' : `; allowed: ${names.join(', ')}`;
       if (!names.includes(name)) throw wrong(`there is no parameter '${name}'${didYouMean(name, names) || allowed}`);
       if (search.getAll(name).length > 1) throw wrong(`the parameter ${name} is given twice`);

@@ -53,7 +53,7 @@ function expectDifference(title: string, casesOn: (state: AccessState) => readon
       hasJavaAuthorizer: false,
       plannedTopics: [],
       mayDeleteOnCluster: false,
-      seesAllTopics: false,
+      seesAllTopics: () => false,
       kafkaLists: () => false,
     } as const;
     const state = { acls: table, topics: NO_TOPICS, lag: null };

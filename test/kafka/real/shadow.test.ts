@@ -1,6 +1,6 @@
 /** `quorate shadow` beside Kafka's own controllers. */
-import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { must } from '../../../src/base/assert.ts';
 import { AdminClient } from '../../../src/client/admin-client.ts';
@@ -41,17 +41,24 @@ interface RunningShadow {
   readonly program: Program;
   readonly admin: AdminClient;
   readonly url: string;
+  readonly token: string;
   quorate(line: string): Promise<Outcome>;
 }
 
 async function startShadow(args: readonly string[]): Promise<RunningShadow> {
   const [listen = '', http = ''] = (await freePorts(2)).map((port) => `127.0.0.1:${port}`);
   const program = Program.quorate(['shadow', ...args, '--listen', listen, '--http', http]);
-  const admin = AdminClient.connect({ bootstrap: [listen], timeoutMs: STEP_MS });
-  onTestFinished(async () => void (await Promise.all([admin.close(), program.stop('SIGKILL')])));
+  onTestFinished(async () => void (await program.stop('SIGKILL')));
   await program.prints(/Can move: +yes/);
-  const quorate = (line: string): Promise<Outcome> => run([...line.split(' '), '--bootstrap-server', listen]);
-  return { program, admin, url: `http://${http}`, quorate };
+  await until(() => program.stderr.includes('Commands:'), 'the token');
+  const [, token = '', file = ''] = /\?token=(\S+)\n.*--command-config (\S+)/.exec(program.stderr) ?? [];
+  onTestFinished(() => rmSync(dirname(file), { recursive: true, force: true }));
+  const sasl = { mechanism: 'PLAIN', name: 'shadow', password: token } as const;
+  const admin = AdminClient.connect({ bootstrap: [listen], timeoutMs: STEP_MS, sasl });
+  onTestFinished(() => admin.close());
+  const quorate = (line: string): Promise<Outcome> =>
+    run([...line.split(' '), '--bootstrap-server', listen, '--command-config', file]);
+  return { program, admin, url: `http://${http}`, token, quorate };
 }
 
 function runTool(cluster: MigratingCluster, name: string, line: string): Promise<string> {
@@ -82,14 +89,15 @@ async function nextSnapshot(
 }
 
 /** Opens pages of the console. None may offer a change or have an error. */
-async function visitConsole({ url }: RunningShadow, name: string, paths: readonly string[]): Promise<void> {
+async function visitConsole({ url, token }: RunningShadow, name: string, paths: readonly string[]): Promise<void> {
   const chromium = findChromium();
   if (chromium === null) return;
   const browser = await TestBrowser.launch(chromium);
   try {
     const page = await (await browser.context(1280)).newPage();
     for (const path of paths) {
-      await page.goto(`${url}/${path}`);
+      // The first page gets the token, and the browser keeps it for the others.
+      await page.goto(path === '' ? `${url}/?token=${token}` : `${url}/${path}`);
       await page.getByText("This cluster runs on Kafka's controllers.").waitFor();
       await page.locator('.verdict.well, .verdict.ill').waitFor();
       await page.locator('main :is(table, dl, .lead, p)').first().waitFor();

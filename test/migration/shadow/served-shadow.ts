@@ -21,13 +21,18 @@ export interface Served {
   readonly warnings: readonly LogDetail[];
 }
 
-export async function servedShadow(kafka: FakeKafka, yaml = '', host = '127.0.0.1'): Promise<Served> {
+export async function servedShadow(
+  kafka: FakeKafka,
+  yaml = '',
+  host = '127.0.0.1',
+  token: string | null = null,
+): Promise<Served> {
   const { config, ...addresses } = await configOf(yaml, host);
   const warnings: LogDetail[] = [];
   const log: typeof SILENT.log = (level, _event, detail = {}) => {
     if (level === 'warn') warnings.push(detail);
   };
-  const served = await serveShadow(kafka, kafka, { ...config, nodeId: -1 }, { ...SILENT, log });
+  const served = await serveShadow(kafka, kafka, { ...config, nodeId: -1 }, { ...SILENT, log }, token);
   onTestFinished(() => served.close());
   return { ...addresses, warnings };
 }

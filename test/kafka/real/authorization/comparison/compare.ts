@@ -63,7 +63,7 @@ function compareOutcome(round: Round, outcome: Outcome, at: number): readonly Co
     kafkaAllows: (request, about = WHOLE) => kafka.verdictOn(request, about) === ALLOWED,
     kafkaLists: (topic) => kafka.outcomeOf('MetadataOfAll').revealed.includes(topic),
     mayDeleteOnCluster,
-    seesAllTopics: EXISTING_TOPICS.every((topic) => kafka.outcomeOf('MetadataOfAll').revealed.includes(topic)),
+    seesAllTopics: () => EXISTING_TOPICS.every((topic) => kafka.outcomeOf('MetadataOfAll').revealed.includes(topic)),
     aclDenies,
   });
   const errors = [...codes.keys()].map((item) => {

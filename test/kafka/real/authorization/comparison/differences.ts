@@ -33,8 +33,8 @@ export interface Verdict {
   /** The topics that the request moves without naming them, as far as its response shows the console's plan. */
   readonly plannedTopics: readonly string[];
   readonly mayDeleteOnCluster: boolean;
-  /** Kafka's list of all topics leaves none out for the client. */
-  readonly seesAllTopics: boolean;
+  /** Whether Kafka's list of all topics leaves none out for the client. */
+  seesAllTopics(): boolean;
   /** Whether Kafka allows the client an item of a request. `item` left out: the whole request. */
   kafkaAllows(request: RequestName, item?: string): boolean;
   /** Whether Kafka's list of all topics shows this one to the client. */
@@ -147,7 +147,7 @@ export const DIFFERENCES: readonly Difference[] = [
       if (v.name === 'GET /api/moves' && v.aspect === 'list') return v.kafkaLists(v.item) ? null : HIDDEN;
       if (v.aspect !== 'error') return null;
       if (isChangeOf(READS_CLUSTER, v) && !mayDescribeCluster(v)) return DENIED;
-      if (isChangeOf(['decommission', 'rebalance'], v) && !v.seesAllTopics) return DENIED;
+      if (isChangeOf(['decommission', 'rebalance'], v) && !v.seesAllTopics()) return DENIED;
       return isChangeOf(READS_TOPIC, v) && !v.kafkaAllows('Metadata', v.item) ? DENIED : null;
     },
   },
