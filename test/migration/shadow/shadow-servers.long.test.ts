@@ -13,6 +13,7 @@ import { listening, mockBroker } from '../../brokers/mock-broker.ts';
 import { changeSettings, createTopics, heartbeat, topic } from '../../controller/requests.ts';
 import { freePorts } from '../../e2e/cluster.ts';
 import { until } from '../../e2e/until.ts';
+import { findChromium, TestBrowser } from '../../server/console/browser.ts';
 import { getJson, postJson } from '../../server/console/page-requests.ts';
 import { correlation, FakeInbox, VOTE } from '../../server/grpc/fake-service.ts';
 import { formattedNode, SILENT } from '../../server/runtime/formatted-node.ts';
@@ -253,4 +254,21 @@ describe('a stand-in', () => {
     await until(() => inbox.count('requestFailed') + inbox.count('response') > 0, 'the outcome of the request');
     expect(inbox.count('response')).toBe(0);
   });
+});
+
+const chromium = findChromium();
+
+test.skipIf(chromium === null)('a browser keeps the token of the address for other tabs, and hides it', async () => {
+  const { url } = await servedShadow(new FakeKafka(), '', '127.0.0.1', 'the-token');
+  const browser = await TestBrowser.launch(chromium ?? '');
+  onTestFinished(() => browser.close());
+  const context = await browser.context(1280);
+  const [first, second] = [await context.newPage(), await context.newPage()];
+  await first.goto(`${url}/topics`);
+  await first.getByText('this shadow needs its token').first().waitFor();
+  await first.goto(`${url}/topics?token=the-token`);
+  await first.getByRole('link', { name: 'orders' }).first().waitFor();
+  expect(first.url()).toBe(`${url}/topics`);
+  await second.goto(`${url}/topics`);
+  await second.getByRole('link', { name: 'orders' }).first().waitFor();
 });
