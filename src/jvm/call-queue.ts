@@ -33,7 +33,8 @@ export interface QueuedCall {
   /** The user, together with what it claims to be. */
   readonly name: string;
   readonly bytes: number;
-  readonly isLogin: boolean;
+  /** null: it is no login. */
+  readonly login: { readonly mayFillHeap: boolean } | null;
   /** The call keeps its slots until this resolves with whether it has succeeded. It must not reject. */
   run(): Promise<boolean>;
   /** Too many calls wait, so this one will not run. */
@@ -78,7 +79,7 @@ export class CallQueue {
 
   #hasSlotFor(call: QueuedCall): boolean {
     const { user, name } = call;
-    if (isLargeLogin(call) && this.#largeLoginBytes >= MAX_LARGE_LOGIN_BYTES) return false; // invariant 5
+    if (largeBytesOf(call) > 0 && this.#largeLoginBytes >= MAX_LARGE_LOGIN_BYTES) return false; // invariant 5
     if (this.#slots < SHARED_SLOTS && (this.#slotsOfUser.get(user) ?? 0) < SLOTS_PER_USER) return true; // invariant 2
     return this.#slots < SHARED_SLOTS + RESERVED_SLOTS && this.#quickNames.has(name) && !this.#slotsOfName.has(name);
   }
@@ -99,7 +100,7 @@ export class CallQueue {
     addTo(this.#slotsOfUser, call.user, slots);
     addTo(this.#slotsOfName, call.name, slots);
     this.#slots += slots;
-    if (isLargeLogin(call)) this.#largeLoginBytes += sign * call.bytes;
+    this.#largeLoginBytes += sign * largeBytesOf(call);
   }
 
   #noteQuick(name: string): void {
@@ -122,8 +123,10 @@ export class CallQueue {
   }
 }
 
-function isLargeLogin({ isLogin, bytes }: QueuedCall): boolean {
-  return isLogin && bytes > LARGE_LOGIN_BYTES;
+/** What a call counts as for invariant 5. */
+function largeBytesOf({ login, bytes }: QueuedCall): number {
+  if (login?.mayFillHeap === true) return MAX_LARGE_LOGIN_BYTES;
+  return login !== null && bytes > LARGE_LOGIN_BYTES ? bytes : 0;
 }
 
 function tryLeave(lines: Lines, key: string, call: QueuedCall): boolean {

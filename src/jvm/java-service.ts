@@ -27,6 +27,8 @@ export interface LoginCaller {
   readonly principal: string | null;
   /** Who it says it is. That counts only after a login with this claim has succeeded from its address. */
   readonly claim: string;
+  /** Its message can take much memory however short it is, so such calls take turns. */
+  readonly mayFillHeap: boolean;
   /** Whether a result of the call ends the login with success. */
   isAccepted(result: unknown): boolean;
 }
@@ -174,7 +176,7 @@ export class HostedService implements JavaService {
       };
       const name = `${owner} ${login?.claim ?? ''}`;
       const queued: QueuedCall | null =
-        owner === undefined ? null : { user: owner, name, bytes: json.length, isLogin: login !== null, run, drop };
+        owner === undefined ? null : { user: owner, name, bytes: json.length, login, run, drop };
       const timer = setTimeout(() => {
         const error = this.#unavailable(`it gave no response in ${timeoutMs / 1000} s`);
         if (queued === null || !queue.tryRemove(queued)) this.#reportCall(error);

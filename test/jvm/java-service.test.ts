@@ -81,7 +81,7 @@ test('runs few large calls at a time, and rejects those for which there is no me
 
 /** `isValid`: its login succeeds. */
 function firstLogin(address: string, claim: string, isValid = false): LoginCaller {
-  return { address, principal: null, claim, isAccepted: () => isValid };
+  return { address, principal: null, claim, mayFillHeap: false, isAccepted: () => isValid };
 }
 
 test('gives an address no further threads for the names that it makes up', async () => {
@@ -115,6 +115,18 @@ test('checks one very large login at a time, and drops those of the address that
   void call('slow', firstLogin('third', 'carol'), large);
   expect([running.length, await ofEve[1]]).toEqual([1, expect.stringContaining('too many calls wait')]);
   expect(await call('quick', firstLogin('fourth', 'dave'))).toBe('done');
+  running[0]?.({ result: null });
+  await vi.advanceTimersByTimeAsync(0);
+  running[1]?.({ result: null });
+  expect(await ofAlice).toBe('done');
+});
+
+test('lets addresses take turns with logins that may fill the heap', async () => {
+  const { running, call } = await start();
+  const ticketFrom = (address: string): LoginCaller => ({ ...firstLogin(address, ''), mayFillHeap: true });
+  for (let count = 0; count < SLOTS_PER_USER; count++) void call('slow', ticketFrom('eve'));
+  const ofAlice = call('quick', ticketFrom('other'));
+  expect(running).toHaveLength(1);
   running[0]?.({ result: null });
   await vi.advanceTimersByTimeAsync(0);
   running[1]?.({ result: null });

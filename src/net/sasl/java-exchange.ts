@@ -46,14 +46,17 @@ export function javaExchange(
   onOutage: () => void,
 ): AsyncExchange {
   const id = ++lastId;
-  let caller: LoginCaller | null = null;
+  let claim: string | null = null;
   const reportIfDown = (): void => {
     if (service.isDown) onOutage();
   };
   const next = async (message: Uint8Array): Promise<SaslOutcome> => {
     const waiting = setInterval(reportIfDown, OUTAGE_INTERVAL_MS).unref();
-    const args = { address, tls, id, isFirst: caller === null, message: Buffer.from(message).toString('base64') };
-    caller ??= { address, principal, claim: claimedUser(mechanism, message), isAccepted };
+    const isFirst = claim === null;
+    const args = { address, tls, id, isFirst, message: Buffer.from(message).toString('base64') };
+    claim ??= claimedUser(mechanism, message);
+    // Java allocates whatever length the authenticator of a ticket claims.
+    const caller = { address, principal, claim, mayFillHeap: isFirst && mechanism === 'GSSAPI', isAccepted };
     try {
       return outcomeOf((await service.call('next', args, caller)) as ServerStep, () => service.isDown);
     } catch (thrown) {
