@@ -33,8 +33,8 @@ export const TLS_SETUPS = [
  * @type {import('./run-steps.mjs').Step}
  */
 export const PORTS = [
-  'nearly valid input at the ports',
-  `${program('ports/main')} --seed 1 --cases 300 --setup ssl,sasl,roles,java,stand-in,shadow,library`,
+  'nearly valid and costly input at the ports',
+  `${program('ports/main')} --seed 1 --cases 300 --setup ssl,sasl,roles,java,costly-ssl,costly-sasl,stand-in,shadow,library`,
 ];
 
 /** A virtual environment of Python, for librdkafka's clients. */

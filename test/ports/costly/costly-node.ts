@@ -65,7 +65,7 @@ export class CostlyNode implements Subject {
     const problems = await served.check();
     this.#problems = problems.length > 0 ? problems : await this.#unservedBystanders();
     const stallMs = Math.max(0, ...this.#newStallsMs());
-    const stall = { title: `${kind} stalls the controller`, detail: `for ${stallMs} ms of processor time` };
+    const stall = { title: `a stall by ${kind}`, detail: `${stallMs} ms of processor time` };
     return {
       protocol: plan.protocol,
       steps: [`${plan.connections} connection(s) from ${addresses} address(es): ${plan.text}`],

@@ -125,18 +125,26 @@ function pingByte(tls: Tls13, at: number, paddingBytes = 0): Buffer {
 
 const repeatedRecords: DrawPlan = (draw) => {
   const [words, record] = draw.entry(REPEATED);
-  const [connections, total] = [draw.pick([1, 1, 10]), draw.pick([2_000, 80_000, 80_000])];
+  const [connections, total] = [draw.pick([1, 20, 20]), draw.pick([2_000, 60_000, 60_000])];
   // The records end with a whole request.
   const count = 2 * PING.length * Math.ceil(total / connections / (2 * PING.length));
   const context = usualContext(draw, draw.chance(0.3));
+  // The records take long to make, and should arrive at the same time.
+  const allMade = Promise.withResolvers<void>();
+  let made = 0;
   return {
     text: `${count} records of TLS 1.3: ${words}`,
     protocol: 'TLS',
     connections,
     async run(visit) {
       const tls = await visit.secure(context);
+      const records = tls && [...Array.from({ length: count }, (_, at) => record(tls, at)), tls.records(PING)];
+      const bytes = Buffer.concat(records ?? []);
+      visit.extendCase();
+      if (++made === connections) allMade.resolve();
+      await allMade.promise;
       if (tls === null) return;
-      visit.write(Buffer.concat([...Array.from({ length: count }, (_, at) => record(tls, at)), tls.records(PING)]));
+      visit.write(bytes);
       await visit.awaitResponse(tls.data);
     },
   };

@@ -47,14 +47,15 @@ export function usualContext(draw: Draw, hasCertificate: boolean): SecureContext
 /** One connection. */
 export class Visit {
   readonly depths: Set<Depth> = new Set();
+  /** Lets the time of the case begin again, because the client itself has used it up. */
+  readonly extendCase: () => void;
   readonly #listeners: Listeners;
   readonly #address: string;
-  readonly #onWrite: () => void;
   #socket: Socket | null = null;
 
-  /** `address`: its own, on the loopback. `onWrite` is called when it has sent records that took long to make. */
-  constructor(listeners: Listeners, address: string, onWrite: () => void) {
-    this.#onWrite = onWrite;
+  /** `address`: its own, on the loopback. */
+  constructor(listeners: Listeners, address: string, extendCase: () => void) {
+    this.extendCase = extendCase;
     this.#listeners = listeners;
     this.#address = address;
   }
@@ -78,7 +79,6 @@ export class Visit {
 
   write(bytes: Buffer): void {
     if (this.#socket?.writable === true) this.#socket.write(bytes);
-    this.#onWrite();
   }
 
   async awaitResponse(wire: Wire): Promise<void> {

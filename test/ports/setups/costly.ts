@@ -34,7 +34,7 @@ function costlySetup(setup: Pick<Setup, 'help' | 'protocols' | 'share'>, prepare
 }
 
 export const COSTLY_SSL: Setup = costlySetup(
-  { help: 'costly handshakes, records and requests, with certificates and ACLs', protocols: ['TLS'], share: 0.08 },
+  { help: 'costly handshakes, records and requests, with certificates and ACLs', protocols: ['TLS'], share: 0.05 },
   (dir) => ({
     security: writeCertificates(dir),
     lines: [...sslLines(dir), ACL_LINE, 'super.users=User:CN=controller-1;User:CN=admin'],
@@ -48,7 +48,7 @@ export const COSTLY_SASL: Setup = costlySetup(
   {
     help: 'costly logins by Kerberos, OAuth and passwords, and requests, with SASL_SSL (needs Java and Maven)',
     protocols: ['SASL'],
-    share: 0.04,
+    share: 0.03,
   },
   (dir) => {
     const [realm, issuer] = [writeRealm(dir), writeIssuer(dir)];
