@@ -34,7 +34,7 @@ export const TLS_SETUPS = [
  */
 export const PORTS = [
   'nearly valid and costly input at the ports',
-  `${program('ports/main')} --seed 1 --cases 300 --setup ssl,sasl,roles,java,costly-ssl,costly-sasl,stand-in,shadow,library`,
+  `${program('ports/main')} --seed 1 --cases 300 --setup ssl,sasl,sasl-ssl,roles,java,costly-ssl,costly-sasl,stand-in,shadow,library`,
 ];
 
 /** A virtual environment of Python, for librdkafka's clients. */

@@ -91,12 +91,21 @@ export class KafkaConnection {
     }
   };
 
+  /** Node's HTTP/2 writes to a TLS socket past its queue, and aborts the process if another write has not ended. */
+  #goOnOnceWritten(): void {
+    this.#busy = true;
+    this.#waitFor('read its response');
+    this.#socket.write('', () => {
+      this.#stopWaiting();
+      this.#goOn();
+    });
+  }
+
   /** Passes the socket on. */
-  #leave(initialBytes: Buffer): void {
+  #leave(): void {
     const socket = this.#socket;
     socket.off('readable', this.#read).off('end', this.#destroy).off('close', this.#end);
     this.#end();
-    socket.unshift(initialBytes);
     if (!this.#options.leave(socket)) socket.destroy();
   }
 
@@ -122,7 +131,9 @@ export class KafkaConnection {
         return null;
       }
       if (protocolOf(size) === 'grpc') {
-        this.#leave(size);
+        this.#socket.unshift(size);
+        if (this.#socket.writableLength === 0) this.#leave();
+        else this.#goOnOnceWritten();
         return null;
       }
       this.#size = size.readInt32BE();
