@@ -4,6 +4,7 @@ import type { Socket } from 'node:net';
 import { BoundedMap } from '../../base/collections/bounded-map.ts';
 import { messageOf, systemCodeOf } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
+import { LogRate } from '../../base/log-rate.ts';
 
 /** Number of logged failures that are remembered. */
 const MAX_LOGGED = 1000;
@@ -11,6 +12,8 @@ const MAX_LOGGED = 1000;
 export class FailedHandshakes {
   readonly #log: Log;
   readonly #logged = new BoundedMap<string, true>(MAX_LOGGED);
+  /** A client may have many addresses. */
+  readonly #rate = new LogRate(60, 60_000);
   #closed = false;
 
   constructor(log: Log) {
@@ -46,7 +49,7 @@ export class FailedHandshakes {
     socket.destroy();
     if (this.#closed) return;
     const key = `${remoteAddress} ${code}`;
-    if (this.#logged.has(key)) return;
+    if (this.#logged.has(key) || this.#rate.admit(performance.now()) === null) return;
     this.#logged.set(key, true);
     this.#log('warn', 'tls-handshake-failed', { peer: remoteAddress, code, message });
   }

@@ -58,7 +58,7 @@ class EncryptedBytes extends PacedSocket {
   #keys: (() => HandshakeKeys) | null = null;
   /** null: the handshake is not over. */
   #secured: TLSSocket | null = null;
-  #uncheckedBytes = 0;
+  #bytesWithoutData = 0;
   #decryptedBytes = 0;
   #isRefused = false;
 
@@ -110,15 +110,11 @@ class EncryptedBytes extends PacedSocket {
 
   /** Invariant 2. */
   #checkForData(bytes: number): string | null {
-    const beforeThisPiece = this.#uncheckedBytes;
-    this.#uncheckedBytes += bytes;
-    if (beforeThisPiece < MAX_BYTES_WITHOUT_DATA) return null;
     const decryptedBytes = this.#secured?.bytesRead ?? 0;
-    if (decryptedBytes === this.#decryptedBytes)
-      return `it has sent ${MAX_BYTES_WITHOUT_DATA} bytes of TLS without any part of a request`;
-    this.#decryptedBytes = decryptedBytes;
-    this.#uncheckedBytes = bytes;
-    return null;
+    if (decryptedBytes > this.#decryptedBytes) [this.#decryptedBytes, this.#bytesWithoutData] = [decryptedBytes, 0];
+    this.#bytesWithoutData += bytes;
+    if (this.#bytesWithoutData <= MAX_BYTES_WITHOUT_DATA) return null;
+    return `it has sent ${MAX_BYTES_WITHOUT_DATA} bytes of TLS without any part of a request`;
   }
 
   /** What is decrypted already can still be read. */

@@ -1,10 +1,12 @@
 /** What a port lets OpenSSL work on. */
 import { once } from 'node:events';
 import { connect as connectTcp, type Socket } from 'node:net';
-import { type ConnectionOptions, connect, TLSSocket } from 'node:tls';
+import { type ConnectionOptions, connect, createSecureContext, TLSSocket } from 'node:tls';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { must } from '../../../src/base/assert.ts';
 import { type Arrival, Port } from '../../../src/net/port/port.ts';
 import { TlsSource } from '../../../src/net/tls/tls-source.ts';
+import { SUITE, Tls13 } from '../../ports/tls/tls13.ts';
 import { extension, type Holder, issue, keyFor } from '../tls/any-certificate.ts';
 import { KEYS_TIMEOUT_MS, TestCertificates } from '../tls/test-certificates.ts';
 
@@ -84,6 +86,24 @@ test('refuses a ClientHello in the format of SSL 2, behind which it could not co
   const { port, lines } = await open();
   expect(await outcomeOf(connectTcp(port, '127.0.0.1'), Buffer.from('802e010303', 'hex'))).toBe('closed');
   expect(lines).toEqual([expect.stringContaining('its handshake cannot be read')]);
+});
+
+test('ends a connection for a flood of key updates, but not for some between its requests', async () => {
+  const { port, lines } = await open();
+  const socket = connectTcp(port, '127.0.0.1');
+  onTestFinished(() => void socket.destroy());
+  const tls = must(await Tls13.open(socket, createSecureContext({ ciphers: SUITE }), null), 'the handshake must pass');
+  const isServedAfter = async (length: number): Promise<boolean> => {
+    const updates = Array.from({ length }, () => tls.keyUpdate(true));
+    socket.write(Buffer.concat([...updates, tls.records(Buffer.from(REQUEST))]));
+    await tls.data.until(() => tls.data.bytes.length >= REQUEST.length);
+    return tls.data.take(REQUEST.length).toString() === REQUEST;
+  };
+  // A connection that is closed with unread bytes is reset.
+  socket.on('error', () => socket.destroy());
+  for (let round = 0; round < 6; round++) expect(await isServedAfter(1000)).toBe(true);
+  expect(await isServedAfter(3000)).toBe(false);
+  expect(lines).toEqual([expect.stringContaining('without any part of a request')]);
 });
 
 test('passes on megabytes that directly follow a short chain', async () => {
