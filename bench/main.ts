@@ -23,6 +23,8 @@ import {
   residentBytes,
   startCluster,
 } from './fixture.ts';
+import { connectionRate } from './flood/connection-rate.ts';
+import { flood } from './flood/flood.ts';
 import { idle } from './idle.ts';
 import { kafka } from './kafka.ts';
 import { metrics } from './metrics.ts';
@@ -58,9 +60,11 @@ const BENCHMARKS: Readonly<Record<string, () => Promise<void>>> = {
   attached: () => attached(note),
   startup,
   commands,
+  'connection-rate': () => connectionRate(note),
   connections: () => connections(note),
   deletions: () => deletions(note),
   failover,
+  flood: () => flood(note),
   idle: () => idle(note),
   million,
   kafka: () => kafka(note),
@@ -76,8 +80,8 @@ const BENCHMARKS: Readonly<Record<string, () => Promise<void>>> = {
   snapshots: () => withCluster((cluster, admin) => snapshots(cluster, admin, note), SNAPSHOT_YAML),
   topics: () => withCluster((cluster, admin) => topics(cluster, admin, note)),
 };
-/** These take from ten minutes to more than an hour. They run only when they are named. */
-const ON_REQUEST = ['deletions', 'large-migration', 'migration'];
+/** These take from several minutes to more than an hour. They run only when they are named. */
+const ON_REQUEST = ['connection-rate', 'deletions', 'flood', 'large-migration', 'migration'];
 
 async function startup(): Promise<void> {
   const elapsed: number[] = [];

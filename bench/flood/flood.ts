@@ -1,0 +1,124 @@
+/**
+ * Three controllers with mutual TLS and a real broker, while 100 addresses send costly handshakes and key updates to
+ * each controller (`clients.ts`). Meanwhile the broker restarts, and a client with a long RSA chain connects.
+ */
+import { spawn } from 'node:child_process';
+import { generateKeyPairSync } from 'node:crypto';
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { extname, join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { connect, createSecureContext, type SecureContext } from 'node:tls';
+import { OutgoingConnection } from '../../src/net/kafka/outgoing-connection.ts';
+import { KafkaProcesses } from '../../test/kafka/real/kafka-processes.ts';
+import { type Content, issue } from '../../test/net/tls/any-certificate.ts';
+import { WITH_STALL_PROBE } from '../../test/ports/costly/costly-node.ts';
+import { ms, spread } from '../table.ts';
+
+type Note = (what: string, value: string, goal?: string) => void;
+
+const SECONDS = Number(process.env.QUORATE_BENCH_FLOOD_SECONDS ?? 600);
+const BROKER = 101;
+const RESTARTS = 3;
+/** In DescribeCluster. */
+const CONTROLLERS = 2;
+
+export async function flood(note: Note): Promise<void> {
+  using dir = mkdtempDisposableSync(join(tmpdir(), 'quorate-bench-'));
+  const { lines, client } = writeCertificates(dir.path);
+  const wrapperOf = (): readonly string[] => ['env', `NODE_OPTIONS=${WITH_STALL_PROBE.join(' ')}`];
+  const cluster = await KafkaProcesses.start(3, lines, 'quorate', [], { wrapperOf });
+  try {
+    await cluster.startBroker(BROKER, { properties: lines });
+    await measure(cluster, client, note);
+  } finally {
+    await cluster.destroy();
+  }
+}
+
+async function measure(cluster: KafkaProcesses, client: SecureContext, note: Note): Promise<void> {
+  const ports = cluster.controllers.split(',').map((address) => Number(address.split(':')[1]));
+  const calmRestartMs = await restartBroker(cluster);
+  const known = await Promise.all(ports.map((port) => getIn(port, client)));
+  const logs = (): readonly string[] => cluster.controllerIds.map((id) => cluster.log(`controller-${id}`));
+  const [electionsBefore, logsBefore] = [cluster.elections(), logs()];
+  const program = join(import.meta.dirname, `clients${extname(import.meta.filename)}`);
+  const clients = spawn(process.execPath, [program, ...ports.map(String)], { stdio: ['ignore', 'pipe', 'inherit'] });
+  const endMs = performance.now() + 1000 * SECONDS;
+  const repeat = async (gapMs: number, work: () => Promise<unknown>): Promise<readonly number[]> => {
+    const durations: number[] = [];
+    for (; performance.now() < endMs; await sleep(gapMs)) durations.push(await timed(work));
+    return durations;
+  };
+  const restartMeanwhile = async (): Promise<readonly number[]> => {
+    const durations: number[] = [];
+    while (durations.length < RESTARTS) {
+      await sleep((1000 * SECONDS) / (2 * RESTARTS));
+      durations.push(await restartBroker(cluster));
+    }
+    return durations;
+  };
+  const [restarts, entries, waits] = await Promise.all([
+    restartMeanwhile(),
+    Promise.all(ports.map((port) => repeat(5000, async () => (await getIn(port, client)).close()))),
+    Promise.all(known.map((connection) => repeat(20, () => describe(connection)))),
+  ]).finally(() => clients.kill());
+  for (const connection of known) connection.close();
+  const stalls = logs().flatMap((log, at) => [...log.slice(logsBefore[at]?.length).matchAll(/^stall of (\d+) ms/gm)]);
+  const longest = (values: readonly number[]): string => ms(values.reduce((a, b) => Math.max(a, b), 0));
+  note(`flood of ${SECONDS} s: connections of the 100 addresses`, (await text(clients.stdout)).trim());
+  note('flood: elections', String(cluster.elections() - electionsBefore), '0');
+  note('flood: longest stall, in processor time', longest(stalls.map(([, each]) => Number(each))), '≤ 200 ms');
+  note('flood: longest wait for a response on an open connection', longest(waits.flat()));
+  note('flood: a new client with four RSA 4096 certificates gets its response', spread(entries.flat()));
+  note('flood: a broker stops, starts and serves', `${spread(restarts)}; before the flood ${ms(calmRestartMs)}`);
+}
+
+/** Returns the lines for the nodes' files, and the same chain for a client. */
+function writeCertificates(dir: string): { readonly lines: readonly string[]; readonly client: SecureContext } {
+  const holder = (name: string, more: Partial<Content>): Content => ({
+    name: [[['CN', name]]],
+    key: generateKeyPairSync('rsa', { modulusLength: 4096 }),
+    ...more,
+  });
+  const authority = (name: string): Content => holder(name, { isAuthority: true });
+  const [node, root] = [holder('node', { hosts: ['127.0.0.1'] }), authority('root')];
+  const holders = [node, authority('issuing'), authority('policy'), root];
+  const cert = holders.map((each, at) => issue(each, holders[at + 1] ?? root)).join('');
+  const [key, ca] = [node.key.privateKey.export({ type: 'pkcs8', format: 'pem' }), `${issue(root)}`];
+  writeFileSync(join(dir, 'node.pem'), `${key}${cert}`);
+  writeFileSync(join(dir, 'ca.crt'), ca);
+  const lines = [
+    ...['listener.security.protocol.map=CONTROLLER:SSL,PLAINTEXT:PLAINTEXT', 'ssl.client.auth=required'],
+    ...['ssl.keystore.type=PEM', `ssl.keystore.location=${join(dir, 'node.pem')}`],
+    ...['ssl.truststore.type=PEM', `ssl.truststore.location=${join(dir, 'ca.crt')}`],
+  ];
+  return { lines, client: createSecureContext({ key, cert, ca }) };
+}
+
+async function timed(work: () => Promise<unknown>): Promise<number> {
+  const startMs = performance.now();
+  await work();
+  return performance.now() - startMs;
+}
+
+function restartBroker(cluster: KafkaProcesses): Promise<number> {
+  return timed(async () => {
+    await cluster.kill(`broker-${BROKER}`, 'SIGTERM');
+    await cluster.startBroker(BROKER);
+  });
+}
+
+async function getIn(port: number, secureContext: SecureContext): Promise<OutgoingConnection> {
+  const connection = OutgoingConnection.withoutLogin(connect({ host: '127.0.0.1', port, secureContext }), 'bench');
+  await connection.refreshVersions();
+  await describe(connection);
+  return connection;
+}
+
+/** This request needs a principal. */
+async function describe(connection: OutgoingConnection): Promise<void> {
+  const { errorCode, errorMessage } = await connection.request('DescribeCluster', { endpointType: CONTROLLERS });
+  if (errorCode !== 0) throw new Error(`the controller refuses the request: ${errorMessage}`);
+}
