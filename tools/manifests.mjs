@@ -9,7 +9,9 @@ const CHART = 'deploy/helm/quorate';
 const ALERTS = 'deploy/prometheus/alerts.yml';
 const CHART_ALERTS = `${CHART}/files/alerts.yml`;
 const COMMAND = 'npm run generate -- manifests';
-const PODS = ['services', 'rights', 'stateful-sets'];
+const PODS = ['services', 'rights', 'network-policy', 'stateful-sets'];
+const ADMITTED = `
+Nothing authenticates them, so the network policy admits only pods of this namespace with the label quorate-client=true.`;
 
 /** @param {string} name @param {string} file */
 const howToApply = (name, file) => `
@@ -22,22 +24,15 @@ The cluster id is in a Secret that you create once, so that no upgrade can chang
 const FILES = [
   {
     name: 'nodes.yaml',
-    about: `Three nodes that are broker and controller in one. Clients use quorate-node.NAMESPACE.svc:9092.${howToApply('quorate-node', 'nodes.yaml')}`,
+    about: `Three nodes that are broker and controller in one. Clients use quorate-node.NAMESPACE.svc:9092.${ADMITTED}${howToApply('quorate-node', 'nodes.yaml')}`,
     values: 'clusterIdSecret=quorate-node',
     templates: PODS,
   },
   {
     name: 'quorate.yaml',
-    about: `Three controllers without brokers. Brokers and clients use quorate.NAMESPACE.svc:9093.${howToApply('quorate', 'quorate.yaml')}`,
+    about: `Three controllers without brokers. Brokers and clients use quorate.NAMESPACE.svc:9093.${ADMITTED}${howToApply('quorate', 'quorate.yaml')}`,
     values: 'clusterIdSecret=quorate,nodes.replicas=0,controllers.replicas=3',
     templates: PODS,
-  },
-  {
-    name: 'network-policy.yaml',
-    about:
-      'Who reaches the pods: each other, pods with the label quorate-client, and for metrics the namespace `monitoring`.',
-    values: 'clusterIdSecret=quorate,networkPolicy=true',
-    templates: ['network-policy'],
   },
   {
     name: 'service-monitor.yaml',

@@ -172,6 +172,15 @@ jobs:
           kind create cluster --kubeconfig "$RUNNER_TEMP/kubeconfig" --wait 5m
           kind load docker-image "quorate:$version" "quorate-server:$version"
           echo "KUBECONFIG=$RUNNER_TEMP/kubeconfig" >>"$GITHUB_ENV"
+      - name: Load the images of the last release
+        if: matrix.name == 'Pods'
+        run: |
+          mkdir "$RUNNER_TEMP/released"
+          node -e 'require("./test/e2e/last-release.ts").unpackRelease(process.argv[1])' "$RUNNER_TEMP/released"
+          cd "$RUNNER_TEMP/released"
+          docker build -t quorate:last-release -f deploy/docker/Dockerfile .
+          docker build --target server -t quorate-server:last-release -f deploy/docker/Dockerfile .
+          kind load docker-image quorate:last-release quorate-server:last-release
       - name: Install Strimzi's operator
         if: matrix.name == 'Strimzi'
         run: |
@@ -185,7 +194,7 @@ jobs:
   containers:
     name: Images and archive
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
         with:

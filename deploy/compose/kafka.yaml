@@ -5,12 +5,16 @@
 # Kafka's clients on this machine: --bootstrap-server 127.0.0.1:29101,127.0.0.1:29102,127.0.0.1:29103. Those in containers of this
 # network: kafka-101:9092. Kafka UI: http://127.0.0.1:8080.
 #
-# For clients on other machines set KAFKA_BIND=0.0.0.0, and KAFKA_HOST to the name or address of this machine.
+# For clients on other machines set KAFKA_BIND=0.0.0.0, KAFKA_HOST to the name or address of this machine, and
+# ACCEPT_NO_AUTHENTICATION=true. Everybody who reaches these ports may then do everything.
 name: quorate
 
 include: [compose.yaml]
 
 x-broker: &broker
+  # Only a check: if the brokers are opened without accepting that, this is no boolean, and Compose fails with its text.
+  # Compose 2 would demand a required variable here even if KAFKA_BIND is not set.
+  stdin_open: ${ACCEPT_NO_AUTHENTICATION:-true${KAFKA_BIND:+, but KAFKA_BIND lets everybody do everything and needs ACCEPT_NO_AUTHENTICATION=true}}
   image: apache/kafka:4.4.0
   restart: unless-stopped
   stop_grace_period: 60s

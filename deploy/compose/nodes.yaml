@@ -1,14 +1,20 @@
-# Three nodes that are broker and controller in one, as most people run Kafka. Clients on other machines reach them.
+# Three nodes that are broker and controller in one, as most people run Kafka.
 #
-#   KAFKA_HOST=$(hostname -f) docker compose -f deploy/compose/nodes.yaml up --build --wait
+#   docker build --target server -t quorate-server -f deploy/docker/Dockerfile .                            # from the root of the repository
+#   echo "QUORATE_CLUSTER_ID=$(docker run --rm quorate-server storage random-uuid)" >deploy/compose/.env    # once
+#   docker compose -f deploy/compose/nodes.yaml up --wait
 #
-# KAFKA_HOST is the name or address by which clients know this machine. They use --bootstrap-server KAFKA_HOST:29101, :29102 or :29103, and
-# those in containers of this network node-1:9092. The consoles are at http://127.0.0.1:9191, :9192 and :9193.
+# Kafka's clients on this machine: --bootstrap-server 127.0.0.1:29101,127.0.0.1:29102,127.0.0.1:29103. Those in containers of this
+# network: node-1:9092. The consoles are at http://127.0.0.1:9191, :9192 and :9193.
 #
-# Everybody who reaches these ports may do everything: see docs/security.md before you open them to others.
+# For clients on other machines set KAFKA_BIND=0.0.0.0, KAFKA_HOST to the name or address of this machine, and
+# ACCEPT_NO_AUTHENTICATION=true. Everybody who reaches these ports may then do everything.
 name: quorate-nodes
 
 x-node: &node
+  # Only a check: if the brokers are opened without accepting that, this is no boolean, and Compose fails with its text.
+  # Compose 2 would demand a required variable here even if KAFKA_BIND is not set.
+  stdin_open: ${ACCEPT_NO_AUTHENTICATION:-true${KAFKA_BIND:+, but KAFKA_BIND lets everybody do everything and needs ACCEPT_NO_AUTHENTICATION=true}${KAFKA_HOST:+, but KAFKA_HOST needs KAFKA_BIND and ACCEPT_NO_AUTHENTICATION=true}}
   image: ${QUORATE_SERVER_IMAGE:-quorate-server}
   restart: unless-stopped
   # The broker gives its partitions other leaders, and closes its logs. Longer than QUORATE_TIMERS_BROKER_STOP_TIMEOUT_MS.
@@ -20,8 +26,7 @@ x-node: &node
   security_opt: ['no-new-privileges:true']
 
 x-environment: &environment
-  # Another cluster needs another id: quorate storage random-uuid.
-  CLUSTER_ID: ${QUORATE_CLUSTER_ID:-z4pfNYd3TiK-9LVN1hUsOA}
+  CLUSTER_ID: ${QUORATE_CLUSTER_ID:?make one with "quorate storage random-uuid" and keep it in .env beside this file. Existing volumes need the id in their meta.properties}
   KAFKA_PROCESS_ROLES: broker,controller
   KAFKA_CONTROLLER_QUORUM_VOTERS: 1@node-1:9093,2@node-2:9093,3@node-3:9093
   KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
@@ -46,8 +51,8 @@ services:
     environment:
       <<: *environment
       KAFKA_NODE_ID: 1
-      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://node-1:9092,HOST://${KAFKA_HOST:?the name or address of this machine}:29101
-    ports: ['29101:29092', '127.0.0.1:9191:9190']
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://node-1:9092,HOST://${KAFKA_HOST:-127.0.0.1}:29101
+    ports: ['${KAFKA_BIND:-127.0.0.1}:29101:29092', '127.0.0.1:9191:9190']
     volumes: ['node-1:/var/lib/quorate']
   node-2:
     <<: *node
@@ -55,8 +60,8 @@ services:
     environment:
       <<: *environment
       KAFKA_NODE_ID: 2
-      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://node-2:9092,HOST://${KAFKA_HOST}:29102
-    ports: ['29102:29092', '127.0.0.1:9192:9190']
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://node-2:9092,HOST://${KAFKA_HOST:-127.0.0.1}:29102
+    ports: ['${KAFKA_BIND:-127.0.0.1}:29102:29092', '127.0.0.1:9192:9190']
     volumes: ['node-2:/var/lib/quorate']
   node-3:
     <<: *node
@@ -64,8 +69,8 @@ services:
     environment:
       <<: *environment
       KAFKA_NODE_ID: 3
-      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://node-3:9092,HOST://${KAFKA_HOST}:29103
-    ports: ['29103:29092', '127.0.0.1:9193:9190']
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://node-3:9092,HOST://${KAFKA_HOST:-127.0.0.1}:29103
+    ports: ['${KAFKA_BIND:-127.0.0.1}:29103:29092', '127.0.0.1:9193:9190']
     volumes: ['node-3:/var/lib/quorate']
 
 volumes:

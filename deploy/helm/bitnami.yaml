@@ -14,6 +14,9 @@ nodes:
         CLIENT://$(POD).kafka-controller-headless.$(NAMESPACE).svc.cluster.local:9092,
         INTERNAL://$(POD).kafka-controller-headless.$(NAMESPACE).svc.cluster.local:9094
 
+# The clients and the pods that check the migration have no label for it. Turn it on afterwards.
+networkPolicy: false
+
 existing:
   statefulSet: kafka-controller
   headlessService: kafka-controller-headless

@@ -1,5 +1,6 @@
-# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: db0dce2115aca763
+# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: 6e09d57aaefc7b3b
 # Three nodes that are broker and controller in one. Clients use quorate-node.NAMESPACE.svc:9092.
+# Nothing authenticates them, so the network policy admits only pods of this namespace with the label quorate-client=true.
 # The cluster id is in a Secret that you create once, so that no upgrade can change it:
 #
 #   kubectl create secret generic quorate-node --from-literal=cluster-id="$(quorate storage random-uuid)"
@@ -61,6 +62,28 @@ roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: quorate-node }
 subjects:
   - { kind: ServiceAccount, name: quorate-node }
 ---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: quorate-node
+  labels: { app.kubernetes.io/name: quorate-node }
+spec:
+  podSelector:
+    matchExpressions: [ { key: app.kubernetes.io/name, operator: In, values: [ quorate-broker, quorate-node ] } ]
+  policyTypes: [ Ingress ]
+  # Probes of the kubelet always get through.
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions: [ { key: app.kubernetes.io/name, operator: In, values: [ quorate-broker, quorate-node ] } ]
+        - podSelector: { matchLabels: { quorate/command-of: quorate } }
+    - from:
+        - podSelector: { matchLabels: { quorate-client: 'true' } }
+      ports: [ { port: 9092 } ]
+    - from:
+        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: monitoring } }
+      ports: [ { port: 9190 } ]
+---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -69,6 +92,7 @@ metadata:
   annotations:
     quorate/pool: nodes
     quorate/protocol: PLAINTEXT
+    quorate/network-policy: 'true'
 spec:
   serviceName: quorate-node
   replicas: 3

@@ -1,5 +1,6 @@
-# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: d64e8425c10df4a6
+# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: b7b128787ccddf2e
 # Three controllers without brokers. Brokers and clients use quorate.NAMESPACE.svc:9093.
+# Nothing authenticates them, so the network policy admits only pods of this namespace with the label quorate-client=true.
 # The cluster id is in a Secret that you create once, so that no upgrade can change it:
 #
 #   kubectl create secret generic quorate --from-literal=cluster-id="$(quorate storage random-uuid)"
@@ -60,6 +61,29 @@ roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: quorate }
 subjects:
   - { kind: ServiceAccount, name: quorate }
 ---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: quorate
+  labels: { app.kubernetes.io/name: quorate }
+spec:
+  podSelector:
+    matchExpressions: [ { key: app.kubernetes.io/name, operator: In, values: [ quorate-broker, quorate ] } ]
+  policyTypes: [ Ingress ]
+  # Probes of the kubelet always get through.
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions: [ { key: app.kubernetes.io/name, operator: In, values: [ quorate-broker, quorate ] } ]
+        - podSelector: { matchLabels: { quorate/command-of: quorate } }
+    - from:
+        - podSelector: { matchLabels: { quorate-client: 'true' } }
+      # The brokers run elsewhere, and are the clients of these controllers.
+      ports: [ { port: 9093 } ]
+    - from:
+        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: monitoring } }
+      ports: [ { port: 9190 } ]
+---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -68,6 +92,7 @@ metadata:
   annotations:
     quorate/pool: controllers
     quorate/protocol: PLAINTEXT
+    quorate/network-policy: 'true'
 spec:
   serviceName: quorate
   replicas: 3

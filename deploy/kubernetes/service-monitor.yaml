@@ -1,4 +1,4 @@
-# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: 65c3f02a9e41493d
+# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: 4af738d77714e653
 # For clusters with the Prometheus operator.
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor

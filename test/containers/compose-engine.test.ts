@@ -1,11 +1,11 @@
 /** Docker Compose starts the files in deploy/compose. A producer writes by the published ports. */
 import { describe, expect, test } from 'vitest';
 import { addressOf } from '../machines/addresses.ts';
+import { tryCommand } from '../machines/command.ts';
 import { isOnPath } from '../machines/requirements.ts';
 import { ComposeEngine } from './compose-engine.ts';
 import { Hosts } from './hosts.ts';
-import { BASES, build, CONTROLLER_IMAGE, publishedBases, SERVER_IMAGE } from './images.ts';
-import { tryPodman } from './podman.ts';
+import { brokerImage, CONTROLLER_IMAGE, SERVER_IMAGE } from './images.ts';
 import { Producer } from './producer.ts';
 
 const HOST = addressOf('clients');
@@ -15,6 +15,7 @@ const VARIABLES = {
   QUORATE_CLUSTER_ID: 'vPeOCWypqUOSepEvx0cbog',
   KAFKA_HOST: HOST,
   KAFKA_BIND: HOST,
+  ACCEPT_NO_AUTHENTICATION: 'true',
 };
 const BROKERS = [29101, 29102, 29103].map((port) => `${HOST}:${port}`);
 const MESSAGES = 5_000;
@@ -34,6 +35,26 @@ function killLeader(compose: ComposeEngine, prefix: string): string {
 }
 
 describe.skipIf(!hasCompose)('Docker Compose', () => {
+  const ID = `QUORATE_CLUSTER_ID=${VARIABLES.QUORATE_CLUSTER_ID}`;
+  const read = (file: string, ...variables: readonly string[]): ReturnType<typeof tryCommand> =>
+    tryCommand(['env', ...variables, 'docker-compose', '-f', `deploy/compose/${file}`, '--profile=*', 'config']);
+
+  test.each(['compose.yaml', 'kafka.yaml', 'nodes.yaml'])('publishes the ports of %s only on 127.0.0.1', (file) => {
+    const { stdout, error } = read(file, ID);
+    const published = stdout.match(/published: /g) ?? [];
+    expect(published.length, error).toBeGreaterThanOrEqual(3);
+    expect(stdout.match(/host_ip: 127\.0\.0\.1\n/g)).toHaveLength(published.length);
+  });
+
+  test.each([
+    ['kafka.yaml', [ID, 'KAFKA_BIND=0.0.0.0'], 'ACCEPT_NO_AUTHENTICATION'],
+    ['nodes.yaml', [ID, 'KAFKA_BIND=0.0.0.0'], 'ACCEPT_NO_AUTHENTICATION'],
+    ['nodes.yaml', [ID, 'KAFKA_HOST=kafka.example'], 'KAFKA_BIND'],
+    ['nodes.yaml', [], 'QUORATE_CLUSTER_ID'],
+  ])('refuses %s with %j, and names %s', (file, variables, name) => {
+    expect(read(file, ...variables)).toMatchObject({ isOk: false, error: expect.stringContaining(name) });
+  });
+
   test('runs compose.yaml, whose controllers keep a change after their leader is killed', async () => {
     const compose = await ComposeEngine.start(new Hosts(), 'compose.yaml', VARIABLES);
     await compose.up();
@@ -64,9 +85,7 @@ describe.skipIf(!hasCompose)('Docker Compose', () => {
   });
 
   test('runs the brokers of kafka.yaml, which have every message after a controller and a broker are killed', async () => {
-    const image = `docker.io/${publishedBases().KAFKA_IMAGE}`;
-    if (!tryPodman('image', 'exists', image).isOk)
-      build(`${BASES}/Dockerfile`, 'broker', image, { SERVER_IMAGE }, BASES);
+    brokerImage();
     const hosts = new Hosts();
     const compose = await ComposeEngine.start(hosts, 'kafka.yaml', VARIABLES);
     await compose.up('kafka-101', 'kafka-102', 'kafka-103');

@@ -9,7 +9,7 @@ import { SERVER_IMAGE } from './images.ts';
 import { podman } from './podman.ts';
 import { Producer } from './producer.ts';
 
-const VARIABLES = { QUORATE_SERVER_IMAGE: SERVER_IMAGE, KAFKA_HOST: 'localhost' };
+const VARIABLES = { QUORATE_SERVER_IMAGE: SERVER_IMAGE, QUORATE_CLUSTER_ID: 'vPeOCWypqUOSepEvx0cbog' };
 /** The producer gets this many acknowledgements in each of five phases. */
 const MESSAGES = 20_000;
 

@@ -42,7 +42,9 @@ export class ComposeServices {
   start(id: NodeId, variables: Variables, flags: readonly string[] = []): Container {
     const hostname = `${this.#prefix}-${id}`;
     const { services } = parse(readFileSync(this.#file, 'utf8'), { merge: true });
-    const service = SERVICE.parse(JSON.parse(interpolate(JSON.stringify(services[hostname]), variables)));
+    // Only Compose itself can evaluate the check in `stdin_open`.
+    const text = JSON.stringify({ ...services[hostname], stdin_open: undefined });
+    const service = SERVICE.parse(JSON.parse(interpolate(text, variables)));
     const own = [
       ...environmentFlags(service.environment),
       `--stop-timeout=${Number.parseInt(service.stop_grace_period, 10)}`,
@@ -58,7 +60,7 @@ export class ComposeServices {
 }
 
 /** Replaces `${NAME}`, `${NAME:-default}` and `${NAME:?error}`. */
-function interpolate(text: string, variables: Variables): string {
+export function interpolate(text: string, variables: Variables): string {
   return text.replace(/\$\{(\w+)(?::-([^}]*)|:\?[^}]*)?\}/g, (_, name: string, otherwise: string | undefined) => {
     const value = variables[name] ?? otherwise;
     if (value === undefined) throw new Error(`the Compose file needs the variable ${name}`);

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from '../machines/command.ts';
-import { CACHE, podman, WITH_PODMAN } from './podman.ts';
+import { CACHE, podman, tryPodman, WITH_PODMAN } from './podman.ts';
 
 export const VERSION: string = JSON.parse(readFileSync('package.json', 'utf8')).version;
 export const CONTROLLER_IMAGE: string = `quorate:${VERSION}`;
@@ -34,6 +34,13 @@ export function buildAll(bases: Bases): void {
   show([process.execPath, 'tools/build-archive.mjs', join(CACHE, 'package.tgz'), CACHE]);
   // Each change of the source leaves images without a name.
   podman('image', 'prune', '--force', '--filter=until=24h');
+}
+
+/** The name of Kafka's own image. If it has not been pulled, this builds one in its place. */
+export function brokerImage(): string {
+  const image = `docker.io/${publishedBases().KAFKA_IMAGE}`;
+  if (!tryPodman('image', 'exists', image).isOk) build(`${BASES}/Dockerfile`, 'broker', image, { SERVER_IMAGE }, BASES);
+  return image;
 }
 
 export function build(file: string, stage: string, tag: string, bases: Bases, context: string): void {

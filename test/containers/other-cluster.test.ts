@@ -8,7 +8,7 @@ import { CONTROLLER_IMAGE, SERVER_IMAGE } from './images.ts';
 import { podman } from './podman.ts';
 
 const [OWN, OTHER] = ['vPeOCWypqUOSepEvx0cbog', 'J8aAPcfLQt2bqs1JT_rMgQ'];
-const VARIABLES = { QUORATE_IMAGE: CONTROLLER_IMAGE, QUORATE_SERVER_IMAGE: SERVER_IMAGE, KAFKA_HOST: 'localhost' };
+const VARIABLES = { QUORATE_IMAGE: CONTROLLER_IMAGE, QUORATE_SERVER_IMAGE: SERVER_IMAGE };
 
 /** Every name, owner, mode, time of change and content. */
 function contentOf(dir: string): string {

@@ -14,7 +14,7 @@ afterAll(() => rmSync(dir, { recursive: true }));
 
 /** The exit code and the whole output. */
 function said(program: string, ...args: readonly string[]): readonly [number | null, string] {
-  const environment = { ...process.env, QUORATE_CLUSTER_ID: 'vPeOCWypqUOSepEvx0cbog', KAFKA_HOST: 'kafka.example' };
+  const environment = { ...process.env, QUORATE_CLUSTER_ID: 'vPeOCWypqUOSepEvx0cbog' };
   const { status, stdout, stderr } = spawnSync(program, args, { encoding: 'utf8', env: environment });
   return [status, `${stdout}${stderr}`.trim()];
 }
@@ -51,9 +51,8 @@ test.skipIf(without('kubernetes-validate'))('kubernetes-validate accepts the man
     '--strict',
     'deploy/kubernetes/nodes.yaml',
     'deploy/kubernetes/quorate.yaml',
-    'deploy/kubernetes/network-policy.yaml',
   );
-  expect([status, text.match(/ passed /g)?.length]).toEqual([0, 13]);
+  expect([status, text.match(/ passed /g)?.length]).toEqual([0, 14]);
 });
 
 test.skipIf(without('systemd-analyze'))('systemd-analyze accepts the unit', () => {

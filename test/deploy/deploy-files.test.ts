@@ -150,7 +150,7 @@ describe('deploy/compose/nodes.yaml', () => {
           key,
           String(value)
             .replace(/\$\{KAFKA_HOST[^}]*\}/, 'kafka.example')
-            .replace(/\$\{\w+:-(.*)\}/, '$1'),
+            .replace(/^\$\{QUORATE_CLUSTER_ID:\?.*/, CLUSTER),
         ];
       }),
     );
@@ -168,14 +168,21 @@ describe('deploy/compose/nodes.yaml', () => {
     }
   });
 
-  test('clients on other machines are sent to a port that is open to them', () => {
+  test('clients are sent to a port that is published, by default only to this machine', () => {
     for (const { service, node, broker } of nodes) {
       const text = Buffer.from(broker?.properties ?? []).toString();
       const [, port] =
         /^advertised\.listeners=PLAINTEXT\\?:.*,HOST.*kafka\.example:(\d+)\n(?!.*^advertised)/ms.exec(text) ?? [];
       const [inside] = (broker?.listeners ?? []).slice(-1);
-      expect(service.ports).toEqual([`${port}:${inside?.port}`, `127.0.0.1:919${node.nodeId}:${node.http?.port}`]);
+      expect(service.ports).toEqual([
+        `\${KAFKA_BIND:-127.0.0.1}:${port}:${inside?.port}`,
+        `127.0.0.1:919${node.nodeId}:${node.http?.port}`,
+      ]);
     }
+  });
+
+  test('has no cluster id of its own', () => {
+    for (const { service } of nodes) expect(service.environment?.CLUSTER_ID).toMatch(/^\$\{QUORATE_CLUSTER_ID:\?/);
   });
 
   test('one service builds the image, and the others do not pull it', () => {

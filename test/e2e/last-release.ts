@@ -18,10 +18,7 @@ export function buildLastRelease(dir: string): Promise<string> {
 
 /** The same for the release at any commit. */
 export async function buildRelease(dir: string, commit: string): Promise<string> {
-  await fetchIfMissing(commit);
-  const archive = join(dir, 'release.tar');
-  await run('git', ['archive', '--output', archive, commit]);
-  await run('tar', ['-xf', archive], { cwd: dir });
+  await unpackRelease(dir, commit);
   const own = lockedPackages(process.cwd());
   if (Object.entries(lockedPackages(dir)).every(([path, locked]) => isDeepStrictEqual(locked, own[path])))
     symlinkSync(join(process.cwd(), 'node_modules'), join(dir, 'node_modules'));
@@ -29,6 +26,14 @@ export async function buildRelease(dir: string, commit: string): Promise<string>
   const vite = join(dir, 'node_modules', '.bin', 'vite');
   await run(vite, ['build', '--config', 'tools/program.config.mjs'], { cwd: dir });
   return join(dir, 'bin', 'quorate');
+}
+
+/** Writes the files of a release into the empty directory `dir`. */
+export async function unpackRelease(dir: string, commit: string = LAST_RELEASE): Promise<void> {
+  await fetchIfMissing(commit);
+  const archive = join(dir, 'release.tar');
+  await run('git', ['archive', '--output', archive, commit]);
+  await run('tar', ['-xf', archive], { cwd: dir });
 }
 
 async function fetchIfMissing(commit: string): Promise<void> {

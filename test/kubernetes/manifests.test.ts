@@ -87,7 +87,7 @@ describe.each(['nodes', 'quorate'])('deploy/kubernetes/%s.yaml', (file) => {
   });
 
   test('is covered by the network policy and the service monitor', () => {
-    const { podSelector } = plainObject('network-policy', 'NetworkPolicy').spec;
+    const { podSelector } = plainObject(file, 'NetworkPolicy').spec;
     const { selector, endpoints } = plainObject('service-monitor', 'ServiceMonitor').spec;
     for (const { matchExpressions } of [podSelector, selector])
       expect(matchExpressions[0].values).toContain(metadata.labels?.[matchExpressions[0].key]);

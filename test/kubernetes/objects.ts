@@ -19,6 +19,8 @@ interface Probe {
 
 export interface Container {
   readonly name: string;
+  readonly image: string;
+  readonly command?: readonly string[];
   readonly args?: readonly string[];
   readonly env: readonly {
     readonly name: string;
@@ -36,6 +38,10 @@ export interface Container {
 export interface PodSpec {
   readonly containers: readonly [Container];
   readonly initContainers?: readonly Container[];
+  readonly volumes: readonly {
+    readonly name: string;
+    readonly secret?: { readonly items?: readonly { readonly key: string }[] };
+  }[];
   readonly serviceAccountName: string;
   readonly terminationGracePeriodSeconds: number;
   readonly securityContext: { readonly runAsUser: number; readonly runAsGroup: number };
@@ -59,7 +65,13 @@ interface Specs {
   Job: Template;
   Pod: PodSpec;
   Service: { readonly ports: readonly { readonly name: string; readonly port: number; readonly nodePort?: number }[] };
-  NetworkPolicy: { readonly podSelector: Selector };
+  NetworkPolicy: {
+    readonly podSelector: Selector;
+    readonly ingress: readonly {
+      readonly from?: readonly object[];
+      readonly ports?: readonly { readonly port: number }[];
+    }[];
+  };
   ServiceMonitor: { readonly selector: Selector; readonly endpoints: readonly { readonly path: string }[] };
   Certificate: { readonly dnsNames: readonly string[] };
   PrometheusRule: object;

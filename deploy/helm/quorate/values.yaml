@@ -67,9 +67,13 @@ brokers:
 config: {}
 
 sasl:
-  # Turns passwords on. The Secret has one key for each user, and the key `node` for the pods themselves.
+  # Turns passwords on. The Secret has one key for each user, `node` for pods with a controller, and `broker` for `brokers`.
   secret: ''
   users: []
+  # Users may do only what an ACL allows. With false, each of them may do everything, including Prometheus.
+  acls: true
+  # The pool `brokers` authenticates as the super user `node`. A running cluster needs this for one upgrade.
+  sharedUser: false
 
 tls:
   # Turns TLS on. The Secret has tls.crt, tls.key (PKCS #8) and ca.crt.
@@ -100,8 +104,14 @@ monitoring:
   # The namespace of Prometheus, for the network policy.
   namespace: monitoring
 
-# Admits only these pods, pods with the label quorate-client: "true", Prometheus, and clients from outside.
-networkPolicy: false
+# Only the release's pods reach the controllers' port. Pods of this namespace with the label quorate-client: "true" reach
+# the brokers, and Prometheus reaches the metrics. If the release has no brokers, its clients reach the controllers.
+networkPolicy: true
+# Further clients, as in `from` of a NetworkPolicy, such as { namespaceSelector: { matchLabels: { team: shop } } }.
+allowedClients: []
+
+# What the chart otherwise refuses: no-authentication, clear-text-passwords, lock-out.
+acceptedRisks: []
 
 # How long a pod delays its stop while the quorum or a partition needs it.
 stopWaitSeconds: 3600

@@ -14,7 +14,7 @@ const JAVA = 'java -Xmx200m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dload.clie
 const POD = {
   apiVersion: 'v1',
   kind: 'Pod',
-  metadata: { name: 'clients' },
+  metadata: { name: 'clients', labels: { 'quorate-client': 'true' } },
   spec: {
     securityContext: { runAsNonRoot: true, seccompProfile: { type: 'RuntimeDefault' } },
     containers: [
@@ -34,6 +34,12 @@ const POD = {
 export function plainLogin(user: string, password: string): readonly string[] {
   const module = 'org.apache.kafka.common.security.plain.PlainLoginModule';
   return ['sasl.mechanism=PLAIN', `sasl.jaas.config=${module} required username="${user}" password="${password}";`];
+}
+
+/** Allows a user what the applications of {@link ClientPod} do. `pod` has a controller. */
+export function allowLoad(operator: Operator, pod: string, user: string): Promise<string> {
+  const add = `kubectl exec ${pod} -- quorate acls add --allow-principal User:${user}`;
+  return operator.run(`${add} --operation All --topic '*' --group '*' --transactional-id '*'`);
 }
 
 export class ClientPod {

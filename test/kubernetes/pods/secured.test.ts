@@ -2,7 +2,7 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { beforeAll, expect, test } from 'vitest';
 import { Authority } from '../../../src/net/tls/authority.ts';
-import { ClientPod, plainLogin } from './client-pod.ts';
+import { allowLoad, ClientPod, plainLogin } from './client-pod.ts';
 import { followManual } from './follow-manual.ts';
 import { ROLLOUT } from './operator.ts';
 import { POOL, VALUES } from './small-values.ts';
@@ -51,6 +51,7 @@ beforeAll(async () => {
     outside: { type: 'NodePort' },
   });
   await operator.follow('helm install quorate', 'helm test quorate');
+  await allowLoad(operator, 'quorate-0', 'app');
   const ports = (await operator.run("kubectl get services -o jsonpath='{..nodePort}'")).split(' ');
   clients = await ClientPod.start(operator, ports.map((port) => `${machines[0]}:${port}`).join(), [
     'security.protocol=SASL_SSL',

@@ -148,9 +148,11 @@ export class Namespace {
     return (await this.list(kind)).map(({ metadata }) => metadata.name);
   }
 
+  /** The pods of jobs do not count. */
   async untilPods(count: number): Promise<readonly KubernetesObject<'Pod'>[]> {
-    await eventually(async () => (await this.list('Pod')).length === count, `${count} pods`);
-    return this.list('Pod');
+    const pods = async () => (await this.list('Pod')).filter(({ metadata }) => !metadata.labels?.['job-name']);
+    await eventually(async () => (await pods()).length === count, `${count} pods`);
+    return pods();
   }
 
   setStatus(kind: string, name: string, status: object): Promise<string> {

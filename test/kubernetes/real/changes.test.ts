@@ -1,7 +1,10 @@
 /** Changes an installation. The tests play the kubelet: they set the status of pods, and end those that stop. */
+import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { unpackRelease } from '../../e2e/last-release.ts';
+import { scratchForAllTests } from '../../fixtures/scratch.ts';
 import { CLUSTER_ID, MACHINE } from '../pod.ts';
-import { ApiServer, eventually, type Namespace } from './api-server.ts';
+import { ApiServer, CHART, eventually, type Namespace } from './api-server.ts';
 
 const server = new ApiServer();
 beforeAll(() => server.start());
@@ -131,7 +134,7 @@ test.each([
 ])('%s.yaml can be applied over the released file, and keeps the volumes', async (file, set) => {
   const namespace = await server.namespace();
   const apply = (folder: string): Promise<string> =>
-    namespace.kubectl('apply', '--validate=strict', '-f', `${folder}/${file}.yaml,${folder}/network-policy.yaml`);
+    namespace.kubectl('apply', '--validate=strict', '-f', `${folder}/${file}.yaml`);
   await apply('test/kubernetes/released');
   for (const { metadata } of await namespace.untilPods(3)) await start(namespace, metadata.name);
   const before = await claims(namespace);
@@ -142,6 +145,59 @@ test.each([
   await fresh.kubectl('apply', '-f', `deploy/kubernetes/${file}.yaml`);
   const templateIn = async (at: Namespace): Promise<unknown> => (await at.list('StatefulSet'))[0]?.spec.template;
   expect(await templateIn(namespace)).toEqual(await templateIn(fresh));
+});
+
+describe('an upgrade from the chart of the last release', () => {
+  const APART = { nodes: { replicas: 0 }, controllers: { replicas: 1 }, brokers: { replicas: 1 } };
+  const ACCEPTED = { acceptedRisks: ['lock-out'] };
+  const released = scratchForAllTests();
+  beforeAll(() => unpackRelease(released));
+
+  async function installReleased(values: object): Promise<Namespace> {
+    const namespace = await server.namespace();
+    const line = ['helm', '-n', namespace.name, 'install', 'quorate', join(released, CHART), '-f', '-'];
+    await server.run(line, JSON.stringify({ clusterId: CLUSTER_ID, ...values }));
+    return namespace;
+  }
+
+  test('turns the network policy on only if the operator accepts that', async () => {
+    const namespace = await installReleased({});
+    await expect(namespace.deploy()).rejects.toThrow('networkPolicy: would lock out');
+    await expect(namespace.deploy(ACCEPTED, '--reuse-values')).rejects.toThrow('allowedClients');
+    await namespace.deploy(ACCEPTED);
+    await namespace.deploy();
+    expect(await namespace.names('NetworkPolicy')).toEqual(['quorate-node']);
+  });
+
+  test('enforces ACLs at once only where they were enforced before', async () => {
+    const sasl = { secret: 'passwords' };
+    await expect((await installReleased({ sasl })).deploy({ sasl, ...ACCEPTED })).rejects.toThrow('sasl.acls: ');
+    const config = { 'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer' };
+    await (await installReleased({ sasl, config })).deploy({ sasl, ...ACCEPTED });
+  });
+
+  test('gives the brokers their own user only after all pods and the ACLs know it', async () => {
+    const last = { ...APART, sasl: { secret: 'passwords' } };
+    const first = { ...APART, ...ACCEPTED, sasl: { secret: 'passwords', acls: false, sharedUser: true } };
+    const namespace = await installReleased(last);
+    const pods = (await namespace.untilPods(2)).map(({ metadata }) => metadata.name);
+    for (const pod of pods) await start(namespace, pod);
+    await namespace.kubectl('create', 'secret', 'generic', 'passwords', '--from-literal=node=a');
+    await expect(namespace.deploy(last)).rejects.toThrow('Upgrade with sasl.sharedUser=true first');
+    await expect(namespace.deploy(first)).rejects.toThrow('sasl.secret: passwords lacks the key broker');
+    await namespace.kubectl('patch', 'secret', 'passwords', '-p', JSON.stringify({ stringData: { broker: 'b' } }));
+    await namespace.deploy(first);
+    await untilStopping(namespace, ...pods);
+    await expect(namespace.deploy(last)).rejects.toThrow('Wait for statefulset/quorate, statefulset/quorate-broker');
+
+    await namespace.kubectl('delete', 'pod', ...pods, '--force');
+    for (const set of ['quorate', 'quorate-broker']) await untilStatus(namespace, set, 'updatedReplicas', 1);
+    await expect(namespace.deploy(last)).rejects.toThrow('Wait for job/quorate-grants-');
+    const job = (await namespace.names('Pod')).find((name) => name.includes('grants'));
+    await namespace.setStatus('pod', `${job}`, { phase: 'Succeeded' });
+    await namespace.kubectl('wait', '--for=condition=Complete', 'jobs', '--all', '--timeout=120s');
+    await namespace.deploy(last);
+  });
 });
 
 test('a new installation uses the volumes that the last one has left, and none fewer', async () => {
@@ -164,7 +220,7 @@ describe('scaling down', () => {
 
   /** Ends the job's pod with this result, and returns its arguments. */
   async function finishCheck(namespace: Namespace, phase: 'Succeeded' | 'Failed'): Promise<unknown> {
-    const find = async () => (await namespace.list('Pod')).find(({ metadata }) => metadata.labels?.['job-name']);
+    const find = async () => (await namespace.list('Pod')).find(({ metadata }) => metadata.name.includes('scale-down'));
     await eventually(async () => (await find()) !== undefined, 'the pod of the job');
     const pod = await find();
     await namespace.setStatus('pod', `${pod?.metadata.name}`, { phase });

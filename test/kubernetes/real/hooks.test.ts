@@ -113,6 +113,8 @@ test('a broker is held back, and is not dropped, while its replicas are needed',
   const release = await install();
   const { admin, namespace, open } = release;
   await startControllers(release);
+  const grant = (await open('quorate-0')).run(['acls', 'add', '--broker', '--allow-principal', 'User:broker']);
+  expect((await grant.ended).code, grant.stderr).toBe(0);
   await registerPaperBrokers(admin, CLUSTER_ID, 2);
   await createTopic(admin, 'orders', 1, 2);
   const plan = await namespace.deploy({ ...VALUES, brokers: { replicas: 0 } }, '--dry-run=server');

@@ -127,6 +127,7 @@ async function install(
 const settingsOf = ({ nodes }: Installed, name = 'node'): Texts => brokerSettings(nodes[name] as ConfiguredNode);
 const APART = { nodes: { replicas: 0 }, controllers: { replicas: 3 }, brokers: { replicas: 3 } };
 const OTHER_CLUSTER = 'b7gbKZSXTFmVmFBUUbJl0g';
+const OPEN = { acceptedRisks: ['no-authentication'] };
 const SASL = { sasl: { secret: 'passwords', users: ['app'] } };
 
 test('the namespaces of these tests refuse a pod that is not restricted', async () => {
@@ -189,7 +190,7 @@ test.each([
 ])(
   "a broker advertises its node port and its machine's address, with clusterObjects=%s",
   async (clusterObjects, host) => {
-    const installed = await install({ outside: { type: 'NodePort' }, clusterObjects }, 3);
+    const installed = await install({ ...OPEN, outside: { type: 'NodePort' }, clusterObjects }, 3);
     const services = await installed.namespace.list('Service');
     const port = services.find(({ metadata }) => metadata.name === 'quorate-node-2-outside')?.spec.ports[0]?.nodePort;
     expect(settingsOf(installed)).toMatchObject({
@@ -200,7 +201,7 @@ test.each([
 );
 
 test('a broker advertises its load balancer', async () => {
-  const installed = await install({ outside: { type: 'LoadBalancer' } }, 3, (namespace) =>
+  const installed = await install({ ...OPEN, outside: { type: 'LoadBalancer' } }, 3, (namespace) =>
     namespace.setStatus('service', 'quorate-node-2-outside', {
       loadBalancer: { ingress: [{ hostname: 'lb.example' }] },
     }),
@@ -235,14 +236,13 @@ test.each([
     outside: { type: 'LoadBalancer', domain: 'kafka.example', annotations: { internal: 'true' } },
     backup: { claim: 'backups' },
     monitoring: { serviceMonitor: true, alerts: true, labels: { release: 'prometheus' } },
-    networkPolicy: true,
-    config: { 'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer' },
   };
   const installed = await install(values, 6);
   expect(settingsOf(installed, 'broker')['advertised.listeners']).toMatch(/quorate-broker-2.kafka.example:9095$/);
-  for (const { file, around } of Object.values(installed.nodes)) {
+  for (const [role, { file, around }] of Object.entries(installed.nodes)) {
     const login = loadInterBrokerLogin(file, around);
-    expect(login).toMatchObject({ listener: 'CLIENT', sasl: { name: 'node' }, tls: { caFile: expect.any(String) } });
+    const sasl = role === 'broker' ? { name: 'broker' } : { name: 'node', mechanism: 'SCRAM-SHA-512' };
+    expect(login).toMatchObject({ listener: 'CLIENT', sasl, tls: { caFile: expect.any(String) } });
   }
   for (const kind of ['Certificate', 'ServiceMonitor', 'PrometheusRule', 'NetworkPolicy'] as const)
     expect(await installed.namespace.names(kind)).toHaveLength(1);

@@ -16,6 +16,7 @@ export async function createSecrets(hosts: readonly string[]): Promise<(root: st
     'tls/tls.crt': certificate,
     'tls/tls.key': createPrivateKey(key).export({ type: 'pkcs8', format: 'pem' }),
     'sasl/node': 'password-of-node',
+    'sasl/broker': 'password-of-broker',
     'sasl/app': 'password-of-app',
     'sasl/prometheus': 'password-of-prometheus',
   };

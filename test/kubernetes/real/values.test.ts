@@ -46,6 +46,47 @@ test.each([
   expect(text.match(/SYS_PTRACE/g) ?? []).toHaveLength(names.length);
 });
 
+test.each([
+  'outside.type=NodePort,sasl.secret=s,tls.secret=t',
+  'outside.type=NodePort,tls.secret=t,config.ssl\\.client\\.auth=required',
+  'outside.type=NodePort,acceptedRisks={no-authentication}',
+  'outside.type=NodePort,sasl.secret=s,acceptedRisks={clear-text-passwords}',
+  'networkPolicy=false,sasl.secret=s',
+  'sasl.secret=s,config.super\\.users=User:admin;User:node',
+])('accepts %s', async (values) => {
+  expect(objectsIn(await render(values), 'StatefulSet')).toHaveLength(1);
+});
+
+test("admits only the release's pods to the controllers, and its clients only to the brokers", async () => {
+  const own = { key: 'app.kubernetes.io/name', operator: 'In', values: ['kafka-broker', 'kafka-node'] };
+  const text = await render('allowedClients[0].ipBlock.cidr=192.0.2.0/24');
+  const command = objectsIn(text, 'Pod')[0]?.metadata.labels;
+  expect(objectsIn(text, 'NetworkPolicy')[0]?.spec).toMatchObject({
+    podSelector: { matchExpressions: [own] },
+    ingress: [
+      { from: [{ podSelector: { matchExpressions: [own] } }, { podSelector: { matchLabels: command } }] },
+      {
+        from: [{ podSelector: { matchLabels: { 'quorate-client': 'true' } } }, { ipBlock: { cidr: '192.0.2.0/24' } }],
+        ports: [{ port: 9092 }],
+      },
+      { ports: [{ port: 9190 }] },
+    ],
+  });
+});
+
+test('gives each pool only the passwords that it uses or checks', async () => {
+  const pools = 'nodes.replicas=0,controllers.replicas=3,brokers.replicas=3';
+  const text = await render(`${pools},sasl.secret=s,sasl.users={app},monitoring.serviceMonitor=true`);
+  const passwords = objectsIn(text, 'StatefulSet').map(({ metadata, spec }) => [
+    metadata.name,
+    spec.template.spec.volumes.find(({ name }) => name === 'sasl')?.secret?.items?.map(({ key }) => key),
+  ]);
+  expect(Object.fromEntries(passwords)).toEqual({
+    kafka: ['node', 'broker', 'prometheus'],
+    'kafka-broker': ['broker', 'app'],
+  });
+});
+
 const renderFile = (text: string): Promise<string> =>
   execute(NO_CLUSTER, ['helm', 'template', 'kafka', CHART, '--set', `clusterId=${CLUSTER_ID}`, '-f', '-'], text);
 
@@ -112,6 +153,19 @@ test.each([
   ['brokers.volumeMounts[0].name=keytab', 'brokers.volumes: lacks keytab'],
   ['nodes.podLabels.app\\.kubernetes\\.io/name=x', 'nodes.podLabels: remove'],
   ['rackLabel=shelf,clusterObjects=false', 'rackLabel'],
+  ['outside.type=LoadBalancer', 'add no-authentication to acceptedRisks'],
+  ['outside.type=NodePort,tls.secret=t', 'outside.type: lets everyone'],
+  ['outside.type=NodePort,config.ssl\\.client\\.auth=required', 'outside.type: lets everyone'],
+  ['outside.type=NodePort,sasl.secret=s', 'add clear-text-passwords to acceptedRisks'],
+  ['outside.type=NodePort,sasl.secret=s,acceptedRisks={no-authentication}', 'clear-text-passwords'],
+  ['networkPolicy=false', 'networkPolicy: lets everyone'],
+  ['acceptedRisks={all}', 'acceptedRisks'],
+  ['sasl.secret=s,sasl.users={broker},brokers.replicas=1', 'sasl.users: has broker'],
+  ['sasl.secret=s,config.super\\.users=User:admin', 'config.super.users: lacks User:node'],
+  [
+    'sasl.secret=s,brokers.replicas=1,config.allow\\.everyone\\.if\\.no\\.acl\\.found=true',
+    'would lock out every client',
+  ],
   ['existing.adopt=rolling', 'existing.adopt'],
   ['existing.configSecret=c,sasl.secret=s', 'sasl.secret'],
 ])('refuses %s, and names the value', async (values, name) => {

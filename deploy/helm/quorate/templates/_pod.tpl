@@ -112,7 +112,16 @@ securityContext:
 - {{ toJson . }}
 {{- end }}
 {{- range include "quorate.secrets" (first .) | fromJsonArray }}
-- { name: {{ .name }}, secret: { secretName: {{ quote .secret }} } }
+- name: {{ .name }}
+  secret:
+    secretName: {{ quote .secret }}
+    {{- if eq .name "sasl" }}
+    # Only the passwords that this pod needs. If one is missing, the pod does not start.
+    items:
+      {{- range include "quorate.passwords" $ | fromJsonArray }}
+      - { key: {{ quote . }}, path: {{ quote . }} }
+      {{- end }}
+    {{- end }}
 {{- end }}
 {{- end }}
 
@@ -221,7 +230,12 @@ volumeMounts:
 {{- end }}
 {{- end }}
 
-{{/* Takes (list $ ARGUMENTS). The spec of a pod that runs one command, and logs in as the first voter does. */}}
+{{/* Takes $. The label by which the network policy knows the pods that run a command. */}}
+{{- define "quorate.commandLabels" -}}
+{{ dict "quorate/command-of" .Release.Name | toJson }}
+{{- end }}
+
+{{/* Takes (list $ ARGUMENTS) or (list $ SCRIPT). The spec of a pod that runs a command, and logs in as the first voter does. */}}
 {{- define "quorate.commandPod" -}}
 {{- $ := first . }}{{ $voters := include "quorate.voters" $ | fromJson }}{{ $args := list $ $voters -}}
 restartPolicy: Never
@@ -229,7 +243,11 @@ restartPolicy: Never
 containers:
   - name: check
     {{- include "quorate.container" $args | nindent 4 }}
+    {{- if kindIs "string" (last .) }}
+    command: [sh, -c, {{ last . | toJson }}]
+    {{- else }}
     args: {{ toStrings (last .) | toJson }}
+    {{- end }}
     env:
       - name: QUORATE_NODE_ID
         value: "{{ int $voters.firstId }}"

@@ -81,27 +81,34 @@
   {{- $_ := set $s "ssl.truststore.location" "/etc/quorate/tls/ca.crt" }}
 {{- end }}
 {{- if $values.sasl.secret }}
+  {{- $own := include "quorate.ownUser" . }}
+  {{- $login := printf `username="%s" password="${dir:/etc/quorate/sasl:%s}"` $own $own }}
+  {{- /* PLAIN would show the super user's password to the pool `brokers`. */}}
+  {{- $toBrokers := ternary "SCRAM-SHA-512" "PLAIN" (and (eq $own "node") (gt (int $values.brokers.replicas) 0)) }}
   {{- $_ := set $s "super.users" "User:node" }}
+  {{- with include "quorate.authorizer" $ }}{{ $_ := set $s "authorizer.class.name" . }}{{ end }}
   {{- $_ := set $s "sasl.mechanism.controller.protocol" "PLAIN" }}
-  {{- if $asksBrokers }}{{ $_ := set $s "sasl.mechanism.inter.broker.protocol" "PLAIN" }}{{ end }}
+  {{- if $asksBrokers }}{{ $_ := set $s "sasl.mechanism.inter.broker.protocol" $toBrokers }}{{ end }}
   {{- range $names }}
     {{- $prefix := printf "listener.name.%s." (lower .) }}
-    {{- $users := list "node" }}
+    {{- $users := include "quorate.podUsers" (list $ $pool) | fromJsonArray }}
     {{- $mechanisms := "PLAIN" }}
-    {{- if and $pool.hasBroker (ne . $controller) }}
-      {{- $users = concat $users $values.sasl.users }}
+    {{- if ne . $controller }}
+      {{- if $pool.hasBroker }}{{ $users = concat $users $values.sasl.users }}{{ end }}
       {{- $mechanisms = "PLAIN,SCRAM-SHA-512" }}
-      {{- $_ := set $s (print $prefix "scram-sha-512.sasl.jaas.config") "org.apache.kafka.common.security.scram.ScramLoginModule required;" }}
-    {{- else if and $pool.hasController (eq . $controller) $values.monitoring.serviceMonitor }}
+      {{- $scram := "org.apache.kafka.common.security.scram.ScramLoginModule required" }}
+      {{- if and (eq . $client) (ne $toBrokers "PLAIN") }}{{ $scram = print $scram " " $login }}{{ end }}
+      {{- $_ := set $s (print $prefix "scram-sha-512.sasl.jaas.config") (print $scram ";") }}
+    {{- else if and $pool.hasController $values.monitoring.serviceMonitor }}
       {{- $users = append $users "prometheus" }}
     {{- end }}
-    {{- $jaas := `org.apache.kafka.common.security.plain.PlainLoginModule required username="node" password="${dir:/etc/quorate/sasl:node}"` }}
+    {{- $jaas := print "org.apache.kafka.common.security.plain.PlainLoginModule required " $login }}
     {{- range uniq $users }}{{ $jaas = printf `%s user_%s="${dir:/etc/quorate/sasl:%s}"` $jaas . . }}{{ end }}
     {{- $_ := set $s (print $prefix "plain.sasl.jaas.config") (print $jaas ";") }}
     {{- $_ := set $s (print $prefix "sasl.enabled.mechanisms") $mechanisms }}
   {{- end }}
   {{- /* Kafka looks for the mechanism of its brokers in the general key. */}}
-  {{- $_ := set $s "sasl.enabled.mechanisms" "PLAIN" }}
+  {{- $_ := set $s "sasl.enabled.mechanisms" (list "PLAIN" $toBrokers | uniq | join ",") }}
 {{- end }}
 {{- toJson $s }}
 {{- end }}

@@ -26,6 +26,19 @@
 {{- if and $values.sasl.users (not $values.sasl.secret) }}
   {{- fail "sasl.users: needs sasl.secret, the Secret with their passwords" }}
 {{- end }}
+{{- if and $values.brokers.replicas (has "broker" $values.sasl.users) }}
+  {{- fail "sasl.users: has broker, which is the user of the pool `brokers`. Give your application another name" }}
+{{- end }}
+{{- if and $values.sasl.secret (include "quorate.authorizer" .) (hasKey $values.config "super.users") }}
+  {{- if not (regexMatch `(^|;)\s*User:node\s*(;|$)` (get $values.config "super.users" | toString)) }}
+    {{- fail "config.super.users: lacks User:node, so the controllers would reject each other. Add it" }}
+  {{- end }}
+{{- end }}
+{{- if and (include "quorate.authorizer" .) (eq (get $values.config "allow.everyone.if.no.acl.found" | toString | lower) "true") }}
+  {{- if contains "acls add" (include "quorate.grants" .) }}
+    {{- fail "config.allow.everyone.if.no.acl.found: the chart adds ACLs for the brokers or Prometheus, which would lock out every client that has none. Give your clients ACLs, and remove this key" }}
+  {{- end }}
+{{- end }}
 {{- if and $values.tls.issuer (not $values.tls.secret) }}
   {{- fail "tls.issuer: needs tls.secret, the name of the Secret that cert-manager creates" }}
 {{- end }}

@@ -22,7 +22,8 @@ spec:
   ttlSecondsAfterFinished: 86400
   template:
     metadata:
-      labels: { quorate-client: 'true' }
+      {{- /* The policy of the former revision is still in force. That of 0.9.0 knows only the label of clients. */}}
+      labels: {{ include "quorate.commandLabels" . | fromJson | merge (dict "quorate-client" "true") | toJson }}
     spec:
       {{- include "quorate.commandPod" (list $ (concat (list "kubernetes" "check-scale-down") $ids)) | nindent 6 }}
 {{- end }}

@@ -13,6 +13,13 @@ metadata:
   annotations:
     quorate/pool: {{ $pool.key }}
     quorate/protocol: {{ include "quorate.protocol" $ }}
+    quorate/network-policy: "{{ $values.networkPolicy }}"
+    {{- if $values.sasl.secret }}
+    quorate/acls: "{{ ne (include "quorate.authorizer" $) "" }}"
+    {{- if $values.brokers.replicas }}
+    quorate/brokers-user: {{ ternary "node" "broker" $values.sasl.sharedUser }}
+    {{- end }}
+    {{- end }}
     {{- with $values.clusterId }}
     quorate/cluster-id: {{ quote . }}
     {{- end }}
