@@ -29,6 +29,7 @@ const STEPS = [
   partOf('restarts', `${TWIN_OPTIONS} quorate-upgrade`),
   partOf('kafka', KAFKA_TESTS.map((name) => `test/kafka/real/${name}.test.ts`).join(' ')),
   partOf('kafka', "test/kafka/real/hand-back.test.ts -t 'survives a kill'", 'hand-back'),
+  partOf('kafka', "test/kafka/real/rolling-restart.test.ts -t 'the last release'", 'upgrade'),
   ['past', 'PAST_SHORT=1 npm test -- kafka test/kafka/real/kept-topics/past/past.test.ts'],
   partOf('manual', ''),
   partOf('mistakes', '--requests 1-50'),

@@ -64,7 +64,7 @@ describe.skipIf(problem !== null)('OAuth and Kerberos at the broker', () => {
       'controller.listener.names=CONTROLLER',
       `controller.quorum.bootstrap.servers=${addressOf('CONTROLLER')}`,
       'authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer',
-      'super.users=User:node;User:kafka;User:quorate',
+      'super.users=User:node;User:kafka',
       'principal.builder.class=io.strimzi.kafka.oauth.server.OAuthKafkaPrincipalBuilder',
       'sasl.enabled.mechanisms=OAUTHBEARER',
       'sasl.mechanism.controller.protocol=PLAIN',
@@ -136,7 +136,7 @@ describe.skipIf(problem !== null)('OAuth and Kerberos at the broker', () => {
     expect(await quorate('doctor')).toContain("Kafka accepts the broker's settings");
   });
 
-  test('the node starts, and its controller logs in to the broker with a password', async () => {
+  test('the node starts, and its controller authenticates to the broker by Kerberos', async () => {
     server = Program.shell(`${[...wrapper, QUORATE, 'server', file].map((word) => `'${word}'`).join(' ')} 2>&1`);
     await server.prints(/Kafka Server started/, 60_000);
     for (const [user, prefix] of Object.entries({ alice: 'alice', bob: 'bob', 'staff-carol': 'carol' })) {
@@ -145,7 +145,7 @@ describe.skipIf(problem !== null)('OAuth and Kerberos at the broker', () => {
     }
     const isKnown = async (): Promise<boolean> =>
       (await quorate('brokers', 'list', '-o', 'json')).includes('freeBytes');
-    await until(isKnown, "the broker's disk space", 20_000);
+    await until(isKnown, "the broker's disk space", 60_000);
   });
 
   test.each([

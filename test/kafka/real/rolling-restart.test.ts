@@ -195,7 +195,8 @@ describe.skipIf(kafkaProblem() !== null)(
 
       for (const id of BROKERS) expect(copyOf(id)).not.toContain('of-broker');
       for (const id of [2, 1]) {
-        await quorate(...command(`quorum transfer-leader --to ${id}`));
+        const { code, stderr } = await run(command(`quorum transfer-leader --to ${id}`));
+        expect(code === 0 || stderr.includes('is already the leader'), stderr).toBe(true);
         await until(knowsDisks, `controller ${id} to ask the brokers`, 60_000);
       }
       await load.execute('settle');

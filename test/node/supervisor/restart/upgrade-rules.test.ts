@@ -32,6 +32,13 @@ const AMONG_BROKERS = [
   'sasl.mechanism.inter.broker.protocol=PLAIN',
   `listener.name.inner.plain.sasl.jaas.config=${PLAIN} username="broker" password="b";`,
 ];
+const WITH_KERBEROS = [
+  'process.roles=broker,controller',
+  'listeners=CONTROLLER://127.0.0.1:9093,INNER://127.0.0.1:9092',
+  'listener.security.protocol.map=CONTROLLER:PLAINTEXT,INNER:SASL_PLAINTEXT',
+  'inter.broker.listener.name=INNER',
+  'listener.name.inner.gssapi.sasl.jaas.config=com.sun.security.auth.module.Krb5LoginModule required;',
+];
 const [REFUSED, WARNED] = [['risky inter.broker.listener.name'], ['warning inter.broker.listener.name']];
 const WITH_SASL = { protocols: ['SASL_PLAINTEXT'] } as const;
 const BY_ACL = { ...WITH_SASL, acls: [allow('CLUSTER_ACTION', null)] } as const;
@@ -83,6 +90,12 @@ test.each<[string, readonly string[], Cluster, readonly string[]]>([
     { acls: [allow('ALTER', null)] },
     ['risky authorizer.class.name'],
   ],
+  [
+    'a combined node with Kerberos and a password',
+    [...WITH_KERBEROS, 'sasl.enabled.mechanisms=GSSAPI,PLAIN', ...AMONG_BROKERS.slice(2)],
+    WITH_SASL,
+    ['warning sasl.mechanism.inter.broker.protocol'],
+  ],
   ['passwords without ACLs', PASSWORDS, WITH_SASL, WARNED],
 ])('objects to the upgrade of %s, and to no later restart', async (_, lines, cluster, expected) => {
   expect(await objections(lines, cluster)).toEqual(expected);
@@ -97,6 +110,7 @@ test.each<[string, readonly string[], Cluster]>([
   ["a controller that has the brokers' credentials", [...ACLS, ...AMONG_BROKERS], BY_ACL],
   ['brokers with an open listener', ACLS, { ...BY_ACL, protocols: ['SASL_PLAINTEXT', 'PLAINTEXT'] }],
   ['an operator who may describe topics', ACLS, { acls: [allow('ALTER', null), allow('DESCRIBE', '*')] }],
+  ['a combined node with only Kerberos', WITH_KERBEROS, WITH_SASL],
   ['brokers that reject the controller already', ACLS, { ...BY_ACL, requestFailed: true }],
 ])('has nothing against the upgrade of %s', async (_, lines, cluster) => {
   expect(await objections(lines, cluster)).toEqual([]);

@@ -3,13 +3,14 @@
  * only while the node runs that release, so none of them refuses a later restart.
  */
 import { caught, QuorateError } from '../../../../base/error.ts';
-import { isJavaLogin } from '../../../../base/sasl.ts';
+import { isJavaLogin, isSaslMechanism } from '../../../../base/sasl.ts';
 import { controllerLogin, GIVE_CREDENTIALS, loginWith, passwordOf } from '../../../../brokers/choose-login.ts';
 import { whyClosed } from '../../../../brokers/probe/closed-listener.ts';
 import { addressText, isLoopbackHost } from '../../../../config/address.ts';
 import { asksForCertificate, type NodeConfig } from '../../../../config/config.ts';
-import { LISTENER_KEY } from '../../../../config/kafka/inter-broker-keys.ts';
+import { LISTENER_KEY, MECHANISM_KEY } from '../../../../config/kafka/inter-broker-keys.ts';
 import { AUTHORIZER_KEY } from '../../../../config/kafka/kafka-keys.ts';
+import { jaasKey } from '../../../../config/kafka/kafka-logins.ts';
 import { ownLogin } from '../../../../config/node-config.ts';
 import { brokerKindOf } from '../../../../metadata/brokers.ts';
 import { operatorsWithoutTopics } from '../../../../metadata/security/operators-without-topics.ts';
@@ -37,6 +38,7 @@ export async function upgradeObjections(
   if (controller === null) return [...cipherObjections(next)];
   return [
     ...cipherObjections(next),
+    ...javaLoginObjections(next),
     ...(await Array.fromAsync(consoleObjections(old, controller, cluster))),
     ...(await Array.fromAsync(loginObjections(controller, cluster))),
     ...(await Array.fromAsync(operatorObjections(controller, cluster))),
@@ -50,6 +52,21 @@ function* cipherObjections({ listeners }: NodeSetup): Iterable<Objection> {
     const what = `${name} has only suites with key exchange by RSA, which a controller no longer uses unless its own file names them`;
     yield risky('ssl.cipher.suites', what, `Add TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384 to ${java.keys.cipherSuites}`);
   }
+}
+
+/** Only Java knows the brokers' principal. On a combined node, it is nearly always a super user. */
+function* javaLoginObjections({ listeners, values }: NodeSetup): Iterable<Objection> {
+  const mechanism = listeners.find(({ serves }) => serves === 'brokers')?.login?.mechanism;
+  if (mechanism === undefined || isSaslMechanism(mechanism)) return;
+  const hasPassword = listeners.some(
+    ({ name, serves, mechanisms }) =>
+      serves !== 'controllers' &&
+      mechanisms.filter(isSaslMechanism).some((one) => values[jaasKey(name, one)]?.includes('username') ?? true),
+  );
+  if (!hasPassword) return;
+  const what = `the controller would authenticate to the brokers only by ${mechanism}, in a JVM, and not with a password`;
+  const text = `${what}. The brokers' principal needs the permissions in docs/security.md#how-the-brokers-are-asked`;
+  yield { kind: 'warning', key: MECHANISM_KEY, text };
 }
 
 async function* operatorObjections({ security }: NodeConfig, cluster: RunningCluster): AsyncIterable<Objection> {
