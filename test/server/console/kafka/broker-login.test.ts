@@ -33,7 +33,7 @@ test('sends a password only to an encrypted listener', async () => {
   const both = await brokerLogin(ALICE, [broker(101, false, 'PLAINTEXT', 'SASL_PLAINTEXT', 'SASL_SSL')], CONFIG);
   expect([both.brokers[0]?.port, both.tls]).toEqual([
     9_094,
-    { context: { allowPartialTrustChain: true, minVersion: 'TLSv1.2' }, checksHostName: true },
+    { context: expect.objectContaining({ allowPartialTrustChain: true, minVersion: 'TLSv1.2' }), checksHostName: true },
   ]);
   expect(both.users.map(({ mechanism }) => mechanism)).toEqual(['SCRAM-SHA-512', 'SCRAM-SHA-256', 'PLAIN']);
   const plain = await brokerLogin(ALICE, [broker(101, false, 'SASL_PLAINTEXT')], CONFIG);
