@@ -5,11 +5,13 @@
 import { spawn } from 'node:child_process';
 import { generateKeyPairSync } from 'node:crypto';
 import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
+import { connect as connectTcp } from 'node:net';
 import { tmpdir } from 'node:os';
 import { extname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect, createSecureContext, type SecureContext } from 'node:tls';
+import { messageOf } from '../../src/base/error.ts';
 import { OutgoingConnection } from '../../src/net/kafka/outgoing-connection.ts';
 import { KafkaProcesses } from '../../test/kafka/real/kafka-processes.ts';
 import { type Content, issue } from '../../test/net/tls/any-certificate.ts';
@@ -19,6 +21,7 @@ import { ms, spread } from '../table.ts';
 type Note = (what: string, value: string, goal?: string) => void;
 
 const SECONDS = Number(process.env.QUORATE_BENCH_FLOOD_SECONDS ?? 600);
+const HOST = '127.0.0.1';
 const BROKER = 101;
 const RESTARTS = 3;
 /** In DescribeCluster. */
@@ -59,9 +62,20 @@ async function measure(cluster: KafkaProcesses, client: SecureContext, note: Not
     }
     return durations;
   };
-  const [restarts, entries, waits] = await Promise.all([
+  const [entries, failures]: [number[], string[]] = [[], []];
+  let newAddresses = 0;
+  const tryNewAddress = async (port: number): Promise<void> => {
+    const [startMs, count] = [performance.now(), newAddresses++];
+    try {
+      (await getIn(port, client, `127.1.${Math.floor(count / 250)}.${1 + (count % 250)}`)).close();
+      entries.push(performance.now() - startMs);
+    } catch (thrown) {
+      failures.push(`${Math.round(SECONDS + (startMs - endMs) / 1000)} s (${messageOf(thrown)})`);
+    }
+  };
+  const [restarts, , waits] = await Promise.all([
     restartMeanwhile(),
-    Promise.all(ports.map((port) => repeat(5000, async () => (await getIn(port, client)).close()))),
+    Promise.all(ports.map((port) => repeat(5000, () => tryNewAddress(port)))),
     Promise.all(known.map((connection) => repeat(20, () => describe(connection)))),
   ]).finally(() => clients.kill());
   for (const connection of known) connection.close();
@@ -71,7 +85,8 @@ async function measure(cluster: KafkaProcesses, client: SecureContext, note: Not
   note('flood: elections', String(cluster.elections() - electionsBefore), '0');
   note('flood: longest stall, in processor time', longest(stalls.map(([, each]) => Number(each))), '≤ 200 ms');
   note('flood: longest wait for a response on an open connection', longest(waits.flat()));
-  note('flood: a new client with four RSA 4096 certificates gets its response', spread(entries.flat()));
+  note(`flood: ${entries.length} clients at new addresses get in with four RSA 4096 certificates`, spread(entries));
+  note('flood: such clients that do not get in, by their start', failures.join(', ') || 'none');
   note('flood: a broker stops, starts and serves', `${spread(restarts)}; before the flood ${ms(calmRestartMs)}`);
 }
 
@@ -83,7 +98,7 @@ function writeCertificates(dir: string): { readonly lines: readonly string[]; re
     ...more,
   });
   const authority = (name: string): Content => holder(name, { isAuthority: true });
-  const [node, root] = [holder('node', { hosts: ['127.0.0.1'] }), authority('root')];
+  const [node, root] = [holder('node', { hosts: [HOST] }), authority('root')];
   const holders = [node, authority('issuing'), authority('policy'), root];
   const cert = holders.map((each, at) => issue(each, holders[at + 1] ?? root)).join('');
   const [key, ca] = [node.key.privateKey.export({ type: 'pkcs8', format: 'pem' }), `${issue(root)}`];
@@ -110,8 +125,9 @@ function restartBroker(cluster: KafkaProcesses): Promise<number> {
   });
 }
 
-async function getIn(port: number, secureContext: SecureContext): Promise<OutgoingConnection> {
-  const connection = OutgoingConnection.withoutLogin(connect({ host: '127.0.0.1', port, secureContext }), 'bench');
+async function getIn(port: number, secureContext: SecureContext, localAddress = HOST): Promise<OutgoingConnection> {
+  const socket = connectTcp({ host: HOST, port, localAddress });
+  const connection = OutgoingConnection.withoutLogin(connect({ socket, host: HOST, secureContext }), 'bench');
   await connection.refreshVersions();
   await describe(connection);
   return connection;

@@ -102,7 +102,9 @@ export class Account implements Holder, Unranked {
     if (this.rank === 'member' || this.rank === rank) return;
     this.rank = rank;
     for (const step of this.#budget.unrankedWork.release(this, 'permitted')) this.runLater(step);
-    if (rank === 'member') this.onMember?.();
+    if (rank === 'client') return;
+    this.#budget.unrankedWork.noteMember(this.address);
+    this.onMember?.();
   }
 
   /** The last steps of a connection only clean up, and so do not wait for the turn of its address. */

@@ -9,13 +9,31 @@ import { destroySocket } from './destroy-socket.ts';
 
 /** This many bytes of HTTP begin fewer than a hundred requests. */
 const PIECE_BYTES = 1024;
-const ADDRESSES = ['remoteAddress', 'remotePort', 'localAddress', 'localPort'] as const;
+const NOTHING: Buffer = Buffer.alloc(0);
+
+const BELOW = Symbol('the socket below a stream');
+/** All streams share these getters. With getters of its own, V8 would make each stream a slow object. */
+const ADDRESSES: PropertyDescriptorMap = Object.fromEntries(
+  (['remoteAddress', 'remotePort', 'localAddress', 'localPort'] as const).map((name) => [
+    name,
+    {
+      get(this: { readonly [BELOW]: Socket }) {
+        return this[BELOW][name];
+      },
+    },
+  ]),
+);
 
 export class PacedSocket extends Duplex {
   readonly #socket: Socket;
   readonly #account: Account;
   readonly #pieceBytes: number;
+  /** The socket is paused while there are any. */
+  #unread = NOTHING;
+  #heldBytes = 0;
   #isWanted = false;
+  /** The client has ended its side, and the reader does not know yet. */
+  #isEndDue = false;
 
   /** Owns the socket from now on. */
   constructor(socket: Socket, pieceBytes: number = PIECE_BYTES) {
@@ -24,14 +42,21 @@ export class PacedSocket extends Duplex {
     this.#socket = socket;
     this.#account = accountOf(socket);
     this.#account.include(this);
+    // This side stays open until all of the client's bytes are passed on.
+    socket.allowHalfOpen = true;
     socket.setNoDelay(true);
-    socket.on('readable', this.#goOn).on('end', () => this.takeEnd());
-    socket.on('timeout', () => this.emit('timeout')).once('close', this.#goOn);
+    socket.on('data', this.#receive).on('close', this.#goOn).resume();
+    // An error closes the socket, and so ends this stream.
+    socket.on('error', () => {}).on('timeout', () => this.emit('timeout'));
+    socket.on('end', () => {
+      this.#isEndDue = true;
+      this.#goOn();
+    });
   }
 
   /** Gives a stream on top of the socket its addresses. */
   lendAddressesTo(stream: Duplex): void {
-    for (const name of ADDRESSES) Object.defineProperty(stream, name, { get: () => this.#socket[name] });
+    Object.defineProperties(Object.assign(stream, { [BELOW]: this.#socket }), ADDRESSES);
   }
 
   /** Node's HTTP server ends idle connections with this. */
@@ -52,22 +77,49 @@ export class PacedSocket extends Duplex {
 
   readonly #goOn = (): void => this.#account.run(this.#step);
 
+  readonly #receive = (chunk: Buffer): void => {
+    this.#unread = this.#unread.length === 0 ? chunk : Buffer.concat([this.#unread, chunk]);
+    // Each commit takes this way, and controllers and brokers are trusted with the time.
+    if (this.#account.rank === 'member') this.#passOn(this.#unread.length);
+    else this.#goOn();
+    if (this.#unread.length === 0) return;
+    this.#socket.pause();
+    this.#hold(this.#unread.length);
+  };
+
   readonly #step = (): boolean => {
-    const socket = this.#socket;
-    if (socket.destroyed) this.destroy();
-    if (this.destroyed || !this.#isWanted) return false;
-    const piece: Buffer | null = socket.read(Math.min(this.#pieceBytes, socket.readableLength));
-    if (piece === null) return false;
+    if (this.#socket.destroyed) this.destroy();
+    if (this.destroyed) return false;
+    this.#passOn(this.#pieceBytes);
+    if (this.#unread.length > 0) return this.#isWanted;
+    this.#hold(0);
+    if (this.#socket.isPaused()) this.#socket.resume();
+    if (this.#isEndDue) this.takeEnd();
+    this.#isEndDue = false;
+    return false;
+  };
+
+  #passOn(maxBytes: number): void {
+    const unread = this.#unread;
+    if (!this.#isWanted || unread.length === 0) return;
+    const isAll = unread.length <= maxBytes;
+    const piece = isAll ? unread : unread.subarray(0, maxBytes);
+    this.#unread = isAll ? NOTHING : unread.subarray(maxBytes);
     if (this.admits(piece)) this.#isWanted = this.push(piece);
     else this.destroy();
-    return true;
-  };
+  }
+
+  #hold(bytes: number): void {
+    const before = this.#heldBytes;
+    this.#heldBytes = bytes;
+    if (bytes !== before) this.#account.hold(bytes - before);
+  }
 
   override _read(): void {
     if (this.#isWanted) return;
     this.#isWanted = true;
     // Within this call, a piece would only be buffered, and its work would not count as this connection's.
-    process.nextTick(this.#goOn);
+    if (this.#unread.length > 0) process.nextTick(this.#goOn);
   }
 
   override _writev(chunks: readonly { readonly chunk: Buffer }[], done: () => void): void {

@@ -3,7 +3,8 @@
  * Their work includes TLS and logins, where one step can be long, and nothing but the address tells them apart.
  *
  * 1. Apart from a burst, they get at most half of the time. A long step is followed by a rest of the same length.
- * 2. The address that has lately used the least time goes first.
+ * 2. The address that has lately used the least time goes first. Those of controllers and brokers have a head start,
+ *    because at the beginning of a flood, its addresses have not used any time either.
  * 3. A connection that makes a permitted request gets the time of its short steps back. So brokers that connect all at
  *    once do not use the budget up, and their addresses stay in front.
  */
@@ -18,6 +19,7 @@ const BURST_MS = 2_000;
 const LONG_STEP_MS = 20;
 /** The time that an address has used counts half after so long. */
 const HALF_LIFE_MS = 60_000;
+const HEAD_START_MS = 1_000;
 const MAX_ADDRESSES = 10_000;
 
 export interface Unranked extends Pick<Worker, 'containment'> {
@@ -40,6 +42,7 @@ export class UnrankedQueue {
   /** By address. The connections of an address take turns. */
   readonly #waiting = new Map<string, Set<Visit>>();
   readonly #used = new BoundedMap<string, { readonly ms: number; readonly atMs: number }>(MAX_ADDRESSES);
+  readonly #ofMembers = new BoundedMap<string, true>(MAX_ADDRESSES);
   /** When the share of the time will have paid for all work so far. */
   #paidAtMs = Number.NEGATIVE_INFINITY;
   #restUntilMs = 0;
@@ -77,6 +80,11 @@ export class UnrankedQueue {
     visit.isPermitted = why === 'permitted';
     if (visit.isPermitted) this.#charge(client.address, -visit.shortStepsMs, performance.now()); // invariant 3
     return [...visit.steps];
+  }
+
+  /** A controller or a broker has been served at this address. */
+  noteMember(address: string): void {
+    this.#ofMembers.set(address, true);
   }
 
   #visitOf(client: Unranked): Visit {
@@ -136,7 +144,10 @@ export class UnrankedQueue {
   readonly #runSlice = (): void => {
     this.#spentMs = 0;
     const nowMs = performance.now();
-    const addresses = [...this.#waiting.keys()].map((address) => ({ address, usedMs: this.#usedBy(address, nowMs) }));
+    const addresses = [...this.#waiting.keys()].map((address) => ({
+      address,
+      usedMs: this.#usedBy(address, nowMs) - (this.#ofMembers.has(address) ? HEAD_START_MS : 0),
+    }));
     // Invariant 2. An address keeps its turn only for a slice.
     for (const { address } of addresses.sort((a, b) => a.usedMs - b.usedMs))
       while (this.#mayWork() && this.#waiting.has(address)) this.#runNextOf(address);

@@ -8,7 +8,6 @@
 import type { Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import type { SaslLogin } from '../../base/sasl-login.ts';
-import { peerCertificateOf } from '../tls/peer-certificate.ts';
 import { acceptedChain, checkPeer } from '../tls/peer-verdict.ts';
 import type { TlsContext } from '../tls/tls-context.ts';
 import type { TlsSession } from '../tls/tls-session.ts';
@@ -43,10 +42,9 @@ export function withoutCertificate(socket: Socket, certificateProblem: string | 
 /** Call this once, right after the handshake. */
 export function verifyCertificate(socket: TLSSocket, context: TlsContext): ClientIdentity {
   const problem = checkPeer(socket, context, 'client');
-  const raw = problem === null ? peerCertificateOf(socket) : null;
-  if (raw === null) return withoutCertificate(socket, problem);
-  // Only Java plug-ins read the chain, and only a Kafka file has those.
-  const chain = context.javaTrust === undefined ? [raw] : acceptedChain(socket);
+  const chain = acceptedChain(socket);
+  const [raw] = chain;
+  if (raw === undefined) return withoutCertificate(socket, problem);
   return Object.freeze({
     peer: clientOf(socket),
     certificate: Object.freeze({ raw }),

@@ -26,7 +26,7 @@ const TLS_MAJOR = 0x03;
  * these texts.
  */
 export function protocolOf(first: Uint8Array): Protocol {
-  const text = String.fromCharCode(...first.subarray(0, ENOUGH));
+  const text = String.fromCharCode(first[0] ?? 0, first[1] ?? 0, first[2] ?? 0, first[3] ?? 0);
   if (text === 'PRI ' || isGreeting(text)) return 'grpc';
   if (HTTP_METHODS.includes(text)) return 'http';
   return first[0] === TLS_HANDSHAKE && first[1] === TLS_MAJOR ? 'tls' : 'kafka';

@@ -61,14 +61,13 @@ class EncryptedBytes extends PacedSocket {
   #bytesWithoutData = 0;
   #decryptedBytes = 0;
   #isRefused = false;
+  #isHandshakeEnding = false;
 
   constructor(accepted: Socket, asksForCertificate: boolean, events: HandshakeEvents) {
     super(accepted, PIECE_BYTES);
     this.#accepted = accepted;
     this.#events = events;
     this.#chain = asksForCertificate ? new ClientChain(() => this.#keys?.() ?? null) : null;
-    // The TLS socket decides when this side ends.
-    accepted.allowHalfOpen = true;
   }
 
   readonly takeEvent = (...args: ServerEvent): void => {
@@ -89,6 +88,7 @@ class EncryptedBytes extends PacedSocket {
   #finishHandshake(socket: TLSSocket): void {
     const accepted = this.#accepted;
     this.#secured = socket;
+    this.#isHandshakeEnding = true;
     this.#chain = null;
     this.#keys = null;
     socket.allowHalfOpen = false;
@@ -121,6 +121,28 @@ class EncryptedBytes extends PacedSocket {
   protected override takeEnd(): void {
     if (this.#secured === null) super.takeEnd();
     else this.push(null);
+  }
+
+  /** TLS has one write at a time, and counts what waits itself. So this stream needs no buffer of its own. */
+  override write(bytes: Buffer, ...[written]: unknown[]): boolean {
+    const accepted = this.#accepted;
+    const done = written as (error?: Error | null) => void;
+    if (!this.#isHandshakeEnding) return accepted.write(bytes, done);
+    // The last bytes of a handshake leave together with the first response, if that is ready in the same turn.
+    this.#isHandshakeEnding = false;
+    accepted.cork();
+    accepted.write(bytes);
+    done();
+    setImmediate(() => accepted.uncork());
+    return true;
+  }
+
+  override cork(): void {
+    this.#accepted.cork();
+  }
+
+  override uncork(): void {
+    this.#accepted.uncork();
   }
 
   override _final(done: () => void): void {

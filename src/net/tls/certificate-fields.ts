@@ -41,7 +41,15 @@ export interface CertificateFields {
   readonly critical: readonly string[];
 }
 
+/** Several checks of each new connection read the same certificate. */
+const KNOWN_FIELDS = new WeakMap<Uint8Array, CertificateFields>();
+
+/** The bytes must not change afterwards. */
 export function fieldsOf(certificate: Uint8Array): CertificateFields {
+  return KNOWN_FIELDS.getOrInsertComputed(certificate, readFields);
+}
+
+function readFields(certificate: Uint8Array): CertificateFields {
   const [signed, , signature] = membersOf(certificate);
   const all = elements(signed?.content);
   const isFirstVersion = all[0]?.tag !== VERSION_TAG;

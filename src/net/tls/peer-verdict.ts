@@ -51,7 +51,8 @@ function verifyPeer(socket: TLSSocket, context: TlsContext, peer: 'client' | 'se
   const raw = peerCertificateOf(socket);
   if (raw === null) return NO_CERTIFICATE;
   const trust = context.javaTrust === undefined ? null : javaTrustIn(context.javaTrust);
-  const entry = trust?.entryWith(fingerprintOf(raw));
+  const fingerprint = fingerprintOf(raw);
+  const entry = trust?.entryWith(fingerprint);
   if (!socket.authorized) {
     // Parsing also empties OpenSSL's queue of errors. A failed check of a signature would end the next read otherwise.
     const certificate = certificateFromDer(raw);
@@ -66,7 +67,7 @@ function verifyPeer(socket: TLSSocket, context: TlsContext, peer: 'client' | 'se
   const encryptsKey = peer === 'server' && socket.getCipher().standardName.startsWith('TLS_RSA_');
   const problem = usageProblem(raw, encryptsKey ? 'keyEncipherment' : 'digitalSignature');
   if (problem !== null) return problem;
-  const chain = knownChain(socket, trust, fingerprintOf(raw));
+  const chain = knownChain(socket, trust, fingerprint);
   if (chain.kind === 'refused') return chain.problem;
   CHAIN_OF_SOCKET.set(socket, chain.certificates);
   return null;

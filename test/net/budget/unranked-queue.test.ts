@@ -90,6 +90,14 @@ test('lets a broker in before a hundred busy addresses, however often it connect
   }
 });
 
+test('lets a known broker in at the very beginning of a flood', () => {
+  runUntil(logIn(from('10.0.1.1')));
+  for (let host = 0; host < 100; host++) workForEver(from(`10.0.0.${host}`), 60);
+  const startMs = performance.now();
+  runUntil(logIn(from('10.0.1.1')));
+  expect(performance.now() - startMs).toBeLessThan(300);
+});
+
 test('does not slow down brokers that connect one after the other, for longer than a burst', () => {
   for (let host = 0; host < 1000; host++) runUntil(logIn(from(`10.0.${host >> 8}.${host & 255}`)));
   expect(performance.now()).toBeLessThan(1.2 * workedMs);
