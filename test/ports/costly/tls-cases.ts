@@ -8,7 +8,7 @@ import { encodeHello, type Hello, usualHello } from '../tls/client-hello.ts';
 import { MAX_CONTENT_BYTES, RECORDS, TLS_1_2 } from '../tls/records.ts';
 import type { Tls13 } from '../tls/tls13.ts';
 import { Wire } from '../wire.ts';
-import { type DrawPlan, PING, tls13Context, usualContext } from './visit.ts';
+import { type DrawPlan, PING, type Plan, tls13Context, usualContext } from './visit.ts';
 
 /** The work of checking a signature grows with the exponent. OpenSSL allows any with a modulus of this size. */
 function longExponentKey(): Buffer {
@@ -149,6 +149,23 @@ const repeatedRecords: DrawPlan = (draw) => {
     },
   };
 };
+
+/** What the node must accept. It also shows that the suite's own records are sound. */
+export function usualKeyUpdate(): Plan {
+  const context = tls13Context(null);
+  return {
+    text: 'a request after one KeyUpdate',
+    protocol: 'TLS',
+    connections: 1,
+    async run(visit) {
+      const tls = await visit.secure(context);
+      if (tls === null) return;
+      visit.write(tls.keyUpdate(false));
+      tls.data.send(PING);
+      await visit.awaitResponse(tls.data);
+    },
+  };
+}
 
 export const TLS_CASES: Readonly<Record<string, DrawPlan>> = {
   'a long chain': longChain,

@@ -4,7 +4,7 @@ import type { Listeners } from '../clients/client-case.ts';
 import { CostlyNode, type CostlyParts, WITH_STALL_PROBE } from '../costly/costly-node.ts';
 import { LOGIN_CASES, usualJavaLogins } from '../costly/login-cases.ts';
 import { REQUEST_CASES } from '../costly/request-cases.ts';
-import { TLS_CASES } from '../costly/tls-cases.ts';
+import { TLS_CASES, usualKeyUpdate } from '../costly/tls-cases.ts';
 import { writeRealm } from '../generate/kerberos.ts';
 import { writeIssuer } from '../generate/oauth.ts';
 import type { Setup } from '../subject.ts';
@@ -17,16 +17,18 @@ interface Prepared extends Pick<CostlyParts, 'cases' | 'bystanders'>, Pick<Serve
   readonly mechanisms: Listeners['mechanisms'];
 }
 
-function costlySetup(setup: Pick<Setup, 'help' | 'protocols' | 'share'>, prepare: (dir: string) => Prepared): Setup {
+function costlySetup(setup: Pick<Setup, 'help' | 'share'>, prepare: (dir: string) => Prepared): Setup {
   return {
     ...setup,
+    // The node owes no costly case a response. The bystanders show that the suite speaks its protocols.
+    protocols: [],
     // A stall is blamed on the case that ran.
     batch: 1,
     async start(place) {
       const [port = 0, httpPort = 0] = await freePorts(2);
       const { lines, mechanisms, security, ...parts } = prepare(place.dir);
       const node = new NodeProcess(place, await adoptedNode(place, [port], httpPort, lines), WITH_STALL_PROBE);
-      const listeners = { port, httpPort, protocols: setup.protocols, mechanisms, access: 'acls' } as const;
+      const listeners = { port, httpPort, protocols: [], mechanisms, access: 'acls' } as const;
       const served = await ServedNode.start({ node, listeners, security });
       return CostlyNode.start({ ...parts, served, node, listeners });
     },
@@ -34,20 +36,19 @@ function costlySetup(setup: Pick<Setup, 'help' | 'protocols' | 'share'>, prepare
 }
 
 export const COSTLY_SSL: Setup = costlySetup(
-  { help: 'costly handshakes, records and requests, with certificates and ACLs', protocols: ['TLS'], share: 0.05 },
+  { help: 'costly handshakes, records and requests, with certificates and ACLs', share: 0.05 },
   (dir) => ({
     security: writeCertificates(dir),
     lines: [...sslLines(dir), ACL_LINE, 'super.users=User:CN=controller-1;User:CN=admin'],
     mechanisms: [],
     cases: { ...TLS_CASES, ...REQUEST_CASES },
-    bystanders: [],
+    bystanders: [usualKeyUpdate()],
   }),
 );
 
 export const COSTLY_SASL: Setup = costlySetup(
   {
     help: 'costly logins by Kerberos, OAuth and passwords, and requests, with SASL_SSL (needs Java and Maven)',
-    protocols: ['SASL'],
     share: 0.03,
   },
   (dir) => {
