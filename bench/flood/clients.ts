@@ -1,9 +1,10 @@
 /**
- * A program that keeps the ports in its arguments busy from 100 addresses of the loopback, until it gets SIGTERM. None
- * of its clients has a trusted certificate. At the end, it prints how many connections it has made.
+ * `clients KIND PORT…` keeps these ports busy from 100 addresses of the loopback, until it gets SIGTERM. None of its
+ * clients has a trusted certificate. At the end, it prints how many connections it has made.
  */
 import { generateKeyPairSync } from 'node:crypto';
 import { connect, type Socket } from 'node:net';
+import { constants, setPriority } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createSecureContext, type SecureContext } from 'node:tls';
 import { must } from '../../src/base/assert.ts';
@@ -28,7 +29,8 @@ const dnsName = (name: string): Buffer => encode(0x82, Buffer.from(name));
 const times = (count: number, bytes: Buffer): Buffer => Buffer.concat(Array.from({ length: count }, () => bytes));
 /** OpenSSL compares each name of a certificate with each constraint of the authorities above it. */
 const MANY_NAMES = extension('2.5.29.17', sequence(times(5_000, dnsName('a'))));
-const MANY_CONSTRAINTS = extension('2.5.29.30', sequence(encode(0xa1, times(200, sequence(dnsName('b'))))));
+const constraints = (count: number): Buffer =>
+  extension('2.5.29.30', sequence(encode(0xa1, times(count, sequence(dnsName('b'))))));
 
 function withChain(length: number, contentAt: (at: number) => Partial<Content>): SecureContext {
   const key = keyFor('P-256', 'flood');
@@ -48,10 +50,23 @@ const ping = (tls: Tls13): Buffer => tls.records(PING);
 const pingByte = (tls: Tls13, at: number): Buffer => tls.record(RECORDS.data, PING.subarray(at, at + 1));
 
 /** How a client shakes hands, and what it sends then. */
-const VISITS: readonly (readonly [SecureContext, (tls: Tls13) => Buffer])[] = [
+type Visit = readonly [SecureContext, (tls: Tls13) => Buffer];
+
+const HANDSHAKES: readonly Visit[] = [
   [withChain(75, slowKeys), ping],
   [withChain(10, slowKeys), ping],
-  [withChain(10, (at) => ({ ...slowKeys(at), extensions: [at === 0 ? MANY_NAMES : MANY_CONSTRAINTS] })), ping],
+  [withChain(10, (at) => ({ ...slowKeys(at), extensions: [at === 0 ? MANY_NAMES : constraints(200)] })), ping],
+  // This one stays just below the limit for name constraints.
+  [
+    withChain(10, (at) => ({
+      ...slowKeys(at),
+      extensions: [[MANY_NAMES], [constraints(140)], [constraints(140)]][at] ?? [],
+    })),
+    ping,
+  ],
+];
+
+const WITH_KEY_UPDATES: readonly Visit[] = [
   [WITHOUT_CHAIN, (tls) => Buffer.concat([repeated(() => tls.keyUpdate(true)), ping(tls)])],
   // Now and then a byte of a request, so that the connection is not closed for its key updates.
   [
@@ -64,8 +79,13 @@ const VISITS: readonly (readonly [SecureContext, (tls: Tls13) => Buffer])[] = [
   ],
 ];
 
-async function visit(socket: Socket, kind: number): Promise<void> {
-  const [context, bytesFor] = must(VISITS[kind % VISITS.length], 'there are visits');
+const [kind, ...ports] = process.argv.slice(2);
+const visits = kind === 'handshakes' ? HANDSHAKES : WITH_KEY_UPDATES;
+// A key update costs its sender more than the controller. On a real network, that time would be another machine's.
+if (visits === WITH_KEY_UPDATES) setPriority(constants.priority.PRIORITY_BELOW_NORMAL);
+
+async function visit(socket: Socket, count: number): Promise<void> {
+  const [context, bytesFor] = must(visits[count % visits.length], 'there are visits');
   // The controller resets many of these connections.
   socket.on('error', () => socket.destroy()).setTimeout(TIMEOUT_MS, () => socket.destroy());
   const tls = await Tls13.open(socket, context, null);
@@ -82,10 +102,10 @@ process.once('SIGTERM', () => {
   process.exit();
 });
 await Promise.all(
-  process.argv.slice(2).flatMap((port) =>
+  ports.flatMap((port) =>
     Array.from({ length: ADDRESSES }, async (_, host) => {
-      for (let kind = host; ; kind++, connections++) {
-        await visit(connect({ host: '127.0.0.1', port: Number(port), localAddress: `127.0.1.${host + 1}` }), kind);
+      for (let count = host; ; count++, connections++) {
+        await visit(connect({ host: '127.0.0.1', port: Number(port), localAddress: `127.0.1.${host + 1}` }), count);
         await sleep(GAP_MS);
       }
     }),

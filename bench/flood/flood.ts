@@ -47,7 +47,12 @@ async function measure(cluster: KafkaProcesses, client: SecureContext, note: Not
   const logs = (): readonly string[] => cluster.controllerIds.map((id) => cluster.log(`controller-${id}`));
   const [electionsBefore, logsBefore] = [cluster.elections(), logs()];
   const program = join(import.meta.dirname, `clients${extname(import.meta.filename)}`);
-  const clients = spawn(process.execPath, [program, ...ports.map(String)], { stdio: ['ignore', 'pipe', 'inherit'] });
+  const floods = ['handshakes', 'key updates'].map((kind) => {
+    const child = spawn(process.execPath, [program, kind, ...ports.map(String)], {
+      stdio: ['ignore', 'pipe', 'inherit'],
+    });
+    return { kind, child, connections: text(child.stdout) };
+  });
   const endMs = performance.now() + 1000 * SECONDS;
   const repeat = async (gapMs: number, work: () => Promise<unknown>): Promise<readonly number[]> => {
     const durations: number[] = [];
@@ -77,11 +82,14 @@ async function measure(cluster: KafkaProcesses, client: SecureContext, note: Not
     restartMeanwhile(),
     Promise.all(ports.map((port) => repeat(5000, () => tryNewAddress(port)))),
     Promise.all(known.map((connection) => repeat(20, () => describe(connection)))),
-  ]).finally(() => clients.kill());
+  ]).finally(() => {
+    for (const { child } of floods) child.kill();
+  });
   for (const connection of known) connection.close();
   const stalls = logs().flatMap((log, at) => [...log.slice(logsBefore[at]?.length).matchAll(/^stall of (\d+) ms/gm)]);
   const longest = (values: readonly number[]): string => ms(values.reduce((a, b) => Math.max(a, b), 0));
-  note(`flood of ${SECONDS} s: connections of the 100 addresses`, (await text(clients.stdout)).trim());
+  for (const { kind, connections } of floods)
+    note(`flood of ${SECONDS} s: connections with ${kind}`, (await connections).trim());
   note('flood: elections', String(cluster.elections() - electionsBefore), '0');
   note('flood: longest stall, in processor time', longest(stalls.map(([, each]) => Number(each))), '≤ 200 ms');
   note('flood: longest wait for a response on an open connection', longest(waits.flat()));

@@ -8,7 +8,7 @@
  * 3. What cannot be read is refused, unless OpenSSL itself ends the handshake at it.
  */
 import { type CipherGCMTypes, createDecipheriv, createHmac } from 'node:crypto';
-import { MAX_MESSAGE_BYTES, sizeProblem } from './chain-size.ts';
+import { clientChainProblem, MAX_MESSAGE_BYTES } from './chain-size.ts';
 
 /** Ten of the smallest certificates with a signature that can be checked. */
 const HARMLESS_BYTES = 2048;
@@ -97,7 +97,7 @@ export class ClientChain {
       if (this.#message.length < end) return null;
       if (this.#message[0] === CERTIFICATE) {
         this.#isCounted = true;
-        return sizeProblem(certificatesIn(this.#message.subarray(MESSAGE_HEAD_BYTES, end), isTls13), size);
+        return clientChainProblem(certificatesIn(this.#message.subarray(MESSAGE_HEAD_BYTES, end), isTls13));
       }
       this.#message = this.#message.subarray(end);
     }
@@ -110,13 +110,16 @@ function joined(before: Buffer, bytes: Buffer): Buffer {
 }
 
 /** TLS 1.3 has a context before the list, and extensions behind each certificate (RFC 8446, section 4.4.2). */
-function certificatesIn(message: Buffer, isTls13: boolean): number {
+function certificatesIn(message: Buffer, isTls13: boolean): readonly Buffer[] {
   const behind = (at: number, sizeBytes: number): number =>
     at + sizeBytes + (at + sizeBytes <= message.length ? message.readUIntBE(at, sizeBytes) : 0);
-  let count = 0;
-  for (let at = (isTls13 ? behind(0, 1) : 0) + 3; at < message.length; count++)
-    at = isTls13 ? behind(behind(at, 3), 2) : behind(at, 3);
-  return count;
+  const certificates: Buffer[] = [];
+  for (let at = (isTls13 ? behind(0, 1) : 0) + 3; at < message.length;) {
+    const end = behind(at, 3);
+    certificates.push(message.subarray(at + 3, end));
+    at = isTls13 ? behind(end, 2) : end;
+  }
+  return certificates;
 }
 
 /** RFC 8446, sections 5.2 and 7.3; null: these keys have not encrypted it. */

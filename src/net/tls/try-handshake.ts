@@ -1,7 +1,7 @@
 /** Makes a real handshake in memory, with the code that serves and opens connections. */
 import { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
-import { chainSizeProblem } from './chain-size.ts';
+import { clientChainProblem } from './chain-size.ts';
 import { checkPeer } from './peer-verdict.ts';
 import { certificatesOf } from './read-certificates.ts';
 import { secureAsClient, UntrustedServerError } from './tls-client.ts';
@@ -29,7 +29,7 @@ const TIMEOUT_MS = 30_000;
 
 /** null: both ends accept each other. */
 export async function tryHandshake({ client, server, host, mutual }: Trial): Promise<FailedTrial | null> {
-  const tooLong = mutual ? chainSizeProblem(certificatesOf(client.cert ?? '')) : null;
+  const tooLong = mutual ? clientChainProblem(certificatesOf(client.cert ?? '').map(({ raw }) => raw)) : null;
   if (tooLong !== null) return { atFault: 'client', problem: tooLong };
   const [near, far] = connectedPair();
   const options = { mutual, offered: 'h2', handshakeTimeoutMs: TIMEOUT_MS } as const;

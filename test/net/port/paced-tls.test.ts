@@ -5,9 +5,10 @@ import { type ConnectionOptions, connect, createSecureContext, TLSSocket } from 
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { must } from '../../../src/base/assert.ts';
 import { type Arrival, Port } from '../../../src/net/port/port.ts';
+import { encode } from '../../../src/net/tls/der.ts';
 import { TlsSource } from '../../../src/net/tls/tls-source.ts';
 import { SUITE, Tls13 } from '../../ports/tls/tls13.ts';
-import { extension, type Holder, issue, keyFor } from '../tls/any-certificate.ts';
+import { extension, type Holder, issue, keyFor, sequence } from '../tls/any-certificate.ts';
 import { KEYS_TIMEOUT_MS, TestCertificates } from '../tls/test-certificates.ts';
 
 const REQUEST = '\x00\x00\x00\x20 and so on';
@@ -81,6 +82,20 @@ test.each(VERSIONS)(
     expect(lines).toEqual([expect.stringContaining('only 32768 are allowed')]);
   },
 );
+
+test('passes on hundreds of name constraints, but not together with thousands of names', async () => {
+  const { port, lines } = await open();
+  const times = (length: number, item: Buffer): Buffer => Buffer.concat(Array.from({ length }, () => item));
+  const dnsName = (name: string): Buffer => encode(0x82, Buffer.from(name));
+  const withNames = (names: number): ConnectionOptions =>
+    chainOf(1, [
+      extension('2.5.29.17', sequence(times(names, dnsName('a')))),
+      extension('2.5.29.30', sequence(encode(0xa1, times(300, sequence(dnsName('branch.example.com')))))),
+    ]);
+  expect(await outcomeOf(clientAt(port, withNames(100)))).toBe('served');
+  expect(await outcomeOf(clientAt(port, withNames(8000)))).toBe('closed');
+  expect(lines).toEqual([expect.stringContaining('too many name constraints')]);
+});
 
 test('refuses a ClientHello in the format of SSL 2, behind which it could not count certificates', async () => {
   const { port, lines } = await open();

@@ -6,7 +6,7 @@
 import type { X509Certificate } from 'node:crypto';
 import { allowsUsage, EXTENSIONS, fieldsOf, type KeyUsage } from '../certificate-fields.ts';
 import { formProblem } from '../certificate-form.ts';
-import { chainSizeProblem } from '../chain-size.ts';
+import { sizeProblem } from '../chain-size.ts';
 import { isCurrent, isSelfIssued, shownName } from '../chains.ts';
 import { membersOf, numberOf } from '../der.ts';
 import { certificateFromDer } from '../read-certificates.ts';
@@ -49,7 +49,7 @@ export function entryProblem(entry: X509Certificate): string | null {
 export function chainProblem(presented: readonly X509Certificate[], trust: JavaTrust): string | null {
   const [own, ...others] = presented;
   if (own === undefined) return 'its chain cannot be read';
-  const tooLarge = chainSizeProblem(presented);
+  const tooLarge = sizeProblem(presented.map(({ raw }) => raw));
   if (tooLarge !== null) return tooLarge;
   const paths = genuinePaths(own, others, trust);
   if (paths === null) return 'its chain has too many CAs with the same name';
