@@ -3,14 +3,15 @@
  * after an error response, and would not notice a process that hangs.
  */
 import type { Tick } from '../../../src/server/console/api.ts';
-import { withToken } from './token.ts';
+
+export const EVENTS = '/api/events';
 
 const RETRY_MS = 1_000;
 /** Ticks come every second. Without one for this time, connect again. */
 const SILENCE_MS = 8_000;
 
 /** Calls `onTick` with each tick. Returns a function that closes the stream. */
-export function openEventStream(onTick: (tick: Tick) => void): () => void {
+export function openEventStream(onTick: (tick: Tick) => void, path: string = EVENTS): () => void {
   let source: EventSource | null = null;
   let timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -20,7 +21,7 @@ export function openEventStream(onTick: (tick: Tick) => void): () => void {
   };
   const open = (): void => {
     source?.close();
-    source = new EventSource(withToken('/api/events'));
+    source = new EventSource(path);
     source.addEventListener('tick', ({ data }: MessageEvent<string>) => {
       later(SILENCE_MS);
       onTick(JSON.parse(data) as Tick);

@@ -1,8 +1,9 @@
 /** The current state as this tab knows it: the last tick, the cluster's clock, and whether the controller answers. */
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { ApiFailure, Tick } from '../../../src/server/console/api.ts';
-import { openEventStream } from './event-stream.ts';
+import { EVENTS, openEventStream } from './event-stream.ts';
 import type { Attention } from './stream-worker.ts';
+import { token, withToken } from './token.ts';
 
 /** Ticks come every second. Without one for this time, the controller counts as gone. */
 const GONE_MS = 2_600;
@@ -85,17 +86,17 @@ export function startListening(): void {
 }
 
 function attention(): (state: Attention) => void {
-  if (typeof SharedWorker === 'undefined') return ownStream();
+  if (typeof SharedWorker === 'undefined' || token !== null) return ownStream();
   const worker = new SharedWorker(new URL('./stream-worker.ts', import.meta.url), { type: 'module', name: 'events' });
   worker.port.onmessage = ({ data }: MessageEvent<Tick>) => onTick(data);
   return (state) => worker.port.postMessage(state);
 }
 
-/** For browsers without shared workers. */
+/** For browsers without shared workers, and for a shadow's token, which a worker cannot read. */
 function ownStream(): (state: Attention) => void {
   let close: (() => void) | null = null;
   return (state) => {
     close?.();
-    close = state === 'looks' ? openEventStream(onTick) : null;
+    close = state === 'looks' ? openEventStream(onTick, withToken(EVENTS)) : null;
   };
 }

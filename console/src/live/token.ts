@@ -1,7 +1,8 @@
 /** The token in the address that a shadow prints. Each request to its API must have it. */
 
 const NAME = 'token';
-const token = takeToken();
+/** null: this browser has got none for this address. */
+export const token: string | null = takeToken();
 
 /**
  * Moves the token from the address to the browser's storage, so that other tabs have it, and no copied link does. A

@@ -271,4 +271,6 @@ test.skipIf(chromium === null)('a browser keeps the token of the address for oth
   expect(first.url()).toBe(`${url}/topics`);
   await second.goto(`${url}/topics`);
   await second.getByRole('link', { name: 'orders' }).first().waitFor();
+  // This notice comes with the stream of events.
+  await second.getByText("This cluster runs on Kafka's controllers.").waitFor();
 });
