@@ -1,6 +1,9 @@
 /**
  * A socket for a library that would otherwise read the connection by itself, and work through all that has arrived.
  * This one passes the bytes on in small pieces, in turns with the work of other connections. So does its end.
+ *
+ * Bytes that have waited go on in a later turn, and never in a tick of this one. A parser of HTTP that takes over a TLS
+ * socket gets new bytes at once, but the earlier ones only in the next tick, so they would change places.
  */
 import type { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
@@ -93,7 +96,7 @@ export class PacedSocket extends Duplex {
     this.#passOn(this.#pieceBytes);
     if (this.#unread.length > 0) return this.#isWanted;
     this.#hold(0);
-    if (this.#socket.isPaused()) this.#socket.resume();
+    if (this.#socket.isPaused()) setImmediate(() => this.#socket.resume());
     if (this.#isEndDue) this.takeEnd();
     this.#isEndDue = false;
     return false;
@@ -119,7 +122,7 @@ export class PacedSocket extends Duplex {
     if (this.#isWanted) return;
     this.#isWanted = true;
     // Within this call, a piece would only be buffered, and its work would not count as this connection's.
-    if (this.#unread.length > 0) process.nextTick(this.#goOn);
+    if (this.#unread.length > 0) this.#account.runLater(this.#step);
   }
 
   override _writev(chunks: readonly { readonly chunk: Buffer }[], done: () => void): void {

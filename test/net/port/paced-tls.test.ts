@@ -1,9 +1,12 @@
 /** What a port lets OpenSSL work on. */
 import { once } from 'node:events';
+import { createServer as createHttpServer } from 'node:http';
 import { connect as connectTcp, type Socket } from 'node:net';
+import { setImmediate } from 'node:timers/promises';
 import { type ConnectionOptions, connect, createSecureContext, TLSSocket } from 'node:tls';
-import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { must } from '../../../src/base/assert.ts';
+import { accountOf } from '../../../src/net/budget/connection-budget.ts';
 import { type Arrival, Port } from '../../../src/net/port/port.ts';
 import { encode } from '../../../src/net/tls/der.ts';
 import { TlsSource } from '../../../src/net/tls/tls-source.ts';
@@ -152,4 +155,50 @@ test("gives a handler the client's address, and the bytes that came with the end
     true,
   ]);
   expect(Buffer.concat(await socket.toArray()).toString()).toBe(REQUEST);
+});
+
+test('keeps the order of bytes that have waited, for a library that takes the socket over', async () => {
+  const [paths, accepted]: [unknown[], Socket[]] = [[], []];
+  const server = createHttpServer(({ url }, response) => response.end(String(paths.push(url))));
+  const port = await Port.open({
+    host: '127.0.0.1',
+    port: 0,
+    tls: source,
+    mutual: false,
+    handlers: { http: ({ socket }) => server.emit('connection', socket) },
+    checksFor: (socket) => {
+      accepted.push(socket);
+      return { beforeHandshake: (proceed) => proceed(), beforeServing: (_socket, proceed) => proceed() };
+    },
+    log: () => {},
+  });
+  onTestFinished(() => port.close());
+  const client = clientAt(port.number, { maxVersion: 'TLSv1.2' }).setNoDelay(true);
+  await once(client, 'secureConnect');
+  const socket = must(accepted[0], 'the port must have accepted it');
+  // After a long step, the queue rests until this test moves the time on.
+  vi.useFakeTimers({ toFake: ['setTimeout'] });
+  let nowMs = performance.now() + 60_000;
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
+  onTestFinished(() => {
+    clock.mockRestore();
+    vi.useRealTimers();
+  });
+  const longStep = vi.fn(() => {
+    nowMs += 100;
+    return false;
+  });
+  const whenever = async (isDone: () => boolean): Promise<void> => {
+    while (!isDone()) await setImmediate();
+  };
+  accountOf(socket).run(longStep);
+  await whenever(() => longStep.mock.calls.length > 0);
+  client.write('GET /first HTTP/1.1\r\nHost: x\r\n\r\n');
+  await whenever(() => socket.isPaused());
+  client.write('GET /second HTTP/1.1\r\nHost: x\r\n\r\n');
+  await whenever(() => socket.readableLength > 0);
+  nowMs += 100;
+  vi.runOnlyPendingTimers();
+  await whenever(() => paths.length === 2);
+  expect(paths).toEqual(['/first', '/second']);
 });
