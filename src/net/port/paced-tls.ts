@@ -117,10 +117,13 @@ class EncryptedBytes extends PacedSocket {
     return `it has sent ${MAX_BYTES_WITHOUT_DATA} bytes of TLS without any part of a request`;
   }
 
-  /** What is decrypted already can still be read. */
+  /**
+   * What is decrypted already can still be read. Node finishes the last write a turn later, and would create a costly
+   * error for it if the socket were closed before.
+   */
   protected override takeEnd(): void {
     if (this.#secured === null) super.takeEnd();
-    else this.push(null);
+    else setImmediate(() => this.push(null));
   }
 
   /** TLS has one write at a time, and counts what waits itself. So this stream needs no buffer of its own. */

@@ -255,11 +255,10 @@ function versionRefusal(thrown: unknown): Uint8Array | null {
   return encodeResponse('ApiVersions', 0, header.correlationId, versionsServed(ERROR_NUMBERS.UNSUPPORTED_VERSION));
 }
 
+const SERVED_VERSIONS = Object.values(APIS)
+  .map(({ key, versions }) => ({ apiKey: key, minVersion: versions[0], maxVersion: versions[1] }))
+  .sort((a, b) => a.apiKey - b.apiKey);
+
 function versionsServed(errorCode: number): ResponseFields<'ApiVersions'> {
-  const served = Object.values(APIS).map(({ key, versions }) => ({
-    apiKey: key,
-    minVersion: versions[0],
-    maxVersion: versions[1],
-  }));
-  return { errorCode, apiKeys: served.sort((a, b) => a.apiKey - b.apiKey) };
+  return { errorCode, apiKeys: SERVED_VERSIONS };
 }
