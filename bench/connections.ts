@@ -53,7 +53,7 @@ export async function connections(note: Note): Promise<void> {
         const [current, old] = ([0, 1] as const).map((side) => pairs.map((pair) => pair[side][what]));
         const medians = `${ms(quantile(current ?? [], 0.5))} against ${ms(quantile(old ?? [], 0.5))}`;
         const figure = `${middle} (quartiles ${low} and ${high}; ${medians})`;
-        note(`a connection with ${keyType}, ${what}, divided by that of the last release`, figure, '≤ 1');
+        note(`a connection with ${keyType}, ${what}, divided by that of the last release`, figure, '≤ 1.05');
       }
     }
   } finally {

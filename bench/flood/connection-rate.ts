@@ -56,5 +56,6 @@ async function timeFailOvers({ machines }: KafkaNodes): Promise<readonly number[
     durations.push(Math.max(...reports.values().map(({ atMs }) => atMs)) - killedMs);
     await machines.mend(failure);
   }
+  client.kill();
   return durations;
 }
