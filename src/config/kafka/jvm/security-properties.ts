@@ -1,6 +1,5 @@
 /** Reads the security properties in the file that `-Djava.security.properties` names, and in those that it includes. */
 import { readFileSync, realpathSync } from 'node:fs';
-import { homedir } from 'node:os';
 import { dirname, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { systemCodeOf } from '../../../base/error.ts';
@@ -24,7 +23,7 @@ export interface SecurityProperties {
 export function securityProperties(system: ReadonlyMap<string, string>, environment: Environment): SecurityProperties {
   const values = new Map<string, { readonly value: string; readonly file: string }>();
   const unread: SecurityProperties['unread'][number][] = [];
-  const ofJava: Environment = { '/': sep, 'java.home': environment.JAVA_HOME, 'user.home': homedir() };
+  const ofJava: Environment = { '/': sep, 'java.home': environment.JAVA_HOME, 'user.home': environment.HOME };
   const expanded = (text: string): string =>
     text.replace(/\$\{([^}]*)\}/g, (_, name: string) => system.get(name) ?? ofJava[name] ?? '');
 
