@@ -188,6 +188,7 @@ test("a read-only client's backup lists its missing secrets, and restoring it ne
   expect(status.missingSecrets).toEqual([
     'listener.name.a.ssl.key.password of all brokers',
     'the password of user alice (SCRAM-SHA-512)',
+    'the password of user alice (SCRAM-SHA-256)',
   ]);
   const next = join(cluster.dir, 'next.yaml');
   const controller = `{id: 1, dir: ${join(cluster.dir, 'next')}, listeners: {QUORATE: "127.0.0.1:1"}}`;
