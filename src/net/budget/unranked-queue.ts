@@ -17,6 +17,8 @@ const SHARE = 0.5;
 const BURST_MS = 2_000;
 /** No step of an ordinary handshake or login takes as long. */
 const LONG_STEP_MS = 20;
+/** No work takes longer. Beyond this the process was paused, and new connections must not wait for that again. */
+const MAX_STEP_MS = 200;
 /** The time that an address has used counts half after so long. */
 const HALF_LIFE_MS = 60_000;
 const HEAD_START_MS = 1_000;
@@ -115,7 +117,7 @@ export class UnrankedQueue {
     } finally {
       this.#running = null;
       const endMs = performance.now();
-      const ms = endMs - startMs;
+      const ms = Math.min(endMs - startMs, MAX_STEP_MS);
       this.#spentMs += ms;
       if (ms > LONG_STEP_MS) this.#restUntilMs = endMs + ms;
       else visit.shortStepsMs += ms;

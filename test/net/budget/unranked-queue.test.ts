@@ -71,6 +71,16 @@ test('rests after a long step, even after a quiet time', () => {
   expect(performance.now()).toBe(180);
 });
 
+test('lets brokers in soon after the process was paused in the middle of a step', () => {
+  from('10.0.0.1').run(() => {
+    workedMs += 20_000;
+    return false;
+  });
+  const startMs = performance.now();
+  for (const address of ['10.0.0.1', '10.0.0.2']) runUntil(logIn(from(address)));
+  expect(performance.now() - startMs).toBeLessThan(500);
+});
+
 test('gives an address no more time for more connections, or for longer steps', () => {
   const many = Array.from({ length: 50 }, () => workForEver(from('10.0.0.1'), 2));
   const [long, modest] = [workForEver(from('10.0.0.2'), 60), workForEver(from('10.0.0.3'), 2)];
