@@ -62,8 +62,8 @@ export class SecretWithheld extends QuorateError {
  * How a controller logs in to a broker: as the brokers do among each other, if its file says how. Otherwise it uses a
  * listener without a login, its own certificate or Kerberos ticket, or the password that this broker has `proved`.
  *
- * Whoever gets the controller's own password or token can vote. SCRAM does not protect it here: a broker has the stored
- * keys, and with them one exchange reveals the client's key (RFC 5802, section 9).
+ * A broker with the controller's own password or token could vote. SCRAM does not protect it here: a broker has the
+ * stored keys, and with them one exchange reveals the client's key (RFC 5802, section 9).
  *
  * Reads the file each time, so that a correction needs no restart. Throws INVALID_ARGUMENT.
  */
