@@ -10,6 +10,7 @@ import { join } from 'node:path';
 import { connect, createSecureContext, type SecureContext } from 'node:tls';
 import { must } from '../src/base/assert.ts';
 import { OutgoingConnection } from '../src/net/kafka/outgoing-connection.ts';
+import { CONTROLLERS } from '../src/server/kafka/refusals.ts';
 import { freePorts } from '../test/e2e/cluster.ts';
 import { buildLastRelease } from '../test/e2e/last-release.ts';
 import { QUORATE } from '../test/e2e/program.ts';
@@ -24,8 +25,6 @@ const KEY_TYPES: readonly KeyType[] = ['RSA 2048', 'P-256'];
 const WARM_UP_ROUNDS = 2;
 const ROUNDS = 10;
 const CONNECTIONS = 200;
-/** In DescribeCluster. */
-const CONTROLLERS = 2;
 
 interface Controller {
   readonly pid: number;

@@ -13,6 +13,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { connect, createSecureContext, type SecureContext } from 'node:tls';
 import { messageOf } from '../../src/base/error.ts';
 import { OutgoingConnection } from '../../src/net/kafka/outgoing-connection.ts';
+import { CONTROLLERS } from '../../src/server/kafka/refusals.ts';
 import { KafkaProcesses } from '../../test/kafka/real/kafka-processes.ts';
 import { type Content, issue } from '../../test/net/tls/any-certificate.ts';
 import { WITH_STALL_PROBE } from '../../test/ports/costly/costly-node.ts';
@@ -24,8 +25,6 @@ const SECONDS = Number(process.env.QUORATE_BENCH_FLOOD_SECONDS ?? 600);
 const HOST = '127.0.0.1';
 const BROKER = 101;
 const RESTARTS = 3;
-/** In DescribeCluster. */
-const CONTROLLERS = 2;
 
 export async function flood(note: Note): Promise<void> {
   using dir = mkdtempDisposableSync(join(tmpdir(), 'quorate-bench-'));
