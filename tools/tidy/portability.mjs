@@ -11,6 +11,7 @@ const PURE = [
   'src/planner',
   'src/brokers/core',
   'src/client/core',
+  'src/client/disks/disk-objections.ts',
   'src/client/health/counted-nodes.ts',
   'src/client/health/harm-problems.ts',
   'src/client/health/stop-verdict.ts',

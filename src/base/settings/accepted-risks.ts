@@ -5,3 +5,9 @@ export const ACCEPTED_RISKS = 'quorate.accepted.risks';
 export const RISKS = ['internal-partitions', 'lock-out', 'open-files'] as const;
 
 export type Risk = (typeof RISKS)[number];
+
+/**
+ * The key of a node's own file that lets it start although something would be lost. It is no config of the cluster,
+ * because a node must start while no controller responds. Each item names one loss, and so accepts no later one.
+ */
+export const ACCEPTED_LOSSES = 'quorate.accepted.losses';
