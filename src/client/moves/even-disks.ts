@@ -2,6 +2,7 @@
 import { DELETION_MS } from '../../base/disk-reserve.ts';
 import { QuorateError } from '../../base/error.ts';
 import type { DiskReport } from '../../planner/broker-space.ts';
+import { runningCopies } from '../../planner/copy-pace.ts';
 import type { DirectoryMove } from '../../planner/disk-draft.ts';
 import { brokerObstacle, hasUnevenDisks, planEvenDisks } from '../../planner/plan-disks.ts';
 import type { PartitionMove } from '../../schema/commands/commands.ts';
@@ -83,9 +84,10 @@ async function* fullReports(disksOf: DisksOf, brokers: readonly DiskReport[]): A
 }
 
 /** Why a plan must wait for the copies between the broker's directories; null: there are none. */
-export function runningCopyText({ brokerId, futures }: DiskReport): string | null {
-  if (futures === undefined) return null;
-  return `broker ${brokerId} is already moving replicas between its directories; wait until quorate brokers disks ${brokerId} shows no such move`;
+export function runningCopyText(report: DiskReport): string | null {
+  if (runningCopies(report).size === 0) return null;
+  const { brokerId } = report;
+  return `broker ${brokerId} is already moving replicas between its directories; wait until quorate brokers disks ${brokerId} shows no such move, or stop a copy that stands still with Kafka's kafka-reassign-partitions.sh --cancel`;
 }
 
 function withoutMoves(why: string): EvenDisks {

@@ -6,6 +6,7 @@ import { diskMove, jobsNewestFirst, splitPartitionName } from '../../../metadata
 import { maskSize } from '../../../metadata/partitions/isr-mask.ts';
 import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
 import { partitionOf, rowOf } from '../../../metadata/topics.ts';
+import { runningCopies } from '../../../planner/copy-pace.ts';
 import type { Steps } from '../../../planner/draft.ts';
 import { brokerObstacle, planDiskRelief } from '../../../planner/plan-disks.ts';
 import { planRelief, type ReliefBroker, TARGET_MARGIN_PERCENT, type Unrelieved } from '../../../planner/plan-relief.ts';
@@ -51,13 +52,14 @@ function* movesToOwnDisks(
     if (
       report === undefined ||
       report.directories.length === 1 ||
-      report.futures !== undefined ||
+      runningCopies(report).size > 0 ||
       brokerObstacle(report) !== null
     )
       continue;
     for (const { name, toPath: path, bytes } of yield* planDiskRelief(report, disks.reservePercent)) {
       const { row, ...partition } = partitionNamed(state, name);
-      if (row >= 0 && state.partitions.isReplica(row, brokerId))
+      // A job would skip a replica that has a dead copy.
+      if (row >= 0 && state.partitions.isReplica(row, brokerId) && report.futures?.has(name) !== true)
         moves.push(diskMove(partition, { brokerId, path }, bytes));
     }
   }

@@ -16,6 +16,8 @@ export interface RateLoad {
   traffic: number;
   /** By how much its copies gain on their leaders. */
   gain: number;
+  /** What they must gain whatever the throttle, so that no disk fills. */
+  minGain: number;
   /** Names the copies that are not in sync yet. */
   readonly copies: string[];
   /** The rates at the other ends of these copies. */
@@ -35,7 +37,15 @@ export class CopyTraffic {
     this.#logs = new Map();
     const loads = new Map<string, RateLoad>();
     const loadOf = (key: string, isLeader: boolean): RateLoad => {
-      const load = loads.get(key) ?? { isLeader, traffic: 0, gain: 0, copies: [], peers: new Set(), isSettled: true };
+      const load = loads.get(key) ?? {
+        isLeader,
+        traffic: 0,
+        gain: 0,
+        minGain: 0,
+        copies: [],
+        peers: new Set(),
+        isSettled: true,
+      };
       loads.set(key, load);
       return load;
     };
@@ -46,6 +56,9 @@ export class CopyTraffic {
         const { brokerId } = move.toDirectory;
         const load = loadOf(rateKey(brokerId, DISK_RATE), false);
         load.traffic += this.#growthOf(decision, before, brokerId, move).bytesPerSecond;
+        const broker = state.brokers.get(brokerId);
+        const raise = broker && decision.disks.watchOf(broker)?.raises.get(`${move.topic}-${move.partition}`);
+        load.minGain = Math.max(load.minGain, raise?.bytesPerSecond ?? 0);
         // The broker copies one replica after the other, so what they gain says nothing about the rate.
         load.isSettled = false;
         continue;

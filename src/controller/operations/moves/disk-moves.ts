@@ -11,15 +11,20 @@
  * 3. A copy is stopped if its rest would use more than half of the reserve, or if its target is cordoned.
  * 4. A move ends only when a report shows no copy of it. Otherwise its problem says that the copy may continue.
  * 5. A copy that another client sends to another directory is left alone.
+ * 6. `copy-guard.ts` has a say in when a copy begins and when it is stopped: no copy fills a disk, or lasts for ever.
+ * 7. A copy that has lost its replica with a disk is no running move. Its replica does not move while it is there.
  */
+import { must } from '../../../base/assert.ts';
 import type { ActiveMove, MoveJob, PlannedMove } from '../../../metadata/moves/move-records.ts';
-import type { DiskMove } from '../../../metadata/moves/move-tables.ts';
+import { type DiskMove, isDiskMove } from '../../../metadata/moves/move-tables.ts';
 import type { Throttles } from '../../../metadata/moves/throttles.ts';
 import { rowOf } from '../../../metadata/topics.ts';
 import { BrokerSpace, type LogDirectory, type OrdersReport, shortageText } from '../../../planner/broker-space.ts';
+import type { Copy } from '../../../planner/copy-pace.ts';
 import { directoryObstacle } from '../../../planner/plan-disks.ts';
 import { reserveOf } from '../../configs/disk-reserve.ts';
 import type { Decision } from '../context.ts';
+import { CopyGuard } from './copy-guard.ts';
 import { MAX_REPORT_AGE_MS } from './copy-ledger.ts';
 
 /** `blocked`: it waits for its broker. `skipped` with the reason null: the topic was deleted. */
@@ -40,6 +45,8 @@ interface Found {
   /** Where the replica is, and where it is being copied to. */
   readonly current: LogDirectory;
   readonly future: LogDirectory | undefined;
+  /** Invariant 7. The broker has created the replica again in the directory of its dead copy. */
+  readonly hasDeadCopy: boolean;
   /** What a copy into the move's directory still has to write. */
   readonly restBytes: number;
 }
@@ -69,11 +76,14 @@ const REJECTION_ADVICE: Readonly<Partial<Record<string, string>>> = {
 
 export class DiskMoves {
   readonly #decision: Decision;
+  readonly #job: MoveJob;
+  readonly #jobSeenMs: number;
   readonly #isCancelling: boolean;
   readonly #sinceMs: number;
   readonly #reservePercent: number | null;
   /** All of these are by broker. */
   readonly #spaces = new Map<number, Spaces>();
+  readonly #guards = new Map<number, CopyGuard>();
   readonly #activeCounts = new Map<number, number>();
   readonly #stoppingBrokers = new Set<number>();
   /** The directories that may stay cordoned, where a cordon is in the way. */
@@ -82,6 +92,8 @@ export class DiskMoves {
   /** `jobSeenMs`: older reports do not count, because they may have the rejections of an earlier job. */
   constructor(decision: Decision, job: MoveJob, jobSeenMs: number) {
     this.#decision = decision;
+    this.#job = job;
+    this.#jobSeenMs = jobSeenMs;
     this.#isCancelling = job.state === 'CANCELLING';
     this.#sinceMs = Math.max(jobSeenMs, decision.now.monotonicMs - MAX_REPORT_AGE_MS);
     this.#reservePercent = reserveOf(decision);
@@ -123,6 +135,8 @@ export class DiskMoves {
     const shortage = this.#shortage('forNew', move, found);
     // The space that the active copies need is certain only when they have ended.
     if (shortage !== null) return active > 0 ? { kind: 'queued' } : skipped(`it does not fit: ${shortage}`);
+    const admission = this.#guardOf(found.report).admit(copyOf(move, found));
+    if (admission.kind !== 'admitted') return admission;
     this.#book(move, found);
     this.#count(brokerId);
     return ACTIVE;
@@ -144,6 +158,8 @@ export class DiskMoves {
     const shortage = this.#shortage('forRunning', move, found);
     if (shortage !== null)
       return { kind: 'stopping', reason: `its copy was stopped before it filled the disk: ${shortage}` };
+    const reason = future === undefined ? null : this.#guardOf(report).reasonToStop(copyOf(move, found));
+    if (reason !== null) return { kind: 'stopping', reason };
     this.#book(move, found);
     if (future !== undefined) return ACTIVE;
     const problem = this.#order(move, found, move.toDirectory.path, isOverdue);
@@ -207,11 +223,12 @@ export class DiskMoves {
       const isLost = report.hasFailedDirectory === true && !state.partitions.addingOf(row).includes(brokerId);
       return isLost ? skipped(`its log directory on broker ${brokerId} has failed`) : unknown('lacks its log', false);
     }
-    const future = report.directories[copy?.directory ?? -1];
+    const hasDeadCopy = copy?.directory === replica.directory;
+    const future = hasDeadCopy ? undefined : report.directories[copy?.directory ?? -1];
     // A replica that is not in sync will still grow to the size of its leader's.
     const bytes = Math.max(replica.bytes, state.partitions.isrOf(row).includes(brokerId) ? 0 : move.bytes);
     const restBytes = Math.max(0, bytes - (future?.path === path ? (copy?.bytes ?? 0) : 0));
-    return { kind: 'found', report, name, current, future, restBytes };
+    return { kind: 'found', report, name, current, future, hasDeadCopy, restBytes };
   }
 
   /** The text names what is missing for the whole reserve, which a new start needs. */
@@ -240,15 +257,35 @@ export class DiskMoves {
     return spaces;
   }
 
+  #guardOf(report: OrdersReport): CopyGuard {
+    return this.#guards.getOrInsertComputed(report.brokerId, (brokerId) => {
+      const copies = this.#job.activeMoves.flatMap((move) => {
+        if (!isDiskMove(move) || move.toDirectory.brokerId !== brokerId) return [];
+        const found = this.#find(move);
+        if (found.kind !== 'found' || settledStep(move, found) !== null) return [];
+        return report.directories.some(({ path }) => path === move.toDirectory.path) ? copyOf(move, found) : [];
+      });
+      return new CopyGuard(this.#decision, { job: this.#job, jobSeenMs: this.#jobSeenMs, report, copies });
+    });
+  }
+
   #count(brokerId: number): void {
     this.#activeCounts.set(brokerId, (this.#activeCounts.get(brokerId) ?? 0) + 1);
   }
 }
 
+function copyOf({ toDirectory }: Move, { report, name, current, restBytes }: Found): Copy {
+  const target = report.directories.find(({ path }) => path === toDirectory.path);
+  return { name, source: current, target: must(target, 'a copy goes to a directory that is not reported'), restBytes };
+}
+
 /** null: the move has work to do. */
-function settledStep({ toDirectory: { path } }: Move, { current, future }: Found): DiskStep | null {
+function settledStep({ toDirectory: { path } }: Move, { current, future, hasDeadCopy }: Found): DiskStep | null {
   if (future !== undefined && future.path !== path) return skipped(`another client is moving it to ${future.path}`);
-  return future === undefined && current.path === path ? { kind: 'moved' } : null;
+  if (future === undefined && current.path === path) return { kind: 'moved' };
+  // Kafka would revive that copy, on the disk that the replica is to leave.
+  const why = `a dead copy of it lies in ${current.path}; to see how to remove that, run: quorate cluster health`;
+  return hasDeadCopy ? skipped(why) : null;
 }
 
 function waitFor(move: DiskMove<ActiveMove>, { reason }: Unknown, isGivenUp: boolean): DiskStep {

@@ -15,6 +15,7 @@ import type { LogEndFailure } from '../../../metadata/partitions/log-end.ts';
 import type { DirectoryOrder, OrdersReport } from '../../../planner/broker-space.ts';
 import { ByRegistration } from '../../brokers/by-registration.ts';
 import { RequestsInFlight } from '../../brokers/requests-in-flight.ts';
+import { DiskWatch } from './disk-watch.ts';
 
 const REFRESH_MS = 1000;
 const MAX_REQUESTS_IN_FLIGHT = 8;
@@ -37,6 +38,7 @@ export type DiskStatus =
 
 interface Entry {
   readonly broker: BrokerRegistration;
+  readonly watch: DiskWatch;
   /** For the next request. */
   orders: DirectoryOrder[];
   /** Whether the last request had orders. */
@@ -62,6 +64,7 @@ export class DiskReports {
     if (entry === undefined && isAsked) return { kind: 'pending' };
     entry ??= this.#entries.set(broker, {
       broker,
+      watch: new DiskWatch(),
       orders: [],
       hadOrders: false,
       isSettled: true,
@@ -75,6 +78,11 @@ export class DiskReports {
     if (failure === null || failure.atMs < sinceMs) return { kind: 'pending' };
     const isOutOfReach = known === null && failure.atMs - failure.sinceMs >= UNREACHABLE_MS;
     return { kind: 'failed', reason: failure.reason, isPermanent: failure.isPermanent || isOutOfReach };
+  }
+
+  /** undefined: the broker has not been asked yet. */
+  watchOf(broker: BrokerRegistration): DiskWatch | undefined {
+    return this.#entries.get(broker)?.watch;
   }
 
   /** Does nothing if the broker cannot be asked now (invariant 5). So call it until a report shows the effect. */
@@ -112,5 +120,6 @@ export class DiskReports {
     if ('reason' in result) return;
     entry.known = { kind: 'known', report: result, requestedMs: sentMs };
     entry.isSettled = true;
+    entry.watch.note(result, sentMs);
   }
 }

@@ -12,6 +12,7 @@
  * 3. Brokers do not keep a rate exactly, and a leader also counts the headers of its responses. So if the same copies
  *    gain less than the throttle at both ends for a whole window, both ends get more. An end that gains more loses it.
  * 4. That correction at most doubles a rate, because the cause may be a slow disk that recovers.
+ * 5. The gain that `copy-guard.ts` demands for a copy between directories replaces a lower throttle, and does so at once.
  */
 import type { ActiveMove } from '../../../metadata/moves/move-records.ts';
 import { rateKey, type Throttles } from '../../../metadata/moves/throttles.ts';
@@ -66,6 +67,11 @@ export class ThrottleHeadroom {
     const nowMs = decision.now.monotonicMs;
     const loads = this.#traffic.measure(decision, active);
     this.#noteCopies(loads, nowMs);
+    for (const { brokerId, name, bytes } of throttles.headrooms()) {
+      const load = loads.get(rateKey(brokerId, name));
+      if (load !== undefined && load.minGain > this.throttle + bytes)
+        throttles.setHeadroom(brokerId, name, this.#headroomFor(rateKey(brokerId, name), load).bytes);
+    }
     if (nowMs < this.#dueMs) return;
     this.#dueMs = nowMs + CHECK_INTERVAL_MS;
     this.#correct(loads, nowMs);
@@ -80,8 +86,9 @@ export class ThrottleHeadroom {
     this.#wanted = wanted;
   }
 
-  #headroomFor(key: string, { isLeader, traffic, peers }: RateLoad): Headroom {
-    const bytes = traffic + (this.#corrections.get(key)?.part ?? 0) * (this.throttle + traffic);
+  #headroomFor(key: string, { isLeader, traffic, peers, minGain }: RateLoad): Headroom {
+    const raise = Math.max(0, minGain - this.throttle);
+    const bytes = raise + traffic + (this.#corrections.get(key)?.part ?? 0) * (this.throttle + traffic);
     if (!isLeader) return { bytes: bytes + RECEIVER_MARGIN * traffic, slack: 0 };
     // The rate of a sole receiver limits all that the leader copies, so the leader's own can be generous.
     return peers.size === 1 ? { bytes: bytes + traffic, slack: traffic / 4 } : { bytes, slack: 0 };

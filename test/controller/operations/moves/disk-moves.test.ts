@@ -192,7 +192,7 @@ describe('a job ends as incomplete and says why', () => {
     const cluster = threeDisks();
     cluster.broker.disk('/b').other = 75;
     start(cluster, [toDisk(0, '/b'), toDisk(1, '/b')]);
-    cluster.pass(15_000);
+    cluster.pass(20_000);
     expect(cluster.job).toMatchObject({ state: 'INCOMPLETE', completedMoves: 1 });
     expect(cluster.problems).toEqual([expect.stringContaining('it does not fit: broker 1 lacks 5.0 GiB in /b')]);
   });
