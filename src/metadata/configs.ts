@@ -86,3 +86,15 @@ function resourceKey(resourceType: ConfigResourceType, resourceName: string): st
 
 /** The config of a Kafka broker that lists the log directories which get no new replicas. */
 export const CORDONED_LOG_DIRS = 'cordoned.log.dirs';
+
+/** More than two texts, because a broker that lags may apply several renewals at once. */
+const CORDON_TEXTS = 4;
+
+/**
+ * The same list of cordoned directories with another number of spaces at its end. A broker of Kafka 4.3 or 4.4 enforces
+ * its cordon only after the text of a log config has changed, so it ignores the one that it has read at its start.
+ */
+export function renewedCordon(value: string): string {
+  const list = value.trimEnd();
+  return list + ' '.repeat((value.length - list.length + 1) % CORDON_TEXTS);
+}

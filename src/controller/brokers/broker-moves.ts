@@ -8,12 +8,15 @@
  * difference within a unit.)
  */
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
+import { CORDONED_LOG_DIRS, renewedCordon } from '../../metadata/configs.ts';
 import { isDirectoryOnline } from '../../metadata/partitions/directory-table.ts';
 import { maskSize } from '../../metadata/partitions/isr-mask.ts';
+import type { ConfigRecord } from '../../metadata/records.ts';
 import { type MetadataRecord, NO_LEADER } from '../../metadata/records.ts';
 import { BatchBuilder } from '../batch-builder.ts';
 import { canRequestLogEnds, elrEnabled } from '../configs/replication-rules.ts';
 import type { ControllerContext } from '../context.ts';
+import { valueSizeProblem } from '../kafka-size.ts';
 import type { Steps } from '../outcome.ts';
 import { epochRenewal } from '../partitions/epoch-renewal.ts';
 import { RowElections } from '../partitions/row-elections.ts';
@@ -119,6 +122,9 @@ export function* directoryLossSteps(
 export function* arrivalSteps(context: ControllerContext, arrived: BrokerRegistration, first: MetadataRecord): Steps {
   const { partitions } = context.state;
   const builder = new BatchBuilder(context.options);
+  const renewal = cordonRenewal(context, arrived.brokerId);
+  if (renewal !== null) builder.add(renewal);
+  if (builder.isFull) yield builder.take();
   builder.add(first);
   const changed = { brokerId: arrived.brokerId, registration: arrived };
   const plan = { changed, leaving: -1, unclean: false, election: 'ONLINE' } as const;
@@ -127,4 +133,16 @@ export function* arrivalSteps(context: ControllerContext, arrived: BrokerRegistr
     elections.decide(rows, count),
   );
   yield* lastBatch(builder);
+}
+
+/**
+ * A broker asks to be unfenced only after it has applied its stored configs, so it takes this record for a change. The
+ * list stays the same, so a cordon that works is never lifted, and a new active controller has nothing to finish.
+ */
+function cordonRenewal({ state }: ControllerContext, brokerId: number): ConfigRecord | null {
+  const resourceName = String(brokerId);
+  const stored = state.configs.valueOf('BROKER', resourceName, CORDONED_LOG_DIRS) ?? '';
+  const value = renewedCordon(stored);
+  if (stored.trim() === '' || valueSizeProblem(CORDONED_LOG_DIRS, value) !== null) return null;
+  return { kind: 'Config', resourceType: 'BROKER', resourceName, name: CORDONED_LOG_DIRS, value };
 }

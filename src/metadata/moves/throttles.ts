@@ -153,9 +153,10 @@ export class Throttles {
     }
   }
 
+  /** The renewal after a restart of the broker changes only the spaces at the end. */
   #hasOwnCordon(brokerId: number): boolean {
     const own = this.#notes.get(rateKey(brokerId, RAISED + CORDONED_LOG_DIRS));
-    return own?.value === this.#get('BROKER', String(brokerId), CORDONED_LOG_DIRS);
+    return own !== undefined && own.value === this.#get('BROKER', String(brokerId), CORDONED_LOG_DIRS)?.trimEnd();
   }
 
   /** The rates that have the job's value, and by how many bytes per second each is above the throttle. */

@@ -1,5 +1,6 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { brokerHeartbeat } from '../../../src/controller/brokers/broker-heartbeat.ts';
+import { CORDONED_LOG_DIRS } from '../../../src/metadata/configs.ts';
 import { heartbeat, named } from '../requests.ts';
 import { BareTerm } from './bare-term.ts';
 
@@ -119,4 +120,42 @@ test('writes the loss of a directory in a batch of its own if the partitions hav
   term.create('t', new Array(3).fill({ replicas: [1], directories: [A] }));
   term.beat(1, { offlineLogDirs: [A] });
   expect([term.state.partitions.leadsOf(1), term.broker(1).logDirs]).toEqual([0, [B]]);
+});
+
+describe('a stored cordon', () => {
+  const cordonOf = (term: BareTerm): string | null => term.state.configs.valueOf('BROKER', '1', CORDONED_LOG_DIRS);
+
+  test('gets another text with the same directories each time that its broker is unfenced', () => {
+    const term = leading();
+    term.configure(CORDONED_LOG_DIRS, '/a,/b', '1');
+    const texts = [cordonOf(term)];
+    for (let start = 0; start < 9; start++) {
+      term.fence(1);
+      term.beat(1);
+      // A broker that lags may see several renewals as one change.
+      expect(texts.slice(-3)).not.toContain(cordonOf(term));
+      texts.push(cordonOf(term));
+    }
+    for (const text of texts) expect(text).toMatch(/^\/a,\/b {0,3}$/);
+  });
+
+  test('stays as it is while its broker loads its configs, and while it runs', () => {
+    const term = leading();
+    term.configure(CORDONED_LOG_DIRS, '/a', '1');
+    term.beat(1);
+    term.fence(1);
+    term.beat(1, { wantFence: true });
+    expect(cordonOf(term)).toBe('/a');
+  });
+
+  test.for([null, '', 'x'.repeat(32_767)])(
+    'is not written if it is missing, empty or at the size limit (%#)',
+    (value) => {
+      const term = leading();
+      if (value !== null) term.configure(CORDONED_LOG_DIRS, value, '1');
+      term.fence(1);
+      term.beat(1);
+      expect([term.broker(1).fenced, cordonOf(term)]).toEqual([false, value]);
+    },
+  );
 });
