@@ -220,6 +220,7 @@ export type {
   IncrementalAlterConfigsCommand,
   IncrementalAlterConfigsReply,
   KeptCause,
+  KeptDirectory,
   KeptPartitions,
   KeptTopic,
   LastingHarm,

@@ -12,6 +12,7 @@ import { restoredLines } from '../../client/kept/group-lines.ts';
 import { type KeptSelector, listKept, purgeKept } from '../../client/kept/kept-topics.ts';
 import { carryOutRestore, planRestore, type RestorePlan } from '../../client/kept/restore-topic.ts';
 import {
+  cordonLines,
   failureText,
   lackLines,
   needsConsent,
@@ -137,7 +138,7 @@ async function restore({ io, print }: CliContext, options: OptionsOf<typeof REST
     if (failure !== null) throw stateError(failure);
     const first = `${headOf(plan)} ${outcomeText(plan, result)}.`;
     const outcome = { ...data, groups, isChecked: result.whyUnchecked === null, dryRun: false };
-    print(outcome, () => [first, ...offsetLines(result), ...notKeptLines([topic])]);
+    print(outcome, () => [first, ...offsetLines(result), ...cordonLines(plan), ...notKeptLines([topic])]);
     if (missedGroups > 0)
       throw stateError(`the topic is restored, but not the offsets of ${counted(missedGroups, 'group')}`);
   });
@@ -187,7 +188,7 @@ function selectorOf({ topic: name, topicId: text }: OptionsOf<typeof PURGE>): Ke
   return { name, topicId };
 }
 
-function hostOf(io: CliIo): WaitingHost {
+export function hostOf(io: CliIo): WaitingHost {
   return {
     monotonicMs: () => io.monotonicMs(),
     pause: (ms) => io.pause(ms),

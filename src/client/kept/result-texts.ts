@@ -30,6 +30,15 @@ export function offsetLines({ groups }: RestoreResult): readonly string[] {
   return [...restoredLines(groups, 'got'), ...missed, ...(missed.length === 0 ? [] : [again])];
 }
 
+/** For the result. The code of such a gap is `cordoned:BROKER:PARTITION`. */
+export function cordonLines({ gapCodes, request }: RestorePlan): readonly string[] {
+  const brokerIds = new Set(gapCodes.flatMap((code) => /^cordoned:(\d+):/.exec(code)?.[1] ?? []));
+  return [...brokerIds].map(
+    (id) =>
+      `Broker ${id} now has replicas of ${request.newName} in a cordoned log directory. Before you remove that disk, run quorate brokers empty-disk again.`,
+  );
+}
+
 /** Why the command fails; null: the logs are as they were kept, or the user has accepted that nobody checks them. */
 export function failureText(plan: RestorePlan, { differences, whyUnchecked }: RestoreResult): string | null {
   const { newName } = plan.request;

@@ -20,6 +20,12 @@ import type { PolicyVerdicts } from '../policy-request.ts';
 import { change, done } from './declared.ts';
 import { type Need, onCluster, onTopic } from './needs.ts';
 
+/** A log directory with files of a deleted topic. */
+export interface KeptDirectory {
+  readonly brokerId: number;
+  readonly path: string;
+}
+
 /** A deleted topic that can be restored. */
 export interface KeptTopic {
   readonly name: string;
@@ -36,6 +42,8 @@ export interface KeptTopic {
   readonly bytes: number;
   /** The brokers whose nodes have files. */
   readonly brokerIds: readonly number[];
+  /** Where these files are. Nodes of release 0.9.0 do not say. Left out: no node has said. */
+  readonly directories?: readonly KeptDirectory[];
   /** A topic exists that was restored from it. */
   readonly isRestored: boolean;
   /** The name of that topic, as long as it has not passed its check. */
@@ -62,6 +70,8 @@ export interface ListKeptTopicsReply {
   readonly silentBrokerIds: readonly number[];
 }
 
+const keptDirectory = message<KeptDirectory>({ brokerId: [1, nodeId], path: [2, string] });
+
 const keptTopic = message<KeptTopic>({
   name: [1, string],
   topicId: [2, uuid],
@@ -74,6 +84,7 @@ const keptTopic = message<KeptTopic>({
   isRestored: [9, bool],
   uncheckedAs: [10, absentAs(undefined, string)],
   notKept: [11, absentAs(undefined, wrappedList(string))],
+  directories: [12, absentAs(undefined, wrappedList(keptDirectory))],
 });
 
 export const listKeptTopics = change<ListKeptTopicsCommand, ListKeptTopicsReply>('ListKeptTopics', {

@@ -239,6 +239,9 @@ export class KeptTable {
   describe(entry: KeptEntry, { monotonicMs, wallMs }: Now): KeptTopic {
     const { name, topicId, deletedMs, partitions } = entry.topic;
     const copies = [...entry.copies].filter(([, copy]) => copy.partitions.length > 0);
+    const directories = copies.flatMap(([brokerId, copy]) =>
+      (copy.directories ?? []).map((path) => ({ brokerId, path })),
+    );
     const leftMs = entry.deletedByMs + keepMs(this.#state) - monotonicMs;
     const unchecked = this.#uncheckedFrom(entry);
     const notKept = restoreLimits(this.#state, wasTiered(entry.topic) ? [name] : []);
@@ -251,6 +254,7 @@ export class KeptTable {
       keptPartitions: new Set(copies.flatMap(([, copy]) => copy.partitions)).size,
       bytes: copies.reduce((sum, [, { bytes }]) => sum + bytes, 0),
       brokerIds: copies.map(([brokerId]) => brokerId).sort((a, b) => a - b),
+      ...(directories.length > 0 && { directories }),
       isRestored: this.restoredFrom(entry).length > 0,
       ...(unchecked !== undefined && { uncheckedAs: unchecked.name }),
       ...(notKept.length > 0 && { notKept }),

@@ -65,6 +65,19 @@ export function retentionGaps(partitions: readonly number[], retentionMs: number
   return gapOfPartitions('expired', partitions, `will lose the messages that ${age}. ${wayOut}`);
 }
 
+/** The kept files are hard links, so a replica can come back only on the disk where it was. */
+export function cordonGaps({ brokers }: ReadonlyState, plans: readonly PartitionPlan[]): readonly Gap[] {
+  return brokers.all().flatMap(({ brokerId, cordonedLogDirs }) => {
+    const numbers = plans.flatMap(({ partition, logs }) => {
+      const log = logs.get(brokerId);
+      return log !== undefined && cordonedLogDirs.includes(log.directoryId) ? partition : [];
+    });
+    const where = `will return to a cordoned log directory of broker ${brokerId}, because the kept files are there`;
+    const wayOut = 'Before you remove that disk, run quorate brokers empty-disk again';
+    return gapOfPartitions(`cordoned:${brokerId}`, numbers, `${where}. ${wayOut}`);
+  });
+}
+
 function gapOfPartitions(kind: string, numbers: readonly number[], text: string): readonly Gap[] {
   if (numbers.length === 0) return [];
   const named = `${numbers.length === 1 ? 'partition' : 'partitions'} ${firstNames(numbers.map(String), MAX_NAMED)}`;

@@ -21,7 +21,15 @@ import { areTransactionsRead } from './coordinator-readers.ts';
 import { findKept } from './find-kept.ts';
 import { type KeptEntry, sharesFilesWith } from './kept-table.ts';
 import { transactionEnds } from './open-transactions.ts';
-import { absences, areAccepted, offsetGaps, partitionGaps, readerGaps, retentionGaps } from './restore-gaps.ts';
+import {
+  absences,
+  areAccepted,
+  cordonGaps,
+  offsetGaps,
+  partitionGaps,
+  readerGaps,
+  retentionGaps,
+} from './restore-gaps.ts';
 import { type HeldLog, planPartitions } from './restore-plan.ts';
 import { expiringPartitions, newTopicProblem, restoredConfigs, retentionMsOf } from './restored-configs.ts';
 import { groupOffsets, restoredPartitions } from './restored-offsets.ts';
@@ -93,6 +101,7 @@ function plan(step: Step, results: Results): Outcome {
   const gaps = [
     ...partitionGaps(entry.topic, partitions, (brokerId) => whyAbsent(step, brokerId)),
     ...retentionGaps(expiring, retentionMs),
+    ...cordonGaps(state, partitions),
     ...configGaps,
     ...offsetGaps(state, facts),
     ...readerGaps(decision, entry.topic, command.newName),

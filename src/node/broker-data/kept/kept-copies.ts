@@ -147,6 +147,7 @@ export class KeptCopies {
       topic,
       state,
       partitions: [...new Set(logs.map(({ partition }) => partition))],
+      directories: [...new Set(logs.map(({ dir }) => dir))],
       bytes: logs.reduce((sum, { bytes }) => sum + bytes, 0),
       staged,
       ageMs: this.ageMsOf(manifest),

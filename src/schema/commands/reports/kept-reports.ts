@@ -72,6 +72,8 @@ export interface KeptCopy {
   readonly state: CopyState;
   /** The partitions whose files it has. */
   readonly partitions: readonly number[];
+  /** The paths of the log directories with these files. Left out: the node is of release 0.9.0. */
+  readonly directories?: readonly string[];
   readonly bytes: number;
   /** null: there is none. */
   readonly staged: StagedTopic | null;
@@ -281,6 +283,7 @@ const keptCopy = message<KeptCopy>({
   ageMs: [6, absentAs(undefined, uint64)],
   isRemoving: [7, absentAs(undefined, onlyTrue)],
   removalError: [8, absentAs(undefined, string)],
+  directories: [9, absentAs(undefined, wrappedList(string))],
 });
 
 const keptLog = message<KeptLog>({

@@ -6,7 +6,7 @@ import { counted } from '../../../base/text/sentences.ts';
 import { groupLines, restoredLines } from '../../../client/kept/group-lines.ts';
 import { purgeKept } from '../../../client/kept/kept-topics.ts';
 import { carryOutRestore, planRestore, type RestoredGroup } from '../../../client/kept/restore-topic.ts';
-import { failureText, lackLines, notKeptLines, outcomeText } from '../../../client/kept/result-texts.ts';
+import { cordonLines, failureText, lackLines, notKeptLines, outcomeText } from '../../../client/kept/result-texts.ts';
 import type { WaitingHost } from '../../../client/kept/waiting.ts';
 import type { ChangeResult, KeptTopicList } from '../api.ts';
 import type { Change, ChangeContext } from '../change-context.ts';
@@ -56,7 +56,7 @@ export async function restoreTopic(change: Change<'restore-topic'>, context: Cha
   const again = missed.length === 0 ? [] : ['Correct that, and run this command. It only sets the missing offsets.'];
   const first = `${head} ${outcomeText(plan, result)}.`;
   const message = [first, ...restoredLines(groups, 'got'), ...notKeptLines([plan.topic])].join(' ');
-  return { command, message, lacks: [...missed, ...again] };
+  return { command, message, lacks: [...missed, ...again, ...cordonLines(plan)] };
 }
 
 export async function purgeTopic(change: Change<'purge-topic'>, context: ChangeContext): Promise<ChangeResult> {

@@ -98,7 +98,7 @@ test('a node whose thread fails at the start removes nothing, and tries again', 
   const next = new Node(dir);
   await next.keeper.loaded;
   expect(next.events).toEqual(['topic-not-kept']);
-  expect(next.report().copies).toMatchObject([{ state: 'KEPT', partitions: [0] }]);
+  expect(next.report().copies).toMatchObject([{ state: 'KEPT', partitions: [0], directories: [dir] }]);
 });
 
 /** The threads that are started from now on. */
