@@ -1,6 +1,7 @@
 /** Asks Kafka's brokers how large their replicas are, and how full their disks. */
-import { resolve } from 'node:path/posix';
+import { isAbsolute } from 'node:path/posix';
 import { QuorateError } from '../base/error.ts';
+import { filledItemsOf } from '../base/settings/config-values.ts';
 import { CORDONED_LOG_DIRS } from '../metadata/configs.ts';
 import type { ResponseBody } from '../net/kafka/wire/apis.ts';
 import type { DiskReport, DiskTotals, LogDirectory, StoredReplica } from '../planner/broker-space.ts';
@@ -8,6 +9,7 @@ import type { BrokerConnection, BrokerConnections } from './broker-connections.t
 import { BrokerRejection, throwRejection } from './broker-errors.ts';
 import { byTopic } from './by-topic.ts';
 import { configsOf } from './config-reader.ts';
+import { isSameDirectory } from './directory-names.ts';
 import type { DiskUsage, ReplicaPlace } from './readings.ts';
 
 type ReportedDirectory = ResponseBody<'DescribeLogDirs'>['results'][number];
@@ -74,9 +76,10 @@ export async function diskReport(broker: BrokerConnection, wanted: ReadonlySet<s
   const reported = await describeLogDirs(broker, null);
   const working = reported.filter(isWorking);
   const futures = futuresIn(working);
+  const paths = reported.map(({ logDir }) => logDir);
   return {
     brokerId: broker.brokerId,
-    directories: await logDirectories(broker, working),
+    directories: await withConfigs(broker, paths, logDirectories(broker, working)),
     replicas: replicasIn(working, wanted),
     ...(futures.size > 0 && { futures }),
     ...(working.length < reported.length && { hasFailedDirectory: true }),
@@ -86,7 +89,7 @@ export async function diskReport(broker: BrokerConnection, wanted: ReadonlySet<s
 /** The free space of the one broker of the login. A request for no partitions makes it measure no log. */
 export async function diskTotals({ first: broker }: BrokerConnections, _: null): Promise<DiskTotals> {
   const reported = await describeLogDirs(broker, []);
-  const directories = await logDirectories(broker, reported.filter(isWorking));
+  const directories = logDirectories(broker, reported.filter(isWorking));
   return { directories, hasFailedDirectory: directories.length < reported.length };
 }
 
@@ -94,17 +97,15 @@ function isWorking({ errorCode }: ReportedDirectory): boolean {
   return errorCode === 0;
 }
 
-async function logDirectories(
-  broker: BrokerConnection,
+function logDirectories(
+  { brokerId }: BrokerConnection,
   working: readonly ReportedDirectory[],
-): Promise<readonly LogDirectory[]> {
+): readonly LogDirectory[] {
   if (working.length === 0 || working.some(({ totalBytes, usableBytes }) => totalBytes <= 0 || usableBytes < 0))
-    throw new QuorateError('INVALID_ARGUMENT', `broker ${broker.brokerId} does not know the size of its disks`);
-  const cordoned = working.length === 1 ? [] : await cordonedPaths(broker);
+    throw new QuorateError('INVALID_ARGUMENT', `broker ${brokerId} does not know the size of its disks`);
   return working.map((directory) => {
-    const { logDir: path, topics, totalBytes, usableBytes: freeBytes } = directory;
+    const { logDir: path, topics, totalBytes, usableBytes: freeBytes, isCordoned } = directory;
     const replicas = topics.reduce((sum, { partitions }) => sum + partitions.length, 0);
-    const isCordoned = directory.isCordoned || cordoned.includes(path);
     return { path, totalBytes, freeBytes, replicas, bytes: bytesOf(directory), isCordoned };
   });
 }
@@ -121,12 +122,44 @@ export async function describeLogDirs(
   return response.results;
 }
 
-async function cordonedPaths(broker: BrokerConnection): Promise<readonly string[]> {
+/** Adds what the broker's configs say about each directory. `paths`: those of its response, also the failed ones. */
+async function withConfigs(
+  broker: BrokerConnection,
+  paths: readonly string[],
+  directories: readonly LogDirectory[],
+): Promise<readonly LogDirectory[]> {
+  if (paths.length === 1) return directories;
+  const [cordoned = [], logDirs = [], logDir = []] = await configLists(broker, [
+    CORDONED_LOG_DIRS,
+    'log.dirs',
+    'log.dir',
+  ]);
+  const entries = [...new Set(logDirs.length > 0 ? logDirs : logDir)];
+  return directories.map((directory) => {
+    const { path, isCordoned } = directory;
+    const entry = entryOf(entries, paths, path) ?? path;
+    const isListed = cordoned.some((each) => each === '*' || each === entry || isSameDirectory(each, path));
+    return {
+      ...directory,
+      ...(isListed && !isCordoned && { isCordonIgnored: true }),
+      ...(entry !== path && { configuredAs: entry }),
+    };
+  });
+}
+
+/** Brokers that have cordons respond in the order of log.dirs. Only that order identifies a relative entry. */
+function entryOf(entries: readonly string[], paths: readonly string[], path: string): string | undefined {
+  const entry = entries[paths.indexOf(path)];
+  if (entry !== undefined && !isAbsolute(entry) && path.endsWith(`/${entry.split('/').filter(Boolean).join('/')}`))
+    return entry;
+  return entries.find((each) => isSameDirectory(each, path));
+}
+
+async function configLists(broker: BrokerConnection, names: readonly string[]): Promise<(readonly string[])[]> {
   const resources = [{ resourceType: 'BROKER', resourceName: String(broker.brokerId) }] as const;
   try {
-    const report = await configsOf(broker, { resources, names: [CORDONED_LOG_DIRS] });
-    const paths = report.resources[0]?.[0]?.value?.split(',') ?? [];
-    return paths.map((path) => resolve('/', path.trim()));
+    const [configs = []] = (await configsOf(broker, { resources, names })).resources;
+    return names.map((wanted) => filledItemsOf(configs.find(({ name }) => name === wanted)?.value ?? ''));
   } catch (thrown) {
     // The login may lack the right to see configs. The free space is still worth knowing.
     if (thrown instanceof BrokerRejection) return [];

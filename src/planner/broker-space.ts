@@ -24,8 +24,12 @@ export interface LogDirectory {
   readonly replicas: number;
   /** The size of these replicas. */
   readonly bytes: number;
-  /** It gets no new replicas. */
+  /** The broker says that it gets no new replicas. */
   readonly isCordoned: boolean;
+  /** The broker's configs cordon it, but the broker does not enforce that. No plan may choose it. */
+  readonly isCordonIgnored?: true;
+  /** How log.dirs spells it, which is how a cordon must. Left out: like `path`, or that is not known. */
+  readonly configuredAs?: string;
 }
 
 export interface StoredReplica {
@@ -63,7 +67,7 @@ export interface OrdersReport extends DiskReport {
 /** The same without its replicas, which is much cheaper to ask for. */
 export interface DiskTotals {
   /** At least one. */
-  readonly directories: readonly Omit<LogDirectory, 'replicas' | 'bytes'>[];
+  readonly directories: readonly Omit<LogDirectory, 'replicas' | 'bytes' | 'isCordonIgnored' | 'configuredAs'>[];
   readonly hasFailedDirectory: boolean;
 }
 

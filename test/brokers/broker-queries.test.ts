@@ -34,13 +34,15 @@ async function loginTo(...mocks: readonly (Handlers | null)[]): Promise<BrokerLo
   return { brokers: await Promise.all(brokers), tls: null, users: [] };
 }
 
-/** Reports `value` for each config that is requested. */
-function withConfigs(value: string, errorCode = 0): Handlers {
-  const fields = { value, readOnly: false, isSensitive: false, configSource: 4, synonyms: [] };
+/** Reports `value` for each config that is requested, or the value with its name. */
+function withConfigs(value: string | Readonly<Record<string, string>>, errorCode = 0): Handlers {
+  const textOf = (name: string): string | null => (typeof value === 'string' ? value : (value[name] ?? null));
+  const fields = { readOnly: false, isSensitive: false, configSource: 4, synonyms: [] };
   return {
     DescribeConfigs: ({ resources }) => ({
       results: resources.map(({ configurationKeys, ...resource }) => {
-        const configs = errorCode === 0 ? (configurationKeys ?? []).map((name) => ({ name, ...fields })) : [];
+        const configs =
+          errorCode === 0 ? (configurationKeys ?? []).map((name) => ({ name, value: textOf(name), ...fields })) : [];
         return { ...resource, errorCode, errorMessage: null, configs };
       }),
     }),
@@ -91,20 +93,42 @@ describe('disks', () => {
   const disks = withDirectories(FAILED, directory('/a', { 0: 10, 1: 20 }), directory('/b', { 0: 3 }, true));
 
   test('are reported without failed directories, and count a copy between directories only as used space', async () => {
-    const login = await loginTo({ ...disks, ...withConfigs('/b/') });
+    const login = await loginTo({ ...disks, ...withConfigs('') });
     const volume = { totalBytes: 1_000, freeBytes: 400 };
     expect(await queries.ask(login, 'diskReports', ['t-0'])).toEqual([
       {
         brokerId: 1,
         directories: [
           { path: '/a', ...volume, replicas: 2, bytes: 30, isCordoned: false },
-          { path: '/b', ...volume, replicas: 1, bytes: 3, isCordoned: true },
+          { path: '/b', ...volume, replicas: 1, bytes: 3, isCordoned: false },
         ],
         replicas: new Map([['t-0', { bytes: 10, directory: 0 }]]),
         futures: new Map([['t-0', { bytes: 3, directory: 1 }]]),
         hasFailedDirectory: true,
       },
     ]);
+  });
+
+  test.for(['/a,/b ', '*'])('are cordoned only if the broker enforces its list %j', async (list) => {
+    const reported = withDirectories({ ...directory('/a', {}), isCordoned: true }, directory('/b', {}));
+    const login = await loginTo({ ...reported, ...withConfigs({ 'cordoned.log.dirs': list }) });
+    const [report] = await queries.ask(login, 'diskReports', null);
+    const cordons = report?.directories.map(({ isCordoned, isCordonIgnored }) => [isCordoned, isCordonIgnored]);
+    expect(cordons).toEqual([
+      [true, undefined],
+      [false, true],
+    ]);
+    const totals = await queries.ask(login, 'diskTotals', null);
+    expect(totals.directories.map(({ isCordoned }) => isCordoned)).toEqual([true, false]);
+  });
+
+  test('have their entries in log.dirs, also after a directory that has failed', async () => {
+    const working = ['/a', '/b', '/work/./c/data', '/work/data'].map((path) => directory(path, {}));
+    const configs = { 'log.dirs': `${FAILED.logDir},/a,/b/,./c/data,data`, 'cordoned.log.dirs': 'data' };
+    const login = await loginTo({ ...withDirectories(FAILED, ...working), ...withConfigs(configs) });
+    const [report] = await queries.ask(login, 'diskReports', null);
+    expect(report?.directories.map(({ configuredAs }) => configuredAs)).toEqual([undefined, '/b/', './c/data', 'data']);
+    expect(report?.directories.filter((each) => each.isCordonIgnored)).toMatchObject([{ path: '/work/data' }]);
   });
 
   test('are asked for no partitions if only their free space is wanted', async () => {

@@ -4,16 +4,12 @@ import { counted } from '../../base/text/sentences.ts';
 import { shellWord } from '../../base/text/shell-word.ts';
 import { textTable } from '../../base/text/text-table.ts';
 import { diskRequests } from '../../client/broker-requests.ts';
-import {
-  cordonDirectories,
-  type DiskSources,
-  type Emptying,
-  prepareEmptying,
-  readDisks,
-} from '../../client/moves/empty-disk.ts';
+import { listKept } from '../../client/kept/kept-topics.ts';
+import { type Cordon, liftCommand, storeCordon } from '../../client/moves/cordon.ts';
+import { type DiskSources, type Emptying, prepareEmptying, readDisks } from '../../client/moves/empty-disk.ts';
 import { findMetadataDirectory } from '../../client/moves/metadata-directory.ts';
-import { CORDONED_LOG_DIRS } from '../../metadata/configs.ts';
 import { splitPartitionName } from '../../metadata/moves/move-tables.ts';
+import type { LogDirectory } from '../../planner/broker-space.ts';
 import { freeText } from '../../schema/disk-space-text.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, type OptionsOf } from '../command.ts';
@@ -22,6 +18,8 @@ import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import { argument, DRY_RUN, idNumber } from '../options.ts';
+import { hostOf } from '../topics/kept-commands.ts';
+import { metadataText, removalLines } from './disk-removal-text.ts';
 import { NO_FOLLOW, THROTTLE } from './job-options.ts';
 import { runPreparedJob } from './run-job.ts';
 
@@ -63,10 +61,9 @@ async function showDisks({ io, print }: CliContext, options: OptionsOf<typeof DI
       Replicas: (directory) => directory.replicas,
       Size: ({ bytes }) => bytesText(bytes),
       Free: freeText,
-      ...(directories.some(({ isCordoned }) => isCordoned) && {
-        Cordoned: ({ isCordoned }: { readonly isCordoned: boolean }) => (isCordoned ? 'yes' : 'no'),
-      }),
+      ...(directories.some((directory) => cordonText(directory) !== 'no') && { Cordoned: cordonText }),
     }),
+    ...directories.flatMap((directory) => (directory.isCordonIgnored ? ignoredCordonText(id, directory) : [])),
     ...(hasFailedDirectory ? [`Another directory has failed. See: quorate brokers explain ${id}`] : []),
     metadataText(metadataDirectory),
     '',
@@ -76,6 +73,19 @@ async function showDisks({ io, print }: CliContext, options: OptionsOf<typeof DI
       Directory: ({ directory, movingTo }) => (movingTo === null ? directory : `${directory} -> ${movingTo}`),
     }),
   ]);
+}
+
+function cordonText({ isCordoned, isCordonIgnored }: LogDirectory): string {
+  if (isCordoned) return 'yes';
+  return isCordonIgnored ? 'not in force' : 'no';
+}
+
+function ignoredCordonText(brokerId: number, { path, configuredAs }: LogDirectory): string {
+  const wayOut =
+    configuredAs === undefined
+      ? `To renew the cordon, run: quorate brokers empty-disk ${brokerId} ${shellWord(path)}`
+      : `Write ${path} instead of ${configuredAs} in log.dirs and in the cordon.`;
+  return `The broker ignores the cordon of ${path}, so new replicas may go there. ${wayOut}`;
 }
 
 function emptyDisk(
@@ -89,9 +99,12 @@ function emptyDisk(
     const sources = { admin, disksOf: diskRequests(io, admin, options) };
     const emptying = await prepareEmptying(sources, brokerId, paths, options.throttle ?? 0);
     const { prepared, cordon } = emptying;
-    const removal = removalLines(emptying, await findMetadataDirectory(io, admin, options, brokerId));
+    const metadataDirectory = await findMetadataDirectory(io, admin, options, brokerId);
+    // A topic may be deleted while the job runs, so this is asked for at the end.
+    const removal = async (): Promise<readonly string[]> =>
+      removalLines(emptying, metadataDirectory, (await listKept(hostOf(io), admin)).topics);
     const plan = { ...prepared.plan, notes: [...cordonNotes(emptying), ...prepared.plan.notes] };
-    const beforeStart = (): Promise<void> => cordonDirectories(admin, emptying, false);
+    const beforeStart = (): Promise<void> => storeCordon(admin, cordon, false);
     if (prepared.command !== null) {
       const job = { ...prepared, command: prepared.command, plan };
       const afterCompletion = (): Promise<readonly string[]> => resultLines(context, sources, emptying, removal);
@@ -104,21 +117,30 @@ function emptyDisk(
       await confirm(io, options, `Broker ${brokerId} will put no new replicas into ${added.join(', ')}`);
       await beforeStart();
     }
+    const steps = await removal();
     print({ dryRun, plan, jobId: null, job: null }, () => [
-      ...(dryRun ? plan.notes.map((note) => `note: ${note}`) : []),
-      ...removal,
+      ...(dryRun ? plan.notes : spellingNotes(cordon)).map((note) => `note: ${note}`),
+      ...steps,
     ]);
   });
 }
 
-function cordonNotes(emptying: Emptying): readonly string[] {
-  const { paths, cordon } = emptying;
+function cordonNotes({ paths, cordon }: Emptying): readonly string[] {
   if (cordon === null)
     return [`these brokers cannot cordon a directory, so a new replica may still be put into ${paths.join(', ')}`];
   if (cordon.added.length === 0) return [];
+  const undo = liftCommand(cordon.brokerId, cordon.others);
   return [
-    `the command cordons ${cordon.added.join(', ')}, and that stays if the job is cancelled. To undo it, run: ${uncordonCommand(emptying)}`,
+    `the command cordons ${cordon.added.join(', ')}, and that stays if the job is cancelled. To undo it, run: ${undo}`,
+    ...spellingNotes(cordon),
   ];
+}
+
+function spellingNotes(cordon: Cordon | null): readonly string[] {
+  return (cordon?.respelled ?? []).map(
+    (entry) =>
+      `Kafka 4.3 and 4.4 ignore the cordon of a directory that log.dirs spells as ${entry}, so a new replica may still be put there`,
+  );
 }
 
 /** A replica may have been created after the plan was made. */
@@ -126,51 +148,12 @@ async function resultLines(
   context: CliContext,
   sources: DiskSources,
   emptying: Emptying,
-  removal: readonly string[],
+  removal: () => Promise<readonly string[]>,
 ): Promise<readonly string[]> {
   const { brokerId, paths } = emptying;
   const { directories } = await readDisks(sources, brokerId);
   const left = directories.reduce((sum, { path, replicas }) => sum + (paths.includes(path) ? replicas : 0), 0);
-  if (left === 0) return removal;
+  if (left === 0) return removal();
   context.exitWith(EXIT_CODES.unhealthy);
   return [`Broker ${brokerId} still has ${counted(left, 'replica')} in ${paths.join(', ')}. Run the command again.`];
-}
-
-function metadataText(directory: string | null): string {
-  return directory === null
-    ? "The broker does not say where the node's metadata is. It is in the directory that has any folder __cluster_metadata-*."
-    : `The node's metadata is in ${directory}.`;
-}
-
-function metadataStep({ paths }: Emptying, directory: string | null): string {
-  const how = 'see docs/directories.md#move-the-metadata-to-another-disk';
-  return directory !== null && paths.includes(directory)
-    ? `Move the node's metadata, which is still in ${directory}, to another disk: ${how}`
-    : `${metadataText(directory)} If that is on the same disk, move the metadata: ${how}`;
-}
-
-function removalLines(emptying: Emptying, metadataDirectory: string | null): readonly string[] {
-  const { brokerId, cordon } = emptying;
-  const paths = emptying.paths.join(', ');
-  const steps = [
-    `Stop broker ${brokerId}.`,
-    ...(cordon === null ? [] : [`Lift the cordon: ${uncordonCommand(emptying)}`]),
-    metadataStep(emptying, metadataDirectory),
-    `Take ${paths} out of log.dirs.`,
-    'Start the broker.',
-  ];
-  return [
-    `Broker ${brokerId} has no replicas in ${paths}. To remove the disk:`,
-    ...steps.map((step, at) => `  ${at + 1}. ${step}`),
-  ];
-}
-
-/** The broker's other cordons stay. */
-function uncordonCommand({ brokerId, paths, cordon }: Emptying): string {
-  const others = cordon?.all.filter((path) => !paths.includes(path)) ?? [];
-  const change =
-    others.length === 0
-      ? `--delete-config ${CORDONED_LOG_DIRS}`
-      : `--add-config ${shellWord(`${CORDONED_LOG_DIRS}=[${others.join()}]`)}`;
-  return `quorate configs alter --broker ${brokerId} ${change}`;
 }

@@ -1,14 +1,14 @@
 /** Plans the job that moves all replicas out of some log directories, into the other ones of their broker. */
-import { isAbsolute, resolve } from 'node:path/posix';
-import { QuorateError, succeeded, throwFailure } from '../../base/error.ts';
-import { CORDONED_LOG_DIRS } from '../../metadata/configs.ts';
-import { CORDONED_DIRECTORIES, METADATA_VERSION } from '../../metadata/features.ts';
+
+import { QuorateError, succeeded } from '../../base/error.ts';
+import { reportedPath } from '../../brokers/directory-names.ts';
 import { type DiskReport, shortageText } from '../../planner/broker-space.ts';
 import type { DirectoryMove } from '../../planner/disk-draft.ts';
 import { brokerObstacle, planEmptying, unknownDirectoryText } from '../../planner/plan-disks.ts';
 import { MAX_MOVES_PER_JOB } from '../../schema/commands/move-jobs.ts';
 import type { AdminClient } from '../admin-client.ts';
 import { type DisksOf, readReserve } from './cluster-space.ts';
+import { type Cordon, planCordon, storeCordon } from './cordon.ts';
 import { directoryChanges, jobMovesOf } from './disk-changes.ts';
 import { runningCopyText } from './even-disks.ts';
 import { inTurns } from './in-turns.ts';
@@ -25,8 +25,8 @@ export interface Emptying {
   readonly brokerId: number;
   readonly paths: readonly string[];
   readonly prepared: PreparedJob;
-  /** The directories that are cordoned before the job starts, and all that are then. null: brokers have no cordons. */
-  readonly cordon: { readonly added: readonly string[]; readonly all: readonly string[] } | null;
+  /** null: the brokers have no cordons. */
+  readonly cordon: Cordon | null;
 }
 
 /** Changes nothing. `throttle`: bytes per second; 0: none. */
@@ -37,9 +37,8 @@ export async function prepareEmptying(
   throttle: number,
 ): Promise<Emptying> {
   const { admin } = sources;
-  // A relative path stays as it is, and so names none of the broker's directories.
-  const paths = [...new Set(given.map((path) => (isAbsolute(path) ? resolve(path) : path)))];
   const report = await readDisks(sources, brokerId);
+  const paths = [...new Set(given.map((path) => reportedPath(report.directories, path)))];
   const reason = `empty ${paths.join(', ')} of broker ${brokerId}`;
   const prepared = await prepareDiskJob(admin, reason, throttle, async () => {
     const moves = await planMovesOut(admin, report, paths);
@@ -50,25 +49,9 @@ export async function prepareEmptying(
       movesLeftOut: moves.length - first.length,
     };
   });
-  const cordoned = report.directories.flatMap(({ path, isCordoned }) => (isCordoned ? path : []));
-  const added = paths.filter((path) => !cordoned.includes(path));
-  const cordon = (await hasCordons(admin)) ? { added, all: [...cordoned, ...added] } : null;
-  const emptying = { brokerId, paths, prepared, cordon };
-  await cordonDirectories(admin, emptying, true);
-  return emptying;
-}
-
-/** Does nothing if they are cordoned already, or cannot be. */
-export async function cordonDirectories(
-  admin: Admin,
-  { brokerId, cordon }: Emptying,
-  validateOnly: boolean,
-): Promise<void> {
-  if (cordon === null || cordon.added.length === 0) return;
-  const configs = [{ name: CORDONED_LOG_DIRS, operation: 'SET', value: cordon.all.join() }] as const;
-  const resources = [{ resourceType: 'BROKER', resourceName: String(brokerId), configs }] as const;
-  const reply = await admin.execute({ kind: 'IncrementalAlterConfigs', resources, validateOnly });
-  throwFailure(reply.resources[0]?.failure);
+  const cordon = await planCordon(admin, report, paths);
+  await storeCordon(admin, cordon, true);
+  return { brokerId, paths, prepared, cordon };
 }
 
 /** What one broker reports now, with all its replicas. */
@@ -106,9 +89,4 @@ async function planMovesOut(
   if (plan.shortages.length === 0) return plan.moves;
   const message = `the replicas do not fit on the broker's other disks: ${shortageText(plan.shortages, reservePercent)}. You can also move some of them to other brokers first, with quorate partitions reassign`;
   throw new QuorateError('INVALID_REPLICA_ASSIGNMENT', message);
-}
-
-async function hasCordons(admin: Admin): Promise<boolean> {
-  const { features } = await admin.execute({ kind: 'DescribeFeatures' });
-  return (features.find(({ name }) => name === METADATA_VERSION)?.level ?? 0) >= CORDONED_DIRECTORIES;
 }

@@ -1,5 +1,6 @@
 /** The log_dirs of a reassignment: finds the replicas that are not where the plan wants them. */
 import { QuorateError } from '../../base/error.ts';
+import { reportedPath } from '../../brokers/directory-names.ts';
 import type { BrokerDirectory } from '../../metadata/moves/move-records.ts';
 import { type DiskMove, diskMove, hasEnded } from '../../metadata/moves/move-tables.ts';
 import { type DiskReport, sizeIn } from '../../planner/broker-space.ts';
@@ -65,9 +66,10 @@ function reportOf(reports: readonly DiskReport[], brokerId: number): DiskReport 
 
 function misplacedIn(reports: readonly DiskReport[], placements: readonly Placement[]): Misplaced[] {
   return placements.flatMap((placement) => {
-    const { brokerId, path } = placement;
+    const { brokerId } = placement;
     const name = nameOf(placement);
     const { directories, replicas, futures } = reportOf(reports, brokerId);
+    const path = reportedPath(directories, placement.path);
     const fromPath = directories[replicas.get(name)?.directory ?? -1]?.path ?? null;
     const futurePath = directories[futures?.get(name)?.directory ?? -1]?.path ?? null;
     if (fromPath === path && futurePath === null) return [];

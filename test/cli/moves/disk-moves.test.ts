@@ -5,17 +5,36 @@ import { describe, expect, test } from 'vitest';
 import type { BrokerLogin } from '../../../src/brokers/broker-login.ts';
 import type { CliIo } from '../../../src/cli/cli-io.ts';
 import { CORDONED_LOG_DIRS } from '../../../src/metadata/configs.ts';
-import type { DirectoryOrder } from '../../../src/planner/broker-space.ts';
+import type { DirectoryOrder, DiskReport, LogDirectory } from '../../../src/planner/broker-space.ts';
+import type { Command, Replies } from '../../../src/schema/commands/commands.ts';
+import type { KeptTopic } from '../../../src/schema/commands/kept-topics.ts';
 import { JbodWorld } from '../../controller/operations/moves/jbod-world.ts';
 import { partitionsNamed } from '../../controller/operations/moves/move-world.ts';
+import { heartbeat } from '../../controller/requests.ts';
+import type { World } from '../../controller/world.ts';
 import type { TestDisk } from '../../fixtures/broker-disks.ts';
 import { scratchForAllTests } from '../../fixtures/scratch.ts';
+import { TOPIC_ID } from '../fake-admin.ts';
 import { type Outcome, run } from '../run-in-process.ts';
 import { WorldAdmin } from '../world-admin.ts';
 
 const scratch = scratchForAllTests();
 const MAX_PAUSES = 100;
 const FULL: TestDisk = { path: '/a', replicas: { 't-0': 20, 't-1': 30, 't-2': 25, 't-3': 18 } };
+
+class AdminWithKept extends WorldAdmin {
+  readonly #kept: readonly KeptTopic[];
+
+  constructor(world: World, kept: readonly KeptTopic[]) {
+    super(world);
+    this.#kept = kept;
+  }
+
+  override async execute<C extends Command>(command: C): Promise<Replies[C['kind']]> {
+    const reply = await super.execute(command);
+    return command.kind === 'ListKeptTopics' ? { ...reply, topics: this.#kept, isComplete: true } : reply;
+  }
+}
 
 /** Time passes while a command waits. */
 function clusterWith(...others: readonly TestDisk[]) {
@@ -25,9 +44,17 @@ function clusterWith(...others: readonly TestDisk[]) {
   const announced: DirectoryOrder[] = [];
   /** What broker 1 says about its own file. Empty: it does not respond to that request. */
   const file = new Map<string, string | null>();
+  /** What its configs add to the report of broker 1, by path. */
+  const configured = new Map<string, Partial<LogDirectory>>();
+  const withConfigs = (report: DiskReport): DiskReport => ({
+    ...report,
+    directories: report.directories.map((each) => ({ ...each, ...configured.get(each.path) })),
+  });
+  const kept: KeptTopic[] = [];
+  const admin = new AdminWithKept(cluster.world, kept);
   const ask = async ({ brokers }: BrokerLogin, query: string, args: readonly DirectoryOrder[]): Promise<unknown> => {
     const asked = cluster.brokers.filter(({ brokerId }) => brokers.some(({ id }) => id === brokerId));
-    if (query === 'diskReports') return asked.map((broker) => broker.report());
+    if (query === 'diskReports') return asked.map((broker) => withConfigs(broker.report()));
     if (query === 'replicaSizes') return args.map(() => null);
     if (query === 'configs' && file.size > 0)
       return [{ brokerId: 1, resources: [[...file].map(([name, value]) => ({ name, value }))] }];
@@ -37,14 +64,14 @@ function clusterWith(...others: readonly TestDisk[]) {
   };
   const quorate = (line: string): Promise<Outcome> =>
     run([...line.split(' '), '--bootstrap-server', 'controller:1'], {
-      openAdmin: async () => new WorldAdmin(cluster.world),
+      openAdmin: async () => admin,
       openBrokers: async () => ({ ask }) as Awaited<ReturnType<CliIo['openBrokers']>>,
       onPause: () => {
         if (++pauses > MAX_PAUSES) throw new Error('the command does not end');
         cluster.pass(1_000);
       },
     });
-  return { cluster, quorate, announced, file };
+  return { cluster, quorate, announced, file, configured, kept };
 }
 
 test('brokers disks lists the largest replicas first, with their directories', async () => {
@@ -65,16 +92,13 @@ describe('the disk with the metadata', () => {
     file.set('metadata.log.dir', metadataDir).set('log.dirs', logDirs);
     expect((await quorate('brokers disks 1')).out).toContain("The node's metadata is in /b.");
     expect(JSON.parse((await quorate('brokers disks 1 --json')).out)).toMatchObject({ metadataDirectory: '/b' });
-    expect((await quorate('brokers empty-disk 1 /b --yes')).out).toMatch(
-      /2\. Move the node's metadata, which is still in \/b, to another disk.*\n +3\. Take \/b out of log.dirs/,
-    );
-    expect((await quorate('brokers empty-disk 1 /c --yes')).out).toContain("The node's metadata is in /b. If that is");
+    expect((await quorate('brokers empty-disk 1 /b --yes')).out).toContain("The node's metadata is still in /b.");
+    expect((await quorate('brokers empty-disk 1 /c --yes')).out).not.toContain('metadata');
   });
 
-  test('can be any if the broker does not say, so the steps name the folders of all kinds of node', async () => {
+  test('can be any if the broker does not say, so the text names the folders of all kinds of node', async () => {
     const { quorate } = clusterWith();
-    expect((await quorate('brokers disks 1')).out).toContain("The broker does not say where the node's metadata is");
-    expect((await quorate('brokers empty-disk 1 /b --yes')).out).toContain('any folder __cluster_metadata-*');
+    expect((await quorate('brokers disks 1')).out).toMatch(/does not say where .* any folder __cluster_metadata-\*/);
   });
 });
 
@@ -132,9 +156,29 @@ describe('brokers empty-disk', () => {
     expect(cluster.configOf(CORDONED_LOG_DIRS)).toBeNull();
     const { out, exitCode } = await quorate('brokers empty-disk 1 /a/ --yes');
     expect(exitCode).toBe(0);
-    expect(out).toContain('2. Lift the cordon: quorate configs alter --broker 1 --delete-config cordoned.log.dirs');
+    expect(out).toContain('quorate storage ok-to-remove /a -c server.properties --lift-cordon');
     expect(cluster.configOf(CORDONED_LOG_DIRS)).toBe('/a');
     expect(Object.values(cluster.broker.places)).not.toContain('/a');
+  });
+
+  test('names the kept topics on that disk, and those of a node that does not say where they are', async () => {
+    const { quorate, kept } = clusterWith();
+    const sizes = { partitions: 1, keptPartitions: 1, bytes: 1, deletedMs: 0, expiresMs: 0, isRestored: false };
+    const keep = (name: string, brokerId: number, path?: string): unknown =>
+      kept.push({
+        ...sizes,
+        name,
+        topicId: TOPIC_ID,
+        brokerIds: [brokerId],
+        ...(path && { directories: [{ brokerId, path }] }),
+      });
+    keep('here', 1, '/b');
+    keep('other-disk', 1, '/c');
+    keep('other-broker', 2, '/b');
+    keep('unknown', 1);
+    expect((await quorate('brokers empty-disk 1 /b --yes')).out).toContain(
+      'kept there, and do not move: here, unknown.',
+    );
   });
 
   test('says so if a replica has come since the plan, on brokers without cordons', async () => {
@@ -164,6 +208,67 @@ describe('brokers empty-disk', () => {
     expect(exitCode).not.toBe(0);
     expect(err).toContain(message);
     expect(cluster.world.endOffset).toBe(endOffset);
+  });
+});
+
+describe('a cordon', () => {
+  async function cordoned(stored: string | null, ...others: readonly TestDisk[]) {
+    const parts = clusterWith(...others);
+    await parts.quorate('features upgrade --feature metadata.version=33 --yes');
+    if (stored !== null)
+      await parts.quorate(`configs alter --broker 1 --add-config ${CORDONED_LOG_DIRS}=${stored} --yes`);
+    return parts;
+  }
+
+  test('that the broker ignores is shown as such, and empty-disk renews it', async () => {
+    const { cluster, quorate, configured } = await cordoned('/c');
+    configured.set('/c', { isCordoned: false, isCordonIgnored: true });
+    const { out } = await quorate('brokers disks 1');
+    expect(out).toMatch(/^\/c .* not in force$/m);
+    expect(out).toContain('To renew the cordon, run: quorate brokers empty-disk 1 /c');
+    await quorate('brokers empty-disk 1 /c --yes');
+    expect(cluster.configOf(CORDONED_LOG_DIRS)).toBe('/c ');
+  });
+
+  test.for([
+    ['is stored, but not in force', '/c', { isCordoned: false }],
+    ["is only in the broker's file", null, { isCordoned: false, isCordonIgnored: true }],
+  ] as const)('that %s stays when another directory is emptied', async ([_what, stored, report]) => {
+    const { cluster, quorate, configured } = await cordoned(stored);
+    configured.set('/c', report);
+    const { out } = await quorate('brokers empty-disk 1 /b --dry-run');
+    expect(out).toContain("To undo it, run: quorate configs alter --broker 1 --add-config 'cordoned.log.dirs=[/c]'");
+    await quorate('brokers empty-disk 1 /b --yes');
+    expect(cluster.configOf(CORDONED_LOG_DIRS)).toBe('/c,/b');
+  });
+
+  test('is spelled like log.dirs, and orders are spelled like the report', async () => {
+    const { cluster, quorate, configured } = await cordoned(null, { path: '/b' }, { path: '/work/./c' });
+    configured.set('/work/./c', { configuredAs: './c' }).set('/b', { configuredAs: '/b/' });
+    const file = join(scratch, 'spelling.json');
+    const partitions = [{ topic: 't', partition: 1, replicas: [1], log_dirs: ['/work/./c'] }];
+    writeFileSync(file, JSON.stringify({ partitions }));
+    await quorate(`partitions reassign execute --yes --reassignment-json-file ${file}`);
+    expect((await quorate(`partitions reassign verify --watch --reassignment-json-file ${file}`)).exitCode).toBe(0);
+    expect(cluster.broker.places['t-1']).toBe('/work/./c');
+    const { err, exitCode } = await quorate('brokers empty-disk 1 /work/c/ --yes');
+    expect([exitCode, cluster.broker.places['t-1']]).toEqual([0, '/b']);
+    expect(err).toContain('ignore the cordon of a directory that log.dirs spells as ./c');
+    expect(cluster.configOf(CORDONED_LOG_DIRS)).toBe('./c');
+  });
+
+  test('that a job has shortened is set again, although the broker has restarted meanwhile', async () => {
+    const { cluster, quorate } = await cordoned('/c', { path: '/b', size: 200 }, { path: '/c' });
+    await quorate('brokers empty-disk 1 /a --yes --no-follow');
+    cluster.pass(1_000);
+    const { world } = cluster;
+    world.run({ kind: 'CancelMoveJob', jobId: 1, validateOnly: false });
+    cluster.pass(100);
+    expect(cluster.configOf(CORDONED_LOG_DIRS)).toBe('/c');
+    for (const wantFence of [true, false]) world.run(heartbeat(world, 1, { wantFence }));
+    expect(cluster.configOf(CORDONED_LOG_DIRS)).toBe('/c ');
+    cluster.pass(5_000);
+    expect([cluster.job?.state, cluster.configOf(CORDONED_LOG_DIRS)]).toEqual(['CANCELLED', '/c,/a']);
   });
 });
 
