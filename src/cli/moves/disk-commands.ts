@@ -10,6 +10,7 @@ import { type DiskSources, type Emptying, prepareEmptying, readDisks } from '../
 import { findMetadataDirectory } from '../../client/moves/metadata-directory.ts';
 import { splitPartitionName } from '../../metadata/moves/move-tables.ts';
 import type { LogDirectory } from '../../planner/broker-space.ts';
+import { runningCopies } from '../../planner/copy-pace.ts';
 import { freeText } from '../../schema/disk-space-text.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, type OptionsOf } from '../command.ts';
@@ -21,7 +22,7 @@ import { argument, DRY_RUN, idNumber } from '../options.ts';
 import { hostOf } from '../topics/kept-commands.ts';
 import { metadataText, removalLines } from './disk-removal-text.ts';
 import { NO_FOLLOW, THROTTLE } from './job-options.ts';
-import { runPreparedJob } from './run-job.ts';
+import { meterOf, runPreparedJob } from './run-job.ts';
 
 const ID = argument('<id>', "the broker's id").argParser(idNumber);
 const PATHS = argument('<directories...>', 'the log directories on that disk, as quorate brokers disks shows them');
@@ -47,13 +48,14 @@ async function showDisks({ io, print }: CliContext, options: OptionsOf<typeof DI
     metadataDirectory: await findMetadataDirectory(io, admin, options, id),
   }));
   const { directories, hasFailedDirectory = false } = report;
+  const copies = runningCopies(report);
   const replicas = [...report.replicas]
     .sort(([a, one], [b, other]) => other.bytes - one.bytes || (a < b ? -1 : 1))
     .map(([name, { bytes, directory }]) => ({
       ...splitPartitionName(name),
       bytes,
       directory: directories[directory]?.path ?? null,
-      movingTo: directories[report.futures?.get(name)?.directory ?? -1]?.path ?? null,
+      movingTo: copies.get(name)?.target.path ?? null,
     }));
   print({ id, directories, hasFailedDirectory, metadataDirectory, replicas }, () => [
     ...textTable(directories, {
@@ -96,7 +98,7 @@ function emptyDisk(
 ): Promise<void> {
   const { io, print } = context;
   return withAdmin(io, options, async (admin) => {
-    const sources = { admin, disksOf: diskRequests(io, admin, options) };
+    const sources = { admin, disksOf: diskRequests(io, admin, options), meter: meterOf(context, options) };
     const emptying = await prepareEmptying(sources, brokerId, paths, options.throttle ?? 0);
     const { prepared, cordon } = emptying;
     const metadataDirectory = await findMetadataDirectory(io, admin, options, brokerId);

@@ -97,7 +97,7 @@ export function jobSources(context: CliContext, admin: Admin, options: JobOption
   };
 }
 
-function meterOf({ io, format }: CliContext, { measure = DEFAULT_MEASURE_SECONDS }: JobOptions): WriteMeter {
+export function meterOf({ io, format }: CliContext, { measure = DEFAULT_MEASURE_SECONDS }: JobOptions): WriteMeter {
   return {
     windowMs: 1_000 * measure,
     monotonicMs: () => io.monotonicMs(),

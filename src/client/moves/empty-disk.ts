@@ -7,6 +7,7 @@ import type { DirectoryMove } from '../../planner/disk-draft.ts';
 import { brokerObstacle, planEmptying, unknownDirectoryText } from '../../planner/plan-disks.ts';
 import { MAX_MOVES_PER_JOB } from '../../schema/commands/move-jobs.ts';
 import type { AdminClient } from '../admin-client.ts';
+import { checkCopyPace, type PaceSources } from './check-copy-pace.ts';
 import { type DisksOf, readReserve } from './cluster-space.ts';
 import { type Cordon, planCordon, storeCordon } from './cordon.ts';
 import { directoryChanges, jobMovesOf } from './disk-changes.ts';
@@ -31,7 +32,7 @@ export interface Emptying {
 
 /** Changes nothing. `throttle`: bytes per second; 0: none. */
 export async function prepareEmptying(
-  sources: DiskSources,
+  sources: PaceSources,
   brokerId: number,
   given: readonly string[],
   throttle: number,
@@ -49,9 +50,10 @@ export async function prepareEmptying(
       movesLeftOut: moves.length - first.length,
     };
   });
+  const notes = [...prepared.plan.notes, ...(await checkCopyPace(sources, prepared.plan.moves, throttle))];
   const cordon = await planCordon(admin, report, paths);
   await storeCordon(admin, cordon, true);
-  return { brokerId, paths, prepared, cordon };
+  return { brokerId, paths, prepared: { ...prepared, plan: { ...prepared.plan, notes } }, cordon };
 }
 
 /** What one broker reports now, with all its replicas. */

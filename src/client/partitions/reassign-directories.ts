@@ -4,6 +4,7 @@ import { reportedPath } from '../../brokers/directory-names.ts';
 import type { BrokerDirectory } from '../../metadata/moves/move-records.ts';
 import { type DiskMove, diskMove, hasEnded } from '../../metadata/moves/move-tables.ts';
 import { type DiskReport, sizeIn } from '../../planner/broker-space.ts';
+import { runningCopies } from '../../planner/copy-pace.ts';
 import { directoryObstacle } from '../../planner/plan-disks.ts';
 import type { DisksOf } from '../moves/cluster-space.ts';
 import type { DiskSources } from '../moves/empty-disk.ts';
@@ -65,13 +66,14 @@ function reportOf(reports: readonly DiskReport[], brokerId: number): DiskReport 
 }
 
 function misplacedIn(reports: readonly DiskReport[], placements: readonly Placement[]): Misplaced[] {
+  const copies = new Map(reports.map((report) => [report.brokerId, runningCopies(report)]));
   return placements.flatMap((placement) => {
     const { brokerId } = placement;
     const name = nameOf(placement);
-    const { directories, replicas, futures } = reportOf(reports, brokerId);
+    const { directories, replicas } = reportOf(reports, brokerId);
     const path = reportedPath(directories, placement.path);
     const fromPath = directories[replicas.get(name)?.directory ?? -1]?.path ?? null;
-    const futurePath = directories[futures?.get(name)?.directory ?? -1]?.path ?? null;
+    const futurePath = copies.get(brokerId)?.get(name)?.target.path ?? null;
     if (fromPath === path && futurePath === null) return [];
     return { ...diskMove(placement, { brokerId, path }, sizeIn(reports, name) ?? 0), fromPath, futurePath };
   });

@@ -74,6 +74,18 @@ function clusterWith(...others: readonly TestDisk[]) {
   return { cluster, quorate, announced, file, configured, kept };
 }
 
+function untilCopying(cluster: JbodWorld): void {
+  for (let step = 0; step < 600 && cluster.broker.futures.size === 0; step++) cluster.pass(100);
+  cluster.pass(200);
+  expect(cluster.broker.futures.size).toBeGreaterThan(0);
+}
+
+test('brokers disks shows no move for a copy that lies beside its replica', async () => {
+  const { cluster, quorate } = clusterWith();
+  cluster.broker.futures.set('t-2', { path: '/a', gib: 1 });
+  expect((await quorate('brokers disks 1')).out).not.toContain('->');
+});
+
 test('brokers disks lists the largest replicas first, with their directories', async () => {
   const { cluster, quorate } = clusterWith();
   cluster.broker.order('t-2', '/b');
@@ -260,7 +272,7 @@ describe('a cordon', () => {
   test('that a job has shortened is set again, although the broker has restarted meanwhile', async () => {
     const { cluster, quorate } = await cordoned('/c', { path: '/b', size: 200 }, { path: '/c' });
     await quorate('brokers empty-disk 1 /a --yes --no-follow');
-    cluster.pass(1_000);
+    untilCopying(cluster);
     const { world } = cluster;
     world.run({ kind: 'CancelMoveJob', jobId: 1, validateOnly: false });
     cluster.pass(100);
@@ -296,7 +308,7 @@ describe('a plan with log_dirs', () => {
     const { cluster, quorate } = clusterWith();
     const file = planFile('cancelled', [1], ['/c']);
     await quorate(`partitions reassign execute --yes ${file} --replica-alter-log-dirs-throttle 1MiB`);
-    cluster.pass(1_000);
+    untilCopying(cluster);
     expect((await quorate(`partitions reassign cancel --yes ${file}`)).err).toContain('If broker 1 runs Kafka 3.9');
     expect(cluster.job).toMatchObject({ state: 'CANCELLED', throttleBytesPerSecond: 2 ** 20, completedMoves: 0 });
     expect(cluster.broker.futures.size).toBe(0);
