@@ -11,6 +11,8 @@
  * 5. The markers of those transactions get a leader epoch above all old ones, and the new leader one above that.
  * 6. A damaged log is used only if there is no other, and then only one.
  * 7. A partition that was being moved gets as many replicas as it had before the move.
+ * 8. Of a broker's logs of one partition, only the one that ends last counts. The others are copies between its
+ *    directories, which were never in sync.
  */
 import type {
   DeletedPartition,
@@ -67,7 +69,7 @@ function planPartition(
 ): PartitionPlan {
   const markerEpoch = Math.max(old.leaderEpoch, ...held.map(({ endEpoch }) => endEpoch)) + 1; // invariant 5
   const leaderEpoch = markerEpoch + 1;
-  const newestFirst = usableLogs(old, held);
+  const newestFirst = usableLogs(old, lastOfEachBroker(held));
   const inSync = newestFirst.filter(({ brokerId, isDamaged }) => old.inSync.includes(brokerId) && !isDamaged);
   const preferences = [inSync.filter(isWhole), inSync, newestFirst.filter(isWhole), newestFirst];
   const candidates = preferences.find((logs) => logs.length > 0) ?? []; // invariant 2
@@ -89,7 +91,6 @@ function planPartition(
   const logs = new Map<number, StagedLog>();
   const firstIsr = firstIsrOf(best, newestFirst, start);
   const replicas = replicasOf(old, firstIsr);
-  // A broker has two logs of a partition while it moves one to another directory.
   for (const log of [...firstIsr, ...newestFirst].filter(({ brokerId }) => replicas.includes(brokerId))) {
     const { brokerId, directoryId, endOffset } = log;
     const isInSync = firstIsr.includes(log);
@@ -106,6 +107,20 @@ function planPartition(
   if (latestStartOffset > start) shortfalls.push('unknown-start');
   if (ends.some(({ end }) => end === 'OPEN')) shortfalls.push('unknown-transaction');
   return { partition, replicas, leaderEpoch, logs, endOffset: best.endOffset, latestStartOffset, shortfalls };
+}
+
+/** Invariant 8. Of two logs with the same end, a sound one is better, and then the one with more segments. */
+function lastOfEachBroker(held: readonly HeldLog[]): readonly HeldLog[] {
+  const isEmpty = ({ firstOffset, endOffset }: HeldLog): boolean => firstOffset === endOffset;
+  const isDamaged = (log: HeldLog): number => Number(log.isDamaged === true);
+  const compare = (a: HeldLog, b: HeldLog): number =>
+    // The epoch of a log without messages is not known.
+    (isEmpty(a) || isEmpty(b) ? 0 : b.endEpoch - a.endEpoch) ||
+    b.endOffset - a.endOffset ||
+    isDamaged(a) - isDamaged(b) ||
+    a.firstOffset - b.firstOffset;
+  const byBroker = Map.groupBy(held, ({ brokerId }) => brokerId);
+  return [...byBroker.values()].flatMap((logs) => logs.toSorted(compare).slice(0, 1));
 }
 
 /** Invariant 6. The newest log comes first. */

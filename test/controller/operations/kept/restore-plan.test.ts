@@ -138,10 +138,21 @@ test('keeps the offsets of a partition whose messages were all deleted', () => {
   expect(plan({ 1: { startOffset: 10 } }).first).toMatchObject({ startOffset: 10, endOffset: 10 });
 });
 
-test('takes the complete log of a broker that was moving it to another directory', () => {
-  const held = [keptLog({ endOffset: 3 }), keptLog({ directoryId: ONE_UUID })].map((log) => ({ ...log, brokerId: 1 }));
-  const [planned] = planPartitions(deletedTopic('orders'), held, NO_ENDS);
-  expect(planned?.logs.get(1)).toMatchObject({ directoryId: ONE_UUID, isInSync: true });
+test.each([
+  ['is unfinished', {}, { endOffset: 3 }, []],
+  ['is empty, while the log lacks its tiered segments', { firstOffset: 4 }, { endOffset: 0 }, ['no-early-segments']],
+  ['is sound, while the log is damaged', { isDamaged: true }, { endOffset: 3 }, ['damaged']],
+  ['has messages that the log has deleted', { startOffset: 10, firstOffset: 10, endEpoch: 0 }, { endOffset: 3 }, []],
+  ['is longer, but has diverged', { endEpoch: 4 }, { endEpoch: 3, endOffset: 12 }, []],
+  ['ends alike, but has fewer segments', {}, { startOffset: 4, firstOffset: 4 }, []],
+] as const)("takes a broker's log, and not a copy in another directory that %s", (_, log, copy, shortfalls) => {
+  const logs = [keptLog(copy), keptLog({ latestStartOffset: 0, ...log, directoryId: ONE_UUID })];
+  for (const ordered of [logs, logs.toReversed()]) {
+    const held = ordered.map((one) => ({ ...one, brokerId: 1 }));
+    const [planned] = planPartitions(deletedTopic('orders'), held, NO_ENDS);
+    expect(planned?.logs.get(1)).toMatchObject({ directoryId: ONE_UUID, endOffset: 10, isInSync: true });
+    expect(planned?.shortfalls).toEqual(shortfalls);
+  }
 });
 
 test("misses the leader's log also if that was broker 0, but not if there was no leader", () => {
