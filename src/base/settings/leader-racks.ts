@@ -5,6 +5,8 @@ import { itemsOf } from './config-values.ts';
 /** A config of the cluster. Each item is `RACK` for all topics, or `TOPIC:RACK`. The topic may end with a star. */
 export const LEADER_RACKS = 'quorate.leader.racks';
 
+/** A comma separates the items, for Kafka's tools too. So one in the name of a rack is written as in a URL. */
+const COMMA = '%2C';
 const NO_RACKS: readonly string[] = [];
 
 interface Item {
@@ -16,11 +18,19 @@ export function isLeaderRackItem(text: string): boolean {
   return itemOf(text) !== null;
 }
 
+/** How the config names this rack. */
+export function rackInConfig(rack: string): string {
+  return rack.replaceAll(',', COMMA);
+}
+
 /** The name of a topic has no colon, but that of a rack may. */
 function itemOf(text: string): Item | null {
   const colon = text.indexOf(':');
   const pattern = colon < 0 ? '*' : text.slice(0, colon).trim();
-  const rack = text.slice(colon + 1).trim();
+  const rack = text
+    .slice(colon + 1)
+    .trim()
+    .replaceAll(COMMA, ',');
   return isTopicPattern(pattern) && rack !== '' ? { pattern, rack } : null;
 }
 

@@ -1,6 +1,6 @@
 /** Reads the stored racks for leaders, and checks a new value against the brokers. */
 import { type Failure, failure } from '../../base/error.ts';
-import { LEADER_RACKS, LeaderRacks } from '../../base/settings/leader-racks.ts';
+import { LEADER_RACKS, LeaderRacks, rackInConfig } from '../../base/settings/leader-racks.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 
@@ -17,6 +17,6 @@ export function unknownRackProblem(state: ReadonlyState, value: string | null): 
   const wayOut =
     known.size === 0
       ? 'set broker.rack on the brokers, and restart them'
-      : `choose among ${[...known].sort().join(', ')}, or first start a broker with that broker.rack`;
+      : `choose among ${[...known].map(rackInConfig).sort().join(', ')}, or first start a broker with that broker.rack`;
   return failure('INVALID_CONFIG', `'${LEADER_RACKS}' names rack '${unknown}', which no broker has; ${wayOut}`);
 }

@@ -42,6 +42,13 @@ test.each([
   expect(new LeaderRacks(value).of(name)).toEqual(racks);
 });
 
+test('names a rack with a comma as its refusal spells it', () => {
+  const world = worldWith(['east,east-1', 'b']);
+  expect(prefer(world, 'east,east-1')).toMatch(/choose among b, east%2Ceast-1, or/);
+  expect(prefer(world, 'east%2Ceast-1,b')).toBeUndefined();
+  expect(new LeaderRacks('east%2Ceast-1,b').of('orders')).toEqual(['east,east-1', 'b']);
+});
+
 test.each([
   ['a,x', /names rack 'x', which no broker has; choose among a, b, or first start/],
   ['orders:A', /names rack 'A'/],
