@@ -7,6 +7,7 @@ import { extname } from 'node:path';
 import { succeeded } from '../../base/error.ts';
 import type { Admin } from '../../client/admin.ts';
 import { defaultsRequests, diskRequests, sendDirectoryOrders } from '../../client/broker-requests.ts';
+import type { DisksOf } from '../../client/moves/cluster-space.ts';
 import {
   confirmationOf,
   type PreparedJob,
@@ -16,7 +17,7 @@ import {
 } from '../../client/moves/prepare-job.ts';
 import { type Difference, nameOf, type PartitionReplicas } from '../../client/partitions/described-partitions.ts';
 import { type CheckSources, checkReassignment } from '../../client/partitions/reassign-checks.ts';
-import { checkPlacements, type Misplaced } from '../../client/partitions/reassign-directories.ts';
+import { checkPlacements, type Misplaced, type Placement } from '../../client/partitions/reassign-directories.ts';
 import { startReassignment } from '../../client/partitions/reassign-start.ts';
 import { writeNewFile } from '../../directories/new-file.ts';
 import { diskMove } from '../../metadata/moves/move-tables.ts';
@@ -95,10 +96,11 @@ export async function executeReassignment({ io, print }: CliContext, options: Ex
     }
     errLines(io, lines);
     const before = partitionsBefore(plan, changes);
-    const places = misplaced.flatMap(({ topic, partition, fromPath: path, toDirectory: { brokerId } }) =>
+    const moving = misplaced.flatMap(({ topic, partition, fromPath: path, toDirectory: { brokerId } }) =>
       path === null ? [] : { topic, partition, brokerId, path },
     );
-    const copies = differences.reduce((sum, { copiedTo }) => sum + copiedTo.length, places.length);
+    const copies = differences.reduce((sum, { copiedTo }) => sum + copiedTo.length, moving.length);
+    const places = [...moving, ...(await leavingPlaces(diskRequests(io, admin, options), differences))];
     const what = `${before.length} partition(s) change, ${copies} replica(s) are copied`;
     await confirm(io, options, confirmationOf(what, job?.plan ?? null).what);
 
@@ -148,6 +150,28 @@ function partitionsBefore({ partitions }: Reassignment, { differences, misplaced
   return partitions
     .filter((one) => changing.has(nameOf(one)))
     .map((one) => ({ ...one, replicas: replicasBefore.get(nameOf(one)) ?? one.replicas }));
+}
+
+/**
+ * The directories of the replicas that leave their brokers, as far as those report them. That of a broker with only one
+ * is left out: it would change nothing, but the rollback would need a job, and all its brokers to respond.
+ */
+async function leavingPlaces(disksOf: DisksOf, differences: readonly Difference[]): Promise<readonly Placement[]> {
+  const leaving = differences.flatMap(({ topic, partition, from, to }) =>
+    from.flatMap((brokerId) => (to.includes(brokerId) ? [] : { topic, partition, brokerId })),
+  );
+  if (leaving.length === 0) return [];
+  const byBroker = Map.groupBy(leaving, ({ brokerId }) => brokerId);
+  const reports = await disksOf([...new Set(leaving.map(nameOf))], [...byBroker.keys()]);
+  if (reports === null || typeof reports === 'string') return [];
+  return reports
+    .filter(({ directories }) => directories.length > 1)
+    .flatMap(({ brokerId, directories, replicas }) =>
+      (byBroker.get(brokerId) ?? []).flatMap((replica) => {
+        const path = directories[replicas.get(nameOf(replica))?.directory ?? -1]?.path;
+        return path === undefined ? [] : { ...replica, path };
+      }),
+    );
 }
 
 /** Returns the id of the job, or null. The job comes last, because it skips a replica that its broker does not have. */
