@@ -308,7 +308,7 @@ export type {
   WriteCommand,
 } from './schema/commands/commands.ts';
 export type { ConfigCheck, ConfigCheckState } from './schema/commands/configs.ts';
-export type { DirectorySpace, DiskSpace } from './schema/commands/disk-space.ts';
+export type { DeadCopies, DirectorySpace, DiskSpace } from './schema/commands/disk-space.ts';
 export type { UnusedFeatures } from './schema/commands/features.ts';
 export type { RestoredPartition, UncheckedTopic } from './schema/commands/kept-topics.ts';
 export type { CheckTerms, FailedStart, NodeRun, OutdatedNode, StartCheck } from './schema/commands/node-run.ts';

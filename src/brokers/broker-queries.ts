@@ -8,6 +8,7 @@ import { withAdvice } from './broker-errors.ts';
 import type { BrokerLogin } from './broker-login.ts';
 import { configs } from './config-reader.ts';
 import { configTrial } from './config-trial.ts';
+import { deadCopies } from './dead-copies.ts';
 import { orderDirectories } from './directory-orders.ts';
 import { commitOffsets, groupObstacles } from './group-offsets.ts';
 import { hostedReplicas, logEnds } from './replica-reader.ts';
@@ -24,6 +25,7 @@ const READERS = {
   disks,
   diskReports,
   diskTotals,
+  deadCopies,
   orderDirectories,
   groupObstacles,
   commitOffsets,

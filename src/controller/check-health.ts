@@ -4,6 +4,7 @@
  * that all counts are from the same moment.
  */
 
+import { pausedRetentionBrokerIds } from '../metadata/moves/paused-retention.ts';
 import { maskSize } from '../metadata/partitions/isr-mask.ts';
 import { offlineCount } from '../metadata/partitions/offline-partitions.ts';
 import type { CheckHealthReply } from '../schema/commands/commands.ts';
@@ -38,6 +39,7 @@ export function checkHealth(decision: Decision, unreachableVoters: readonly Unre
   const unsupervisedBrokerIds = decision.runs.unsupervised(decision.now.monotonicMs);
   const { controllerRacks } = decision.machines;
   const unused = unusedFeatures(decision.state);
+  const pausedIds = pausedRetentionBrokerIds(decision.state.brokers, decision.state.moveJobs.values());
   return unit(
     'health check',
     countAndProbe(decision, counts),
@@ -57,6 +59,7 @@ export function checkHealth(decision: Decision, unreachableVoters: readonly Unre
       ...(unsupervisedBrokerIds.length > 0 && { unsupervisedBrokerIds }),
       ...(controllerRacks.length > 0 && { controllerRacks }),
       ...(unreachableVoters.length > 0 && { unreachableVoters }),
+      ...(pausedIds.length > 0 && { pausedRetentionBrokerIds: pausedIds }),
     }),
   );
 }

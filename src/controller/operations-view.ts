@@ -10,6 +10,7 @@ import type { PartitionRecord } from '../metadata/records.ts';
 import type { Topic } from '../metadata/topics.ts';
 import type { DiskTotals } from '../planner/broker-space.ts';
 import type { ReportNodeCommand, Sickness } from '../schema/commands/commands.ts';
+import type { DeadCopies } from '../schema/commands/disk-space.ts';
 import type { FailedStart, OutdatedNode } from '../schema/commands/node-run.ts';
 import type { ControllerRack } from '../schema/commands/rack-risk.ts';
 import type { LimitUse } from '../schema/machine-limits.ts';
@@ -50,7 +51,8 @@ export interface ProbeView {
   hasResponded(brokerId: number, withinMs: number, nowMs: number): boolean;
 }
 
-export type MeasuredDirectory = DiskTotals['directories'][number] & { readonly msUntilFull: number | null };
+export type ReportedDirectory = DiskTotals['directories'][number] & { readonly deadCopies?: DeadCopies };
+export type MeasuredDirectory = ReportedDirectory & { readonly msUntilFull: number | null };
 
 export type SpaceStatus =
   | { readonly kind: 'known'; readonly directories: readonly MeasuredDirectory[] }

@@ -131,6 +131,14 @@ describe('disks', () => {
     expect(report?.directories.filter((each) => each.isCordonIgnored)).toMatchObject([{ path: '/work/data' }]);
   });
 
+  test('have a dead copy only where it lies beside its own replica', async () => {
+    expect(await queries.ask(await loginTo(disks), 'deadCopies', null)).toEqual(new Map());
+    const [logs, copies] = [directory('/b', { 0: 10, 1: 20 }), directory('/b', { 1: 3, 2: 3 }, true)];
+    const partitions = [...copies.topics, ...logs.topics].flatMap((topic) => topic.partitions);
+    const login = await loginTo(withDirectories({ ...logs, topics: [{ name: 't', partitions }] }));
+    expect(await queries.ask(login, 'deadCopies', null)).toEqual(new Map([['/b', { count: 1, names: ['t-1'] }]]));
+  });
+
   test('are asked for no partitions if only their free space is wanted', async () => {
     const asked: unknown[] = [];
     const DescribeLogDirs: Handlers['DescribeLogDirs'] = ({ topics }) => {

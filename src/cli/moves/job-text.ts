@@ -3,6 +3,7 @@ import { bytesText, durationText } from '../../base/text/amount-text.ts';
 import { counted } from '../../base/text/sentences.ts';
 import { textTable } from '../../base/text/text-table.ts';
 import { timeText } from '../../base/text/time-text.ts';
+import { pausedRetentionText } from '../../client/health/disks/move-leftovers.ts';
 import type { BrokerChange, BrokerLoad } from '../../client/moves/broker-changes.ts';
 import type { DirectoryChange } from '../../client/moves/disk-changes.ts';
 import type { JobPlan } from '../../client/moves/plan-job.ts';
@@ -115,8 +116,9 @@ function routeText({ from, to, toDirectory }: PartitionMove): string {
   return `to ${toDirectory.path} on broker ${toDirectory.brokerId}`;
 }
 
-function problemLines({ problems }: MoveJobDescription): readonly string[] {
-  return problems.map((problem) => `Problem:   ${nameOf(problem)}: ${problem.reason}`);
+function problemLines({ problems, pausedRetentionBrokerIds = [] }: MoveJobDescription): readonly string[] {
+  const skipped = problems.map((problem) => `${nameOf(problem)}: ${problem.reason}`);
+  return [...skipped, ...pausedRetentionBrokerIds.map(pausedRetentionText)].map((text) => `Problem:   ${text}`);
 }
 
 /** `verb`: such as "is being". */
@@ -140,7 +142,7 @@ export function endLines(job: MoveJobDescription): readonly string[] {
   if (state === 'CANCELLED') return [`Job ${jobId} was cancelled after ${done}.`, ...problemLines(job)];
   if (state === 'COMPLETED') {
     const emptied = brokerIds.map((id) => `Broker ${id} has no replicas, and can be stopped and unregistered.`);
-    return [`Job ${jobId} is complete: ${done}.`, ...emptied];
+    return [`Job ${jobId} is complete: ${done}.`, ...problemLines({ ...job, problems: [] }), ...emptied];
   }
   return [`Job ${jobId} is incomplete: ${done}.`, ...problemLines(job), ...(replicasLeft === 0 ? [] : [left])];
 }

@@ -1,9 +1,10 @@
 /** Collects the facts about a cluster's health. Commits a no-op record, like any other change. */
 import { QuorateError, succeeded } from '../../base/error.ts';
-import { brokerKindOf } from '../../metadata/brokers.ts';
+import { brokerKindOf, whyInactive } from '../../metadata/brokers.ts';
 import { idsOf, nodesAt } from '../../metadata/restart-job.ts';
 import { needsUpgrade } from '../../schema/command-frames.ts';
 import type { BrokerDescription, CheckHealthReply } from '../../schema/commands/commands.ts';
+import { needsSpace } from '../../schema/disk-space-text.ts';
 import { withMarks } from '../moves/marked-brokers.ts';
 import type { HealthAdmin } from './health-admin.ts';
 import { evaluateHealth, type HealthFindings, type Proposal } from './health-verdict.ts';
@@ -48,7 +49,10 @@ export async function findHealth(
   const quorum = await orWhy(() => admin.describeQuorum());
   const needsJobs = !survey.quorum.ledByKafka && mayNeedRepair(brokers, result.counts);
   // Jobs only add remarks. A controller that cannot describe them changes no verdict.
-  const jobs = needsJobs ? await orWhy(() => admin.execute({ kind: 'DescribeMoveJobs' })) : undefined;
+  const lacksSpace =
+    typeof brokers !== 'string' && brokers.some(({ diskSpace }) => diskSpace?.directories.some(needsSpace));
+  const asksJobs = needsJobs || (lacksSpace && !survey.quorum.ledByKafka);
+  const jobs = asksJobs ? await orWhy(() => admin.execute({ kind: 'DescribeMoveJobs' })) : undefined;
   const canAsk = configsOf !== undefined && typeof brokers !== 'string' && !survey.quorum.ledByKafka;
   const internalTopics = canAsk ? await orWhy(() => checkInternalTopics(admin, brokers, configsOf)) : undefined;
   const listeners = survey.quorum.ledByKafka ? undefined : await findListeners(admin);
@@ -78,13 +82,20 @@ export async function awaitChecks(
   for (let attempt = 0; attempt < CHECK_WAIT.attempts; attempt++) {
     const awaitsListeners = knownListeners(findings.listeners).some(({ state }) => state === 'PENDING');
     const known = typeof findings.brokers === 'string' ? [] : (findings.brokers ?? []);
-    const awaitsConfigs = known.some(({ configCheck }) => configCheck?.state === 'PENDING');
-    if (!(awaitsListeners || awaitsConfigs) || !evaluateHealth(findings).healthy) break;
+    const awaitsBrokers = known.some(isBeingChecked) && !(typeof first.quorum !== 'string' && first.quorum.ledByKafka);
+    if (!(awaitsListeners || awaitsBrokers) || !evaluateHealth(findings).healthy) break;
     await pause(CHECK_WAIT.pauseMs);
     if (awaitsListeners) findings = { ...findings, listeners: await findListeners(admin) };
-    if (awaitsConfigs) findings = { ...findings, brokers: await orWhy(() => describedBrokers(admin)) };
+    if (awaitsBrokers) findings = { ...findings, brokers: await orWhy(() => describedBrokers(admin)) };
   }
   return findings;
+}
+
+/** The first report of its disks says whether it has dead copies. */
+function isBeingChecked(broker: BrokerDescription): boolean {
+  const { configCheck, diskSpace } = broker;
+  const awaitsDisks = whyInactive(broker) === null && diskSpace?.directories.length === 0 && !diskSpace.requestFailed;
+  return awaitsDisks || configCheck?.state === 'PENDING';
 }
 
 async function findListeners(admin: HealthAdmin): Promise<FoundListeners> {

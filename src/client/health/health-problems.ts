@@ -64,6 +64,10 @@ export const HEALTH_PROBLEMS = {
     what: 'A broker does not use the configs that are stored for it.',
     see: 'topic-settings.md#a-broker-ignores-its-configs',
   },
+  'dead-copy': {
+    what: 'A move between disks has left a copy with which Kafka cannot start.',
+    see: 'health.md#what-an-unfinished-move-between-disks-leaves-behind',
+  },
   'node-restarting': {
     what: 'A rolling restart has stopped a node. Stop no other one.',
     see: 'restart.md#the-turn-of-a-node',
@@ -95,6 +99,10 @@ export const HEALTH_PROBLEMS = {
     see: 'runbooks.md#quoratebrokersfenced',
   },
   // Others.
+  'retention-paused': {
+    what: 'A broker needs a restart, because a move between disks has left retention and compaction off for a partition.',
+    see: 'health.md#what-an-unfinished-move-between-disks-leaves-behind',
+  },
   'proposal-slow': {
     what: 'The test record of the health check took over 1 s to commit.',
     see: 'runbooks.md#quoratecommitslow',

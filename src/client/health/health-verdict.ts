@@ -24,6 +24,7 @@ import { records, seconds } from './amounts.ts';
 import { differingClusterIds } from './cluster-ids.ts';
 import { adviceWithoutLeader, directoryProblem, PEER_ADVICE, severalLeaders } from './directory-problem.ts';
 import { lostRecordsMessages, missingFilesMessages, otherHistoryMessages } from './disks/forgotten.ts';
+import { deadCopyMessages, pausedRetentionText } from './disks/move-leftovers.ts';
 import { TOO_EARLY, undoEarlyAdoption } from './early-adoption.ts';
 import { type HealthProblemCode, rankOf } from './health-problems.ts';
 import { type CausedBy, KnownCauses } from './known-causes.ts';
@@ -52,7 +53,7 @@ export interface HealthFindings {
   /** null: not requested, since no leader answers; a text: why the leader returned none. */
   readonly brokers: readonly BrokerDescription[] | string | null;
   readonly histories: readonly ElectionHistory[];
-  /** Left out unless a broker is fenced or a log directory has failed. */
+  /** Left out unless a broker is fenced, a log directory has failed, or a disk needs space. */
   readonly jobs?: DescribeMoveJobsReply;
   /** Why the brokers cannot create the topics that they need themselves. */
   readonly internalTopics?: readonly string[];
@@ -101,6 +102,7 @@ export function evaluateHealth(findings: HealthFindings): HealthReport {
     ...configProblems(brokers),
     ...partitionProblems(findings.proposal, causes),
     ...restoreProblems(findings.proposal),
+    ...leftoverProblems(findings.proposal, brokers),
   ];
   problems.push(...turnProblems(findings, problems));
   problems.sort((a, b) => rankOf(a.code) - rankOf(b.code));
@@ -340,6 +342,14 @@ function partitionProblems(proposal: Proposal, causes: KnownCauses): HealthProbl
     problems.push({ code: 'log-directory-failed', message: `${what}: ${DIRECTORY_REPAIR}` });
   }
   return problems;
+}
+
+function leftoverProblems(proposal: Proposal, brokers: readonly BrokerDescription[]): HealthProblem[] {
+  const pausedIds = proposal === null || 'failed' in proposal ? [] : (proposal.counts.pausedRetentionBrokerIds ?? []);
+  return [
+    ...brokers.flatMap(deadCopyMessages).map((message) => ({ code: 'dead-copy' as const, message })),
+    ...pausedIds.map((brokerId) => ({ code: 'retention-paused' as const, message: pausedRetentionText(brokerId) })),
+  ];
 }
 
 function restoreProblems(proposal: Proposal): HealthProblem[] {

@@ -151,7 +151,7 @@ export function stoppedCopyWarnings({ movesInProgress }: MoveJobDescription): re
   const brokerIds = new Set(movesInProgress.flatMap(({ toDirectory }) => toDirectory?.brokerId ?? []));
   if (brokerIds.size === 0) return [];
   return [
-    `If broker ${[...brokerIds].join(', ')} runs Kafka 3.9, restart it afterwards. Until then, it applies neither retention nor compaction to the replicas whose move between disks was stopped.`,
+    `If broker ${[...brokerIds].join(', ')} runs Kafka 4.1 or older, restart it afterwards. Until then, it applies neither retention nor compaction to the replicas whose move between disks was stopped, and quorate cluster health names it.`,
   ];
 }
 

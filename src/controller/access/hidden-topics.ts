@@ -127,12 +127,20 @@ export function withoutHiddenNames<T>(value: T, { maySee, topics }: Sight): T {
 
 /** Its listeners and its rack stay as they are, even if they look like a partition. */
 export function brokerWithoutHidden(broker: BrokerDescription, sight: Sight): BrokerDescription {
-  const { fencedReason, sickness, strayPartitions: strays } = broker;
+  const { fencedReason, sickness, strayPartitions: strays, diskSpace } = broker;
+  const masked = <T extends { readonly names: readonly string[] }>(listed: T): T => ({
+    ...listed,
+    names: maskedPartitions(listed.names, sight.maySee),
+  });
+  const directories = (diskSpace?.directories ?? []).map((one) =>
+    one.deadCopies === undefined ? one : { ...one, deadCopies: masked(one.deadCopies) },
+  );
   return {
     ...broker,
     fencedReason: withoutHiddenNames(fencedReason, sight),
     ...(sickness && { sickness: withoutHiddenNames(sickness, sight) }),
-    ...(strays && { strayPartitions: { ...strays, names: maskedPartitions(strays.names, sight.maySee) } }),
+    ...(strays && { strayPartitions: masked(strays) }),
+    ...(diskSpace && { diskSpace: { ...diskSpace, directories } }),
   };
 }
 

@@ -19,7 +19,7 @@ export function describeSpace(context: QueryContext, broker: BrokerRegistration)
   if (status.kind !== 'known')
     return { directories: [], reservePercent, problem: status.reason, requestFailed: status.kind === 'failed' };
   const directories = status.directories.map((directory) => {
-    const { path, totalBytes, freeBytes, msUntilFull, isCordoned } = directory;
+    const { path, totalBytes, freeBytes, msUntilFull, isCordoned, deadCopies } = directory;
     return {
       path,
       totalBytes,
@@ -27,6 +27,7 @@ export function describeSpace(context: QueryContext, broker: BrokerRegistration)
       isNearlyFull: isNearlyFull(directory, reservePercent),
       msUntilFull,
       ...(isCordoned && { isCordoned }),
+      ...(deadCopies && { deadCopies }),
     };
   });
   return { directories, reservePercent, problem: null, requestFailed: false };

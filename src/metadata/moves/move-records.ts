@@ -76,7 +76,7 @@ export interface PlannedMove extends PartitionMove {
 
 /** A move that the controller is working on. */
 export interface ActiveMove extends PlannedMove {
-  /** Whether its reassignment has begun. Its throttle is set before that. */
+  /** Whether its reassignment has begun, or its broker has reported its copy. Its throttle is set before that. */
   readonly isStarted: boolean;
   /** The brokers that the job has added for this partition to the topic's leader.replication.throttled.replicas. */
   readonly throttledLeaders: readonly number[];
@@ -89,7 +89,10 @@ export interface ActiveMove extends PlannedMove {
 /** A broker's throttled rate, or its list of cordoned directories, from before a job replaced it. */
 export interface EarlierRate {
   readonly brokerId: number;
-  /** The name of the setting. With the prefix `raised:`, the value is the one to which the job has raised it. */
+  /**
+   * The name of the setting. With the prefix `raised:`, the value is the one to which the job has raised it.
+   * `paused:retention` is no setting: the value is the incarnation id of a broker that needs a restart.
+   */
   readonly name: string;
   /** null: it was not set. */
   readonly value: string | null;
@@ -98,7 +101,7 @@ export interface EarlierRate {
 /** What the cluster stores about a move job, besides the moves that are still waiting. */
 export interface MoveJob extends MoveJobSummary {
   readonly activeMoves: readonly ActiveMove[];
-  /** The rates to restore when the job ends. */
+  /** The rates to restore when the job ends. After that, only the brokers that it has left in need of a restart. */
   readonly earlierRates: readonly EarlierRate[];
   /** How many of the waiting moves are between directories. They come first. Absent: none. */
   readonly waitingDiskMoves?: number;

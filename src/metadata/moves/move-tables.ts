@@ -80,6 +80,11 @@ export function runningJob({ moveJobs }: { readonly moveJobs: MapView<MoveJob> }
   return moveJobs.size === 0 ? null : (moveJobs.get(RUNNING_KEY) ?? null);
 }
 
+/** The old job whose place this one takes when it ends. */
+export function jobReplacedBy({ moveJobs }: { readonly moveJobs: MapView<MoveJob> }, jobId: number): MoveJob | null {
+  return moveJobs.get(String(jobId % ENDED_JOBS)) ?? null;
+}
+
 export function jobsNewestFirst({ moveJobs }: { readonly moveJobs: MapView<MoveJob> }): MoveJob[] {
   return [...moveJobs.values()].sort((a, b) => b.jobId - a.jobId);
 }

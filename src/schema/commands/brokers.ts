@@ -267,6 +267,8 @@ export interface CheckHealthReply {
   readonly controllerRacks?: readonly ControllerRack[];
   /** The running voters to which nodes cannot open a new connection. Left out: no node reports one. */
   readonly unreachableVoters?: readonly UnreachableVoter[];
+  /** The brokers that need a restart, because a stopped copy between disks has left retention off. Left out: none. */
+  readonly pausedRetentionBrokerIds?: readonly number[];
 }
 
 export const checkHealth = change<CheckHealthCommand, CheckHealthReply>('CheckHealth', {
@@ -288,6 +290,7 @@ export const checkHealth = change<CheckHealthCommand, CheckHealthReply>('CheckHe
     unreachableVoters: [16, absentAs(undefined, wrappedList(unreachableVoter))],
     keptTopics: [17, absentAs(undefined, uint32)],
     keptBytes: [18, absentAs(undefined, uint64)],
+    pausedRetentionBrokerIds: [19, absentAs(undefined, wrappedList(nodeId))],
   },
   needs: () => [onCluster('ALTER')],
   // Another no-op record does no harm.

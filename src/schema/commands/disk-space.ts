@@ -2,6 +2,13 @@
 import { absentAs, bool, onlyTrue, optional, repeated, string, uint32, uint64 } from '../fields.ts';
 import { message } from '../message.ts';
 
+/** The replicas of one log directory that have an unfinished copy beside them, with which Kafka cannot start. */
+export interface DeadCopies {
+  readonly count: number;
+  /** The first few, such as `orders-0`. */
+  readonly names: readonly string[];
+}
+
 /** The disk of one log directory. */
 export interface DirectorySpace {
   readonly path: string;
@@ -13,6 +20,8 @@ export interface DirectorySpace {
   readonly msUntilFull: number | null;
   /** Present if it gets no new replicas. */
   readonly isCordoned?: true;
+  /** Left out: there are none. */
+  readonly deadCopies?: DeadCopies;
 }
 
 /** The free space of a broker's log directories. Old figures are never included. */
@@ -27,6 +36,8 @@ export interface DiskSpace {
   readonly requestFailed: boolean;
 }
 
+const deadCopies = message<DeadCopies>({ count: [1, uint32], names: [2, repeated(string)] });
+
 const directorySpace = message<DirectorySpace>({
   path: [1, string],
   totalBytes: [2, uint64],
@@ -34,6 +45,7 @@ const directorySpace = message<DirectorySpace>({
   isNearlyFull: [4, bool],
   msUntilFull: [5, optional(uint64)],
   isCordoned: [6, absentAs(undefined, onlyTrue)],
+  deadCopies: [7, absentAs(undefined, deadCopies)],
 });
 
 export const diskSpace = message<DiskSpace>({

@@ -1,7 +1,7 @@
 /** Commands for move jobs, in which the active controller moves replicas, and for decommissioned brokers. */
 import type { MoveJobSummary, MoveJobType, PartitionMove } from '../../metadata/moves/move-records.ts';
 import { MOVE_JOB_SUMMARY, moveJobType, PARTITION_MOVE } from '../bytes/move-fields.ts';
-import { bool, int32, optional, repeated, string, uint32, uint64 } from '../fields.ts';
+import { absentAs, bool, int32, nodeId, optional, repeated, string, uint32, uint64, wrappedList } from '../fields.ts';
 import { message } from '../message.ts';
 import { change, done, query } from './declared.ts';
 import { onCluster, onTopicsOf } from './needs.ts';
@@ -152,6 +152,8 @@ export interface DescribeMoveJobsCommand extends Query {
 /** A move job. Topics that the client may not describe are left out of its lists. */
 export interface MoveJobDescription extends MoveJobSummary {
   readonly movesInProgress: readonly PartitionMove[];
+  /** The brokers that still need a restart, because a stopped copy has left retention off. Left out: none. */
+  readonly pausedRetentionBrokerIds?: readonly number[];
 }
 
 /** The state of healing on the active controller. What it is doing shows as a job of the type HEALING. */
@@ -182,6 +184,7 @@ export interface DescribeMoveJobsReply extends QueryReply {
 const moveJobDescription = message<MoveJobDescription>({
   ...MOVE_JOB_SUMMARY,
   movesInProgress: [17, repeated(partitionMove)],
+  pausedRetentionBrokerIds: [18, absentAs(undefined, wrappedList(nodeId))],
 });
 
 const healingStatus = message<HealingStatus>({

@@ -16,6 +16,7 @@ import type { NodeConfig } from '../../config/config.ts';
 import type { DefaultsInFile } from '../../controller/configs/file-defaults.ts';
 import type { DiskRequest, DiskResult } from '../../controller/operations/moves/disk-reports.ts';
 import type { SpaceResult } from '../../controller/operations/space/space-reports.ts';
+import type { ReportedDirectory } from '../../controller/operations-view.ts';
 import type { LogEndRequest } from '../../controller/partitions/log-end-reports.ts';
 import type { ReplicaLogs } from '../../engine/driver/ports.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
@@ -57,6 +58,8 @@ export class BrokerAccess implements ReplicaLogs {
   readonly #trialQueries: BrokerQueries;
   /** Logins that have worked. A new one reads files, which regular requests should not. */
   readonly #spaceLogins = new WeakMap<BrokerRegistration, BrokerLogin>();
+  /** Dead copies arise only while a broker starts, so one that has none is not asked for its replicas again. */
+  readonly #withoutDeadCopies = new WeakSet<BrokerRegistration>();
   /** The last failure that was logged for each broker. */
   readonly #logged = new Map<number, string>();
   /** The brokers whose last disk report has failed. */
@@ -126,8 +129,16 @@ export class BrokerAccess implements ReplicaLogs {
       const login = this.#spaceLogins.get(broker) ?? (await this.#loginFor(broker));
       this.#spaceLogins.delete(broker);
       const totals = await this.#spaceQueries.ask(login, 'diskTotals', null);
+      const found = this.#withoutDeadCopies.has(broker)
+        ? null
+        : await this.#spaceQueries.ask(login, 'deadCopies', null);
+      if (found?.size === 0) this.#withoutDeadCopies.add(broker);
       this.#spaceLogins.set(broker, login);
-      return totals;
+      const directories = totals.directories.map((directory): ReportedDirectory => {
+        const deadCopies = found?.get(directory.path);
+        return deadCopies === undefined ? directory : { ...directory, deadCopies };
+      });
+      return { ...totals, directories };
     };
     void request().catch(requestFailure).then(done);
   }

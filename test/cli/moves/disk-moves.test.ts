@@ -304,12 +304,20 @@ describe('a plan with log_dirs', () => {
     expect(readFileSync(join(scratch, 'local.rollback.json'), 'utf8')).toContain('"log_dirs":["/a"]');
   });
 
+  test('can be undone into the directory that a replica has left for another broker', async () => {
+    const { quorate } = clusterWith();
+    await quorate(`partitions reassign execute --yes ${planFile('leaving', [2], ['any'])}`);
+    expect(readFileSync(join(scratch, 'leaving.rollback.json'), 'utf8')).toContain('"replicas":[1],"log_dirs":["/a"]');
+  });
+
   test('is cancelled with its file', async () => {
     const { cluster, quorate } = clusterWith();
     const file = planFile('cancelled', [1], ['/c']);
     await quorate(`partitions reassign execute --yes ${file} --replica-alter-log-dirs-throttle 1MiB`);
     untilCopying(cluster);
-    expect((await quorate(`partitions reassign cancel --yes ${file}`)).err).toContain('If broker 1 runs Kafka 3.9');
+    expect((await quorate(`partitions reassign cancel --yes ${file}`)).err).toContain(
+      'If broker 1 runs Kafka 4.1 or older',
+    );
     expect(cluster.job).toMatchObject({ state: 'CANCELLED', throttleBytesPerSecond: 2 ** 20, completedMoves: 0 });
     expect(cluster.broker.futures.size).toBe(0);
   });

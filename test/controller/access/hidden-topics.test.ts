@@ -12,6 +12,8 @@ import type {
   ExplainReply,
   Reply,
 } from '../../../src/schema/commands/commands.ts';
+import type { DiskSpace } from '../../../src/schema/commands/disk-space.ts';
+import { diskSpace } from '../../fixtures/disks.ts';
 import { startBroker, topic } from '../requests.ts';
 import { activeWorld } from '../world.ts';
 import { allow, client } from './clients.ts';
@@ -36,17 +38,23 @@ function asSeenByAlice<R extends Reply>(command: Command, reply: R): R {
 test("a broker's description names no hidden topic, and keeps its addresses", () => {
   const command: Command = { kind: 'DescribeBrokers', brokerIds: null };
   const reply = world.run(command).reply as DescribeBrokersReply;
+  const withDeadCopy = (name: string): DiskSpace => ({
+    ...diskSpace(50),
+    directories: diskSpace(50).directories.map((one) => ({ ...one, deadCopies: { count: 1, names: [name] } })),
+  });
   const broker: BrokerDescription = {
     ...(reply.brokers[0] as BrokerDescription),
     rack: 'salaries-1',
     fencedReason: 'it does not copy salaries-0 and orders-0',
     strayPartitions: { count: 2, names: ['orders-3', 'salaries-3'] },
+    diskSpace: withDeadCopy('salaries-4'),
   };
   expect(asSeenByAlice(command, { ...reply, brokers: [broker] }).brokers).toEqual([
     {
       ...broker,
       fencedReason: `it does not copy ${HIDDEN} and orders-0`,
       strayPartitions: { count: 2, names: ['orders-3', HIDDEN] },
+      diskSpace: withDeadCopy(HIDDEN),
     },
   ]);
 });

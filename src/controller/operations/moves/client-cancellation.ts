@@ -3,12 +3,13 @@
  * has in progress, the job is cancelled too. Otherwise its next moves would take their place at once.
  */
 import type { ActiveMove, MoveJob } from '../../../metadata/moves/move-records.ts';
+import { isDiskMove } from '../../../metadata/moves/move-tables.ts';
 import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
 import { rowOf } from '../../../metadata/topics.ts';
 
 /** Whether the job is cancelled with these reassignments. A job without further moves ends by itself. */
 export function endsWith(state: ReadonlyState, job: MoveJob, isCancelled: (move: ActiveMove) => boolean): boolean {
-  const started = job.activeMoves.filter(({ isStarted }) => isStarted);
+  const started = job.activeMoves.filter((move) => move.isStarted && !isDiskMove(move));
   const hasMore = state.plannedMoves.size > 0 || started.length < job.activeMoves.length;
   return job.state === 'RUNNING' && hasMore && started.length > 0 && started.every(isCancelled);
 }

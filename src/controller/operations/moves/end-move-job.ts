@@ -1,7 +1,8 @@
 /** Ends a job that has no active moves: drops its waiting moves, restores the rates, and stores the outcome. */
 
 import type { MoveJob, MoveJobState, MoveProblem } from '../../../metadata/moves/move-records.ts';
-import { removalOf, withWaitingDiskMoves } from '../../../metadata/moves/move-tables.ts';
+import { jobReplacedBy, removalOf, withWaitingDiskMoves } from '../../../metadata/moves/move-tables.ts';
+import { pausedRetentionNotes } from '../../../metadata/moves/paused-retention.ts';
 import { throttleRemovals } from '../../../metadata/moves/throttles.ts';
 import { noLeaderText } from '../../../metadata/partitions/lost-partitions.ts';
 import { servingLeaderAt } from '../../../metadata/partitions/offline-partitions.ts';
@@ -31,6 +32,7 @@ function* endRecords(decision: Decision, job: MoveJob): Generator<MetadataRecord
   const { count: replicasLeft, examples } = yield* findReplicasLeft(decision, job);
   for (const move of state.plannedMoves.values()) yield removalOf(move);
   yield* throttleRemovals(state, job);
+  const replaced = jobReplacedBy(state, job.jobId);
   yield {
     kind: 'MoveJob',
     ...withWaitingDiskMoves(job, 0),
@@ -38,7 +40,7 @@ function* endRecords(decision: Decision, job: MoveJob): Generator<MetadataRecord
     endTimestampMs: Math.floor(now.wallMs),
     replicasLeft,
     problems: job.type === 'DECOMMISSION' && job.state === 'RUNNING' ? examples : job.problems,
-    earlierRates: [],
+    earlierRates: pausedRetentionNotes(state.brokers, replaced === null ? [job] : [replaced, job]),
   };
 }
 

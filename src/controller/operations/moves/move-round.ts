@@ -2,6 +2,7 @@
 
 import { assertNever } from '../../../base/assert.ts';
 import { sometimes } from '../../../base/coverage.ts';
+import type { BrokerRegistration } from '../../../metadata/brokers.ts';
 import type { ActiveMove, MoveJob, MoveProblem, PlannedMove } from '../../../metadata/moves/move-records.ts';
 import {
   type DiskMove,
@@ -10,6 +11,7 @@ import {
   removalOf,
   withWaitingDiskMoves,
 } from '../../../metadata/moves/move-tables.ts';
+import { withPausedRetention } from '../../../metadata/moves/paused-retention.ts';
 import { Throttles } from '../../../metadata/moves/throttles.ts';
 import { servingLeader } from '../../../metadata/partitions/offline-partitions.ts';
 import type { MetadataRecord, PartitionRecord } from '../../../metadata/records.ts';
@@ -30,6 +32,7 @@ import type { DiskMoves, DiskStep } from './disk-moves.ts';
 import { MoveRules } from './move-checks.ts';
 import { canUndo, type MoveStatus, obstacleOf, type SettledStatus, statusOf } from './move-status.ts';
 import { brokersThrottledByOthers } from './shared-throttles.ts';
+import { watchCopy } from './stopped-copies.ts';
 import type { ThrottleHeadroom } from './throttle-headroom.ts';
 
 /** The most problems that a job keeps. Its record is written again in each round with progress. */
@@ -56,6 +59,8 @@ export class MoveRound {
   readonly #active: ActiveMove[] = [];
   /** By broker: the active moves in which it sends or receives a partition. */
   readonly #copies = new Map<number, number>();
+  /** The brokers that this round has found to need a restart. */
+  readonly #paused: BrokerRegistration[] = [];
   #job: MoveJob;
 
   constructor(decision: Decision, job: MoveJob, space: CopySpace | null, diskMoves: DiskMoves) {
@@ -77,7 +82,7 @@ export class MoveRound {
 
   /** Continues an active move. `isOverdue`: it has been blocked for too long, and is given up if it still is. */
   advance(move: ActiveMove, isOverdue: boolean): MoveResult {
-    if (isDiskMove(move)) return this.#takeStep(move, this.#diskMoves.advance(move, isOverdue));
+    if (isDiskMove(move)) return this.#advanceDiskMove(move, isOverdue);
     const status = statusOf(this.#decision.state, move, move.isStarted);
     const result = this.#advance(move, status, isOverdue);
     if (result === 'ended' && status.kind !== 'deleted') this.#throttles.remove(move);
@@ -107,8 +112,9 @@ export class MoveRound {
     const isSame =
       activeMoves.length === this.#active.length && activeMoves.every((move, at) => move === this.#active[at]);
     const records = [...this.#throttles.records(), ...this.#records];
-    if (isSame && this.#job === this.#before && records.length === 0) return [];
-    const job = { ...this.#job, activeMoves: this.#active, earlierRates: this.#throttles.earlierRates };
+    if (isSame && this.#job === this.#before && records.length === 0 && this.#paused.length === 0) return [];
+    const earlierRates = this.#paused.reduce(withPausedRetention, this.#throttles.earlierRates);
+    const job = { ...this.#job, activeMoves: this.#active, earlierRates };
     return [...records, { kind: 'MoveJob', ...job }];
   }
 
@@ -127,6 +133,13 @@ export class MoveRound {
     // A throttle that was set in this round reaches the brokers before the next one starts the move.
     this.#keep(obstacle === null && renewed === move ? this.#proceed(move, partition) : renewed, partition);
     return obstacle === null ? 'active' : 'blocked';
+  }
+
+  #advanceDiskMove(before: DiskMove<ActiveMove>, isOverdue: boolean): MoveResult {
+    const { isStarted, paused } = watchCopy(this.#decision, before);
+    if (paused !== null) this.#paused.push(paused);
+    const move = isStarted === before.isStarted ? before : { ...before, isStarted };
+    return this.#takeStep(move, this.#diskMoves.advance(move, isOverdue));
   }
 
   #admitDiskMove(move: DiskMove<PlannedMove>, isOverdue: boolean): MoveResult {
