@@ -14,7 +14,7 @@ import { outdatedRemarks } from './outdated-remarks.ts';
 import { rackRemarks } from './rack-remarks.ts';
 import { repairRemarks } from './repair-remarks.ts';
 import { recoveryRemarks } from './sick-brokers.ts';
-import { spaceRemarks } from './space-remarks.ts';
+import { recentMoveRemark, spaceRemarks } from './space-remarks.ts';
 import type { SurveyedController } from './survey.ts';
 import { featureRemarks, unsupervisedRemarks } from './unused-remarks.ts';
 import { lagOf, type VoterCondition, voterStates } from './voter-states.ts';
@@ -93,7 +93,7 @@ export function warningsOn(findings: HealthFindings): readonly string[] {
   const known = typeof brokers === 'string' ? [] : (brokers ?? []);
   return [
     ...listenerWarnings(findings),
-    ...spaceRemarks(known),
+    ...spaceRemarks(known, recentMoveRemark(findings.jobs, findings.quorum)),
     ...machineRemarks(controllers, known),
     ...controllers.flatMap(backupRemarks),
     ...controllers.flatMap(unobeyedRemarks),

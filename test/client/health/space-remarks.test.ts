@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { remarksOn as allRemarksOn, warningsOn } from '../../../src/client/health/remarks.ts';
 import { spaceRemarks } from '../../../src/client/health/space-remarks.ts';
-import type { BrokerDescription } from '../../../src/schema/commands/commands.ts';
+import type { BrokerDescription, DescribeMoveJobsReply } from '../../../src/schema/commands/commands.ts';
 import type { DiskSpace } from '../../../src/schema/commands/disk-space.ts';
 import { brokerDescription } from '../../fixtures/descriptions.ts';
 import { diskSpace } from '../../fixtures/disks.ts';
-import { WELL } from './findings.ts';
+import { NOW, WELL } from './findings.ts';
 
 const HOUR_MS = 3_600_000;
 
@@ -25,6 +25,19 @@ test('a disk that is nearly full is a warning, and a broker that shuts down is o
   const warnings = warningsOn({ ...WELL, brokers });
   expect(warnings[0]).toContain('broker 1 is running out of disk space');
   expect(allRemarksOn({ ...WELL, brokers })).toEqual(['broker 1 is shutting down', ...warnings]);
+});
+
+test.each([
+  ['RUNNING', 0, 'job 7 is moving replicas'],
+  ['COMPLETED', NOW - 30_000, 'job 7 has just moved replicas'],
+  ['COMPLETED', NOW - HOUR_MS, 'run: quorate partitions rebalance'],
+])('advises a rebalance only when the old logs of the last job are gone: %s at %i', (state, endTimestampMs, advice) => {
+  const empty = diskSpace(90).directories.map((directory) => ({ ...directory, path: '/other' }));
+  const space = { ...diskSpace(7), directories: [...diskSpace(7).directories, ...empty] };
+  const job = { jobId: 7, state, endTimestampMs, plannedBytes: 5, completedBytes: 5 };
+  const jobs = { jobs: [job] } as unknown as DescribeMoveJobsReply;
+  const warnings = warningsOn({ ...WELL, brokers: [brokerDescription({ diskSpace: space })], jobs });
+  expect(warnings).toEqual([expect.stringContaining(advice)]);
 });
 
 test('stays short when many brokers are nearly full', () => {
