@@ -98,11 +98,21 @@ export const LOG_EVENTS = {
   'kafka-broker-copy-unchecked':
     "The node could not read its Kafka broker's copy of the metadata, and starts the broker anyway.",
   'kafka-broker-not-started':
-    "The Kafka broker's copy of the metadata is damaged, and cannot be replaced now: why, and what to do.",
+    'The node holds its Kafka broker back, because the start would lose messages, or its copy of the metadata is damaged: why, and what to do.',
+  'kafka-broker-disks-changed':
+    'The Kafka broker starts without a directory that it had, or with a cordon that it rejects. Nothing is lost, or the loss is accepted.',
+  'kafka-broker-disks-unchecked':
+    "The node could not read or write something that it needs to check or mend its Kafka broker's directories. It goes by what it knows.",
+  'kafka-broker-starts-unclean':
+    'The Kafka broker has lost replicas that count as complete. The node has renamed its mark of a clean shutdown, so that they are not elected.',
+  'kafka-replica-copy-set-aside':
+    'A move between disks has left a copy with which the Kafka broker would fail, or lose messages: its folder, its new name, and why.',
+  'kafka-replica-copy-kept':
+    'The source of a move between disks is gone, so the node has made the unfinished copy the replica: its folder, and its new name.',
   'kafka-broker-config-suspected':
     'The Kafka broker has failed to start with an error that points to a stored config: the command that deletes it.',
   'kafka-broker-configs-corrected':
-    "After a failed start, the node has put the present values of these configs into its Kafka broker's snapshot.",
+    "Before a start, the node has put the present values of these configs into its Kafka broker's snapshot.",
   'kafka-broker-configs-unchecked':
     "After a failed start, the node could not compare the configs in its Kafka broker's snapshot with the stored ones.",
   'kafka-broker-dumping':

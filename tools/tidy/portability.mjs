@@ -23,6 +23,8 @@ const PURE = [
   'src/server/admission/node-program.ts',
   'src/server/admission/rate-window.ts',
   'src/migration/follower/core',
+  'src/node/disks/copy-plan.ts',
+  'src/node/disks/gone-directories.ts',
   'src/node/maintenance/backup/choose-copy.ts',
   'src/node/maintenance/broker-copy/copy-verdict.ts',
   'src/node/watch/delay-meter.ts',

@@ -16,7 +16,7 @@ const OF_TOPICS = `
 /** Quorate's other keys have numbers and switches. */
 const OF_QUORATE = `
   quorate.accepted.risks quorate.policies.protectedTopics quorate.protected.topics quorate.unprotected.topics
-  quorate.console.hostNames quorate.early.failover.topics quorate.leader.racks
+  quorate.accepted.losses quorate.console.hostNames quorate.early.failover.topics quorate.leader.racks
   quorate.backup.dir quorate.http.listener quorate.ignored.keys quorate.log.level quorate.lossless.topics
   quorate.metrics.compat quorate.policies.fixedSettings quorate.policies.topicNamePattern quorate.unchecked.listeners`;
 

@@ -91,7 +91,8 @@ export function isOnlyComplete({ replicas, isr, elr, lastKnownElr }: HeldReplica
 
 /** The entries of the cordon that Kafka rejects. */
 export function strayCordons({ cordon, logDirs }: Pick<DiskFacts, 'cordon' | 'logDirs'>): readonly string[] {
-  return parseList(cordon ?? '').filter((path) => path !== '*' && !logDirs.includes(path));
+  const paths = parseList(cordon ?? '');
+  return paths.join() === '*' ? [] : paths.filter((path) => !logDirs.includes(path));
 }
 
 function* harmsWithout({ brokerId }: DiskFacts, { path, id, replicas, hasVoterLog }: GoneDirectory): Iterable<Harm> {

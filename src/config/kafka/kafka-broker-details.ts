@@ -2,6 +2,7 @@
  * Reads from a Kafka file what is needed to check and to watch its broker. Values that cannot be read are left to
  * Kafka.
  */
+import { ACCEPTED_LOSSES } from '../../base/settings/accepted-risks.ts';
 import { type Address, parseAddress } from '../address.ts';
 import type { CertificateFiles } from '../config.ts';
 import { configError, problem, problemLines } from '../config-problem.ts';
@@ -36,6 +37,8 @@ export interface ListenerStores {
 export interface BrokerDetails {
   /** The directories in log.dirs. */
   readonly logDirs: readonly string[];
+  /** What the operator has accepted to lose at a start. */
+  readonly acceptedLosses: readonly string[];
   /** The addresses at which it looks for the controllers. */
   readonly controllers: readonly Address[];
   /** The name of the listener at which it connects to them. */
@@ -65,6 +68,7 @@ export function loadBrokerDetails(name: string, nodeId: number, host: HostEnviro
   const controllers = servers.length > 0 ? servers : file.list('controller.quorum.voters');
   return {
     logDirs: readDirectories(file, nodeId, host).logDirs,
+    acceptedLosses: file.list(ACCEPTED_LOSSES),
     controllers: controllers.flatMap((item) => parseAddress(item.replace(/^(\+?\d+@)?([\w.-]*:\/\/)?/, '')) ?? []),
     controllerListener: file.controllerListeners[0] ?? '',
     registrationTimeoutMs: Number(file.value('initial.broker.registration.timeout.ms')) || REGISTRATION_TIMEOUT_MS,

@@ -1,5 +1,6 @@
 /** The keys of a Kafka file that Quorate's controllers use. The lists follow from the table of Kafka's settings. */
 import { SASL_MECHANISMS } from '../../base/sasl.ts';
+import { ACCEPTED_LOSSES } from '../../base/settings/accepted-risks.ts';
 import { obeyedKeys } from '../../base/settings/kafka/find-setting.ts';
 import { type SettingKind, settingKinds } from '../schema.ts';
 import { SETTINGS } from '../settings.ts';
@@ -50,6 +51,7 @@ export const USED_KEYS: readonly string[] = [
   ...obeyedKeys(({ read }) => read === 'always'),
   HTTP_KEY,
   IGNORED_KEYS_KEY,
+  ACCEPTED_LOSSES,
 ];
 
 export const KAFKA_KEYS: readonly string[] = [...USED_KEYS, ...SECURITY_KEYS];

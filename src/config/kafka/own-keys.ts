@@ -6,7 +6,7 @@
 import { EARLY_FAILOVER_TOPICS } from '../../base/brokers/early-gate.ts';
 import { DISK_RESERVE } from '../../base/disk-reserve.ts';
 import { LOSSLESS_TOPICS } from '../../base/lossless-topics.ts';
-import { ACCEPTED_RISKS } from '../../base/settings/accepted-risks.ts';
+import { ACCEPTED_LOSSES, ACCEPTED_RISKS } from '../../base/settings/accepted-risks.ts';
 import { KEEP_DELETED_TOPICS, MAX_KEPT_TOPICS } from '../../base/settings/kept-topics.ts';
 import { LEADER_RACKS } from '../../base/settings/leader-racks.ts';
 import { PROTECTED_TOPICS, UNPROTECTED_TOPICS } from '../../base/settings/protected-topics.ts';
@@ -20,7 +20,7 @@ import { SETTINGS } from '../settings.ts';
 import type { KafkaFile } from './kafka-file.ts';
 import { HTTP_KEY, IGNORED_KEYS_KEY, OWN_PREFIX, OWN_SETTINGS } from './kafka-keys.ts';
 
-const KNOWN_KEYS = [HTTP_KEY, IGNORED_KEYS_KEY, ...OWN_SETTINGS.keys()];
+const KNOWN_KEYS = [HTTP_KEY, IGNORED_KEYS_KEY, ACCEPTED_LOSSES, ...OWN_SETTINGS.keys()];
 
 const STOP_TIMEOUT_KEY = `${OWN_PREFIX}timers.brokerStopTimeoutMs`;
 /** A config of the cluster, which is easily taken for a key of the file. */

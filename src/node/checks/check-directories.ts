@@ -20,8 +20,9 @@ import { refuseKafkaMetadata } from '../../migration/adoption/adopted-target.ts'
 import { KAFKA_FOLDER, type NodeLayout } from '../../migration/adoption/node-layout.ts';
 import { refuseStandIn, standInIdentity } from '../../migration/adoption/stand-in-files.ts';
 import { type ConfiguredNode, layoutOf, type NodeBroker } from '../configured-node.ts';
+import type { NodeDisks } from '../disks/node-disks.ts';
 import { directoriesOf, writtenDirectories } from '../maintenance/storage/changed-directories.ts';
-import { lossByFormat, MOUNT_IT } from '../maintenance/storage/missing-disk.ts';
+import { checkDisks } from './check-disks.ts';
 import { type Finding, ok, orProblem, problem, warning } from './doctor-finding.ts';
 import type { CheckRules } from './purposes.ts';
 
@@ -31,20 +32,26 @@ import type { CheckRules } from './purposes.ts';
  */
 const BROKER_FOLDER = /^(.+-\d+(\.\S+-(delete|future|stray))?|remote-log-index-cache)$/;
 
-export function checkDirectories(node: ConfiguredNode, rules: CheckRules): readonly Finding[] {
-  // After one of these problems, the other checks would advise a format.
-  const changes = orProblem('directory', () => findChanges(node, rules));
-  return changes.length > 0 ? changes : checkContent(node, rules);
+/** `disks` null: what a start would lose is not checked. */
+export async function checkDirectories(
+  node: ConfiguredNode,
+  rules: CheckRules,
+  disks: NodeDisks | null,
+): Promise<readonly Finding[]> {
+  // After one of the first problems, the later checks would advise a format.
+  const moved = orProblem('directory', () => {
+    refuseMovedMetadata(directoriesOf(node), node.controller?.dir ?? null);
+    return [];
+  });
+  if (moved.length > 0) return moved;
+  // A mount point without its disk belongs to root, and chown is no cure for that.
+  const losses = disks === null ? [] : await checkDisks(disks, rules);
+  if (losses.some(({ status }) => status === 'problem')) return losses;
+  const foreign = orProblem('directory', () => checkOwners(node, rules));
+  return [...losses, ...(foreign.length > 0 ? foreign : checkContent(node, rules))];
 }
 
-/** Finds directories that are moved, missing or of another owner. */
-function findChanges(node: ConfiguredNode, { starts }: CheckRules): readonly Finding[] {
-  const { controller, broker } = node;
-  refuseMovedMetadata(directoriesOf(node), controller?.dir ?? null);
-  // `checkContent` reports directories that Kafka rejects.
-  const loss = broker === null ? null : caught(() => lossByFormat(broker, broker.logDirs));
-  // A mount point without its disk belongs to root, and chown is no cure for that.
-  if (typeof loss === 'string') return [problem('log-dirs', `${loss}. ${MOUNT_IT}`, 'STORAGE_STATE')];
+function checkOwners(node: ConfiguredNode, { starts }: CheckRules): readonly Finding[] {
   const dirs = writtenDirectories(node);
   const foreign = (starts ? otherUserProblem(dirs, 'start') : null) ?? foreignFilesProblem(dirs);
   return foreign === null ? [] : [problem('directory', foreign, 'STORAGE_STATE')];

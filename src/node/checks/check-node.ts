@@ -7,6 +7,7 @@ import { existsSync } from 'node:fs';
 import { QuorateError } from '../../base/error.ts';
 import type { Host } from '../../base/host.ts';
 import type { ConfiguredNode } from '../configured-node.ts';
+import { NodeDisks } from '../disks/node-disks.ts';
 import { monitoringOptions } from '../supervisor/monitoring/monitoring-setup.ts';
 import { checkCodecDirectories } from './check-codec-directories.ts';
 import { checkDirectories } from './check-directories.ts';
@@ -24,7 +25,13 @@ import { storesInUse } from './stores-in-use.ts';
 
 type CheckIo = Pick<Host, 'err' | 'wallMs'>;
 
-export async function checkNode(io: CheckIo, node: ConfiguredNode, purpose: Purpose): Promise<readonly Finding[]> {
+/** `disks` null: what the start of the broker would lose is left to `quorate server`. */
+export async function checkNode(
+  io: CheckIo,
+  node: ConfiguredNode,
+  purpose: Purpose,
+  disks: NodeDisks | null = null,
+): Promise<readonly Finding[]> {
   const rules: CheckRules = PURPOSES[purpose];
   const { controller, broker } = node;
   const stores = controller && (await storesInUse(node, controller, rules, io.wallMs()));
@@ -35,7 +42,7 @@ export async function checkNode(io: CheckIo, node: ConfiguredNode, purpose: Purp
     ...(controller === null ? await checkBrokerAtVoters(broker, rules, io.wallMs()) : []),
     ...(controller !== null && broker?.loginWarning ? [warning('login', broker.loginWarning)] : []),
     ...(controller === null ? [] : [...checkRestrictions(controller, rules), ...checkOwnName(controller, io.wallMs())]),
-    ...checkDirectories(node, rules),
+    ...(await checkDirectories(node, rules, disks)),
     ...(broker === null ? [] : checkCodecDirectories(node.around.environment, rules)),
     ...(await checkListeners(node, rules.isRestart ? process.ppid : null)),
   ];
@@ -65,8 +72,13 @@ async function checkWithJava(io: CheckIo, node: ConfiguredNode, rules: CheckRule
 }
 
 /** Prints the warnings of {@link checkNode}, and throws one error with all its problems. */
-export async function requireStartable(io: CheckIo, node: ConfiguredNode, purpose: Purpose): Promise<void> {
-  const findings = await checkNode(io, node, purpose);
+export async function requireStartable(
+  io: CheckIo,
+  node: ConfiguredNode,
+  purpose: Purpose,
+  disks: NodeDisks | null = null,
+): Promise<void> {
+  const findings = await checkNode(io, node, purpose, disks);
   for (const { status, message } of findings) if (status === 'warning') io.err(`warning: ${message}\n`);
   const problems = findings.filter(({ status }) => status === 'problem');
   const [first] = problems;
@@ -86,7 +98,8 @@ export async function validateNode(
     (dir) => dir !== undefined && existsSync(dir),
   );
   const [problems, warnings]: [string[], string[]] = [[], []];
-  for (const { check, status, message } of await checkNode(io, node, 'validate')) {
+  const disks = node.broker && new NodeDisks(node.broker, null);
+  for (const { check, status, message } of await checkNode(io, node, 'validate', disks)) {
     if (status === 'warning') warnings.push(message);
     else if (status === 'problem' && (isHere || check === 'settings')) problems.push(message);
     else if (status === 'problem') warnings.push(`it would not start on this machine: ${message}`);

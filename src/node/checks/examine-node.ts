@@ -25,6 +25,7 @@ import {
   type NodeBroker,
   nodeOf,
 } from '../configured-node.ts';
+import { disksOf } from '../disks/node-disks.ts';
 import { copyDirectoryOf, verifyCopy } from '../maintenance/broker-copy/verify-copy.ts';
 import type { NodeHost } from '../node-host.ts';
 import { readBrokerStatus } from '../supervisor/broker/broker-status.ts';
@@ -50,7 +51,7 @@ export async function examineNode(
   const node = nodeOf(loaded, options.nodeId ?? null);
   const { controller, broker } = node;
   const examineStart = async (): Promise<readonly Finding[]> => [
-    ...(await checkNode(io, node, 'doctor')),
+    ...(await checkNode(io, node, 'doctor', disksOf(io, node))),
     ...(broker === null ? [] : [...examineBroker(broker), await examineSocketShutdown()]),
   ];
   return [

@@ -13,16 +13,22 @@ import { isStandIn } from '../../migration/adoption/stand-in-files.ts';
 import { clusterIdIn } from '../checks/check-directories.ts';
 import { requireStartable } from '../checks/check-node.ts';
 import { type ConfiguredNode, layoutOf } from '../configured-node.ts';
+import type { NodeDisks } from '../disks/node-disks.ts';
 import { planNewNode } from '../maintenance/storage/new-node.ts';
 import type { NodeHost } from '../node-host.ts';
 
 export type FirstStartOptions = FormatOptions & CredentialOptions & { readonly formatIfEmpty?: true };
 
 /** Throws if the node cannot start. Nothing has been written then. */
-export async function prepareNode(io: NodeHost, options: FirstStartOptions, configured: ConfiguredNode): Promise<void> {
+export async function prepareNode(
+  io: NodeHost,
+  options: FirstStartOptions,
+  configured: ConfiguredNode,
+  disks: NodeDisks | null = null,
+): Promise<void> {
   checkOptions(options, configured);
   const node = { ...configured, clusterId: options.clusterId?.trim() ?? configured.clusterId };
-  await requireStartable(io, node, options.formatIfEmpty === true ? 'formatAndStart' : 'start');
+  await requireStartable(io, node, options.formatIfEmpty === true ? 'formatAndStart' : 'start', disks);
   if (options.formatIfEmpty !== true) return;
   const { controller, broker } = node;
   if (controller !== null && !isFormatted(controller.dir) && !isStandIn(layoutOf(node, controller)))

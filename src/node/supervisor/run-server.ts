@@ -25,6 +25,8 @@ import { ServiceManager } from '../../server/runtime/service-manager.ts';
 import { writeStandardFilesInBackground } from '../../server/runtime/standard-stream.ts';
 import { findOrphan, killOrphan, type Orphan } from '../children/child-guard.ts';
 import type { ConfiguredNode, NodeBroker } from '../configured-node.ts';
+import { disksOf, type NodeDisks } from '../disks/node-disks.ts';
+import { noteDisks, prepareDisks } from '../disks/prepare-disks.ts';
 import { replaceDamagedCopy } from '../maintenance/broker-copy/replace-copy.ts';
 import { copyDirectoryOf } from '../maintenance/broker-copy/verify-copy.ts';
 import { holdBrokerStores } from '../maintenance/certificates/hold-broker-stores.ts';
@@ -59,6 +61,7 @@ type BrokerProgram = Pick<
   'command' | 'dropFailedAddition' | 'sockets' | 'orphan' | 'isRestarted'
 > & {
   readonly metrics?: BrokerAgent;
+  readonly disks: NodeDisks;
 };
 
 interface DevOption {
@@ -82,7 +85,8 @@ async function runNode(
 ): Promise<number> {
   const orphan = await untilUnusedOrOrphaned(io, node);
   if (node.controller !== null) finishHandBackToStandIn(targetOf(node));
-  await prepareNode(io, options, node);
+  const disks = disksOf(io, node);
+  await prepareNode(io, options, node, disks);
   const program = async (): Promise<BrokerProgram> => {
     // The node must be able to end its broker while the disk of its own log hangs.
     writeStandardFilesInBackground();
@@ -93,7 +97,15 @@ async function runNode(
     ]);
     const stores = node.broker?.stores ?? [];
     const kafka = await commandWithAdditions(io, env, { stores, javaOption: sockets.javaOption, metrics });
-    return { sockets, orphan, ...kafka, isRestarted: own?.isRestarted ?? false, ...(metrics && { metrics }) };
+    const isRestarted = own?.isRestarted ?? false;
+    return {
+      sockets,
+      orphan,
+      ...kafka,
+      isRestarted,
+      disks: must(disks, 'the node has a broker'),
+      ...(metrics && { metrics }),
+    };
   };
   if (node.controller === null) return runBroker(io, node.broker, await program(), own, options);
   if (node.broker === null) {
@@ -146,7 +158,7 @@ async function runBoth(
       const supervisor = new BrokerSupervisor({
         ...{ broker: started, ...program, logger, registrationTimeoutMs, onChange },
         registration: () => registrationAt(controller, brokerId, whyNoLeader()),
-        ...copyRepairs(io, broker, logger),
+        ...repairs(io, program.disks, logger),
         hasReplicas: () => hasReplicas(io, broker),
         leaderless: {
           // By then, a majority that is out of reach has fenced the broker.
@@ -188,17 +200,21 @@ async function hasReplicas(io: NodeHost, broker: NodeBroker): Promise<boolean | 
   }
 }
 
-/** What the node does to the broker's copy of the metadata, so that the broker can start. */
-function copyRepairs(
+/** What the node does to the broker's files, so that the broker can start and loses nothing. */
+function repairs(
   io: NodeHost,
-  broker: NodeBroker,
+  disks: NodeDisks,
   logger: SupervisorOptions['logger'],
-): Pick<SupervisorOptions, 'prepareStart' | 'rescueStart'> {
+): Pick<SupervisorOptions, 'prepareStart' | 'onStarted' | 'rescueStart'> {
+  const { broker } = disks;
   const log: typeof logger.log = (level, event, detail) => logger.log(level, event, detail);
   const shared = { dir: copyDirectoryOf(broker), log, openAdmin: () => openAdmin(io, broker) };
   const foundAhead = new Map<number, string>();
   return {
-    prepareStart: () => replaceDamagedCopy({ ...shared, broker, foundAhead, files: new LocalFiles() }),
+    prepareStart: async () =>
+      (await replaceDamagedCopy({ ...shared, broker, foundAhead, files: new LocalFiles() })) ??
+      prepareDisks(disks, log),
+    onStarted: () => noteDisks(disks, log),
     rescueStart: (failure) => rescueStart({ ...shared, brokerId: broker.nodeId }, failure),
   };
 }
@@ -242,7 +258,7 @@ async function runBroker(
   supervisor = new BrokerSupervisor({
     ...{ broker, ...program, logger, registrationTimeoutMs },
     registration: () => watch.registration,
-    ...copyRepairs(io, broker, logger),
+    ...repairs(io, program.disks, logger),
     hasReplicas: () => hasReplicas(io, broker),
     onGone: () => undefined,
     onChange: (changed) => manager.update(changed),

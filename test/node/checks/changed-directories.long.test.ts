@@ -3,10 +3,15 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { chmodSync, chownSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
+import { must } from '../../../src/base/assert.ts';
 import { QuorateError } from '../../../src/base/error.ts';
 import { ONE_UUID, type Uuid } from '../../../src/base/uuid.ts';
+import { loadKafkaIdentity } from '../../../src/directories/kafka-identity.ts';
 import { NodeDisk } from '../../../src/engine/storage/node-disk.ts';
 import type { PartitionRecord, SingleRecord } from '../../../src/metadata/records.ts';
+import { loadConfiguration, nodeOf } from '../../../src/node/configured-node.ts';
+import { disksOf } from '../../../src/node/disks/node-disks.ts';
+import { noteDisks } from '../../../src/node/disks/prepare-disks.ts';
 import { FakeAdmin } from '../../cli/fake-admin.ts';
 import { run } from '../../cli/run-in-process.ts';
 import { freePorts } from '../../e2e/cluster.ts';
@@ -167,6 +172,8 @@ describe('an empty directory', () => {
     unmount(b);
     await expectRefusals(['doctor', FIRST_START, 'server', FORMAT], LOSS);
     expect(await quorate(`${FORMAT} -g`)).toMatchObject({ exitCode: 0, err: expect.stringContaining('orders-0') });
+    await expectRefusals(['doctor', 'config validate'], LOSS);
+    configure(roles, `quorate.accepted.losses=${ID_B}`);
     await expectSuccess('config validate');
   });
 
@@ -215,6 +222,40 @@ describe('an empty directory', () => {
     unmount(a);
     await expectRefusals(['doctor', FIRST_START], `${b} has partitions. Is its disk mounted`);
   });
+});
+
+describe("a voter's log", () => {
+  /** As after a start with a separate directory for the metadata, whose disk is then not mounted. */
+  async function loseMetadataDisk(): Promise<string> {
+    configure(BOTH, `metadata.log.dir=${a}`, `log.dirs=${b}`);
+    await expectSuccess(FORMAT);
+    const node = nodeOf(loadConfiguration({ config: file }), null);
+    await noteDisks(must(disksOf({ openAdmin: async () => new FakeAdmin() }, node), 'it has a broker'), () => {});
+    const id = must(loadKafkaIdentity(new NodeDisk(a))?.directoryId, 'it is formatted');
+    unmount(a);
+    return id;
+  }
+
+  test('is not replaced by an empty one, until its loss is accepted', async () => {
+    const id = await loseMetadataDisk();
+    await expectRefusals([FIRST_START, 'server', 'doctor'], `without ${a}, which has the log of its controller`);
+    configure(BOTH, `metadata.log.dir=${a}`, `log.dirs=${b}`, `quorate.accepted.losses=${id}`);
+    await expectSuccess('config validate');
+  });
+
+  test('may be replaced by the steps of the manual', async () => {
+    await loseMetadataDisk();
+    await expectSuccess(`${FORMAT} -g --no-initial-controllers`);
+    await expectSuccess('config validate');
+  });
+});
+
+test('the check before a rolling restart refuses to drop an only replica', async () => {
+  configure('broker', `log.dirs=${a}`);
+  writeKafkaNode();
+  await expectRefusals(['server --check-restart', 'server'], `set quorate.accepted.losses=${ID_B}`);
+  configure('broker', `log.dirs=${a}`, `quorate.accepted.losses=${ID_B}`);
+  await expectSuccess('server --check-restart');
 });
 
 // Only root can give files to other users.

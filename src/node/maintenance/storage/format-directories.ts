@@ -60,7 +60,7 @@ export async function formatDirectories(io: Host & AdminAccess, flags: FormatReq
   if (identity !== null) checkIdentity(identity, plan);
   const ofBroker = broker === null ? [] : formattedDirs(broker, plan.clusterId);
   const alreadyFormatted = [...(identity === null ? [] : [plan.dir]), ...ofBroker];
-  checkNoLoss(io, flags, broker);
+  await checkNoLoss(io, flags, broker);
   const controller = identity === null ? plan : null;
   if (controller !== null) {
     await refuseSecondQuorum(io, flags, node, controller);
@@ -84,8 +84,8 @@ function noteDefaultLevels(io: Host, { releaseVersion, feature = [], noInitialCo
 }
 
 /** --ignore-formatted replaces a lost disk, as in Kafka. It must not be advised for a missing one. */
-function checkNoLoss(io: Host, { ignoreFormatted }: FormatRequest, broker: KafkaBroker | null): void {
-  const loss = broker === null ? null : lossByFormat(broker);
+async function checkNoLoss(io: Host, { ignoreFormatted }: FormatRequest, broker: KafkaBroker | null): Promise<void> {
+  const loss = broker === null ? null : await lossByFormat(broker);
   if (loss === null) return;
   if (ignoreFormatted !== true) throw stateError(`${loss}. ${MOUNT_IT}`);
   io.err(`warning: ${loss}. If that disk still exists, mount it before you start the node\n`);
@@ -106,7 +106,7 @@ function formatDataDirs(io: Host, flags: FormatRequest, broker: KafkaBroker, clu
   return dirs.map((dir) => ({ dir, clusterId, nodeId: broker.nodeId }));
 }
 
-function formatBrokerAlone(io: Host, flags: FormatRequest, broker: KafkaBroker): Formatted {
+async function formatBrokerAlone(io: Host, flags: FormatRequest, broker: KafkaBroker): Promise<Formatted> {
   if (flags.standalone === true || flags.initialControllers !== undefined)
     throw usageError(
       'this file has no controller (process.roles=broker): leave out --standalone and --initial-controllers',
@@ -115,7 +115,7 @@ function formatBrokerAlone(io: Host, flags: FormatRequest, broker: KafkaBroker):
   if (clusterId === '') throw usageError('give the cluster id of the controllers with -t');
   refuseChangedDirectories({ controller: null, broker });
   const already = formattedDirs(broker, clusterId);
-  checkNoLoss(io, flags, broker);
+  await checkNoLoss(io, flags, broker);
   checkNotFormatted(already, flags);
   return { controller: null, dataDirs: formatDataDirs(io, flags, broker, clusterId), alreadyFormatted: already };
 }

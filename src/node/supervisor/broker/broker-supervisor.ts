@@ -57,8 +57,10 @@ export interface SupervisorOptions {
     /** Called when the broker has ended in this way. */
     onStopped(): void;
   };
-  /** Called before each start (`replace-copy.ts`). Resolves to why the broker must not start now, or null. */
+  /** Called before each start (`replace-copy.ts`, `prepare-disks.ts`). Resolves to why it must wait, or null. */
   prepareStart?(): Promise<string | null>;
+  /** Called when the broker has finished a start. Never rejects. */
+  onStarted?(): Promise<void>;
   /** Called between a failed start and the next one (`start-rescue.ts`). Resolves to advice about a stored config. */
   rescueStart?(failure: string): Promise<string | null>;
   /** Whether the controllers have replicas assigned to the broker; a text: why that is not known. Never rejects. */
@@ -379,6 +381,7 @@ export class BrokerSupervisor {
     if (!this.#state.isStarting) {
       this.#directoryIds = brokerDirectoryIds(this.#options.broker);
       this.#locked = this.#directoryIds;
+      this.#diskWork = this.#diskWork.then(this.#options.onStarted);
       void child?.checkSockets();
     }
     this.#publish();

@@ -1,11 +1,12 @@
 /**
  * The configs of a Kafka broker in the newest snapshot of its copy of the metadata. Kafka 4 applies them before it has
- * fetched anything. So a config that keeps the broker from starting does so even after it was deleted.
+ * fetched anything. So a config that keeps the broker from starting does so even after it was deleted. And if the
+ * last stored config of a broker was deleted after the snapshot, the broker keeps it in force.
  *
  * Invariants:
  * 1. A correction only adds records with the values that the controllers have stored since. The log after the snapshot
  *    has the same changes, so the broker ends with the same metadata as without the correction.
- * 2. The snapshot is replaced as a whole, or not at all. After a kill or a loss of power, the next failed start leads
+ * 2. The snapshot is replaced as a whole, or not at all. After a kill or a loss of power, the next start leads
  *    to the same correction.
  */
 import { chmod, copyFile, open, rename, rm, stat } from 'node:fs/promises';
@@ -13,25 +14,18 @@ import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { concatenated } from '../../../base/bytes.ts';
 import { QuorateError } from '../../../base/error.ts';
+import type { BrokerConfig } from '../../../client/disks/without-directories.ts';
 import { snapshotPath } from '../../../engine/storage/layout.ts';
 import { NodeDisk } from '../../../engine/storage/node-disk.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../../metadata/configs.ts';
 import { CONFIG_RESOURCE_TYPES } from '../../../metadata/records.ts';
 import { checkedBatchesOf, corruptAt, newestSnapshotId } from '../../../migration/follower/kafka-log.ts';
 import { type BatchHead, BatchWriter } from '../../../net/kafka/log/batch.ts';
-import { readFollowedBatch } from '../../../net/kafka/log/read-batches.ts';
+import { type FollowedBatch, readFollowedBatch } from '../../../net/kafka/log/read-batches.ts';
 import { recordWriter } from '../../../net/kafka/wire/records.ts';
 
 /** A controller may share this thread. */
-const RECORDS_PER_STEP = 1_000;
-
-export interface BrokerConfig {
-  /** The broker's id, or empty for all brokers. */
-  readonly resourceName: string;
-  readonly name: string;
-  /** null: it is deleted. */
-  readonly value: string | null;
-}
+export const RECORDS_PER_STEP = 1_000;
 
 export interface BrokerSnapshot {
   readonly file: string;
@@ -54,18 +48,24 @@ export async function readSnapshotConfigs(dir: string, brokerId: number): Promis
     const { position, batch } = found;
     for (const part of readFollowedBatch(batch.bytes, RECORDS_PER_STEP)) {
       footer = part.control && position > 0 ? { position, head: part, bytes: Uint8Array.from(batch.bytes) } : null;
-      for (const record of part.records) {
-        if (record.name !== 'ConfigRecord' || record.fields.resourceType !== CONFIG_RESOURCE_TYPES.BROKER) continue;
-        const { resourceName, name, value } = record.fields;
-        if (resourceName === DEFAULT_BROKER_RESOURCE || resourceName === String(brokerId))
-          configs.set(`${resourceName}/${name}`, { resourceName, name, value });
-      }
+      for (const config of brokerConfigsIn(part, brokerId))
+        configs.set(`${config.resourceName}/${config.name}`, config);
       await setImmediate();
     }
   }
   if (footer === null) throw new QuorateError('CORRUPT', `${path} has no footer`);
   const present = [...configs.values()].filter(({ value }) => value !== null);
   return { file: join(dir, path), endOffset: id.offset, configs: present, footer };
+}
+
+/** The records of configs for this broker, and for all brokers. */
+export function* brokerConfigsIn({ records }: FollowedBatch, brokerId: number): Iterable<BrokerConfig> {
+  for (const record of records) {
+    if (record.name !== 'ConfigRecord' || record.fields.resourceType !== CONFIG_RESOURCE_TYPES.BROKER) continue;
+    const { resourceName, name, value } = record.fields;
+    if (resourceName === DEFAULT_BROKER_RESOURCE || resourceName === String(brokerId))
+      yield { resourceName, name, value };
+  }
 }
 
 /** Adds the corrections in front of the footer, where they override the earlier records. The broker must not run. */

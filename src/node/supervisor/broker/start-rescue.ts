@@ -9,10 +9,11 @@ import { messageOf, QuorateError, succeeded } from '../../../base/error.ts';
 import type { Log } from '../../../base/log.ts';
 import { shellWord } from '../../../base/text/shell-word.ts';
 import type { Admin } from '../../../client/admin.ts';
+import type { BrokerConfig } from '../../../client/disks/without-directories.ts';
 import { loadKafkaIdentity } from '../../../directories/kafka-identity.ts';
 import { NodeDisk } from '../../../engine/storage/node-disk.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../../metadata/configs.ts';
-import { type BrokerConfig, type BrokerSnapshot, correctSnapshot, readSnapshotConfigs } from './snapshot-configs.ts';
+import { type BrokerSnapshot, correctSnapshot, readSnapshotConfigs } from './snapshot-configs.ts';
 
 /** A shorter value, such as a number, may be in any error by chance. */
 const MIN_QUOTED_LENGTH = 8;

@@ -13,11 +13,12 @@ import { examineBackups } from '../../checks/doctor-backups.ts';
 import { PURPOSES, type Purpose } from '../../checks/purposes.ts';
 import { storesInUse } from '../../checks/stores-in-use.ts';
 import type { ConfiguredNode } from '../../configured-node.ts';
+import { disksOf } from '../../disks/node-disks.ts';
 import type { NodeHost } from '../../node-host.ts';
 import { connectionOf } from '../../own-connection.ts';
 import { compareSetups } from './comparison/compare-setups.ts';
 import type { Circumstances, NodeSetup } from './comparison/node-setup.ts';
-import { hasPartitions, readSetup } from './comparison/read-setup.ts';
+import { readSetup } from './comparison/read-setup.ts';
 import { type RunningCluster, upgradeObjections } from './comparison/upgrade-rules.ts';
 
 /** The variable that announces a request. Release 0.4.0 neither sends nor reads one. */
@@ -38,12 +39,12 @@ export async function checkRestart(io: NodeHost, node: ConfiguredNode, purpose: 
     const stores = node.controller && (await storesInUse(node, node.controller, PURPOSES[purpose], io.wallMs()));
     const next = readSetup(stores === null ? node : { ...node, controller: stores.controller }, io.wallMs());
     const ofUpgrade = await upgradeObjections(running, next, node.controller, runningCluster(io, node));
-    const comparison = await compareSetups(running, next, { ...cluster, hasPartitions }, acceptedKeys, ofUpgrade);
+    const comparison = await compareSetups(running, next, cluster, acceptedKeys, ofUpgrade);
     io.err(`${COMPARISON}${JSON.stringify(comparison)}\n`);
     if (comparison.refusals.length > 0) return 1;
     if (next.backupDir !== running.backupDir) await requireBackups(io, node);
   }
-  await requireStartable(io, node, purpose);
+  await requireStartable(io, node, purpose, disksOf(io, node));
   io.err(`${CAN_RESTART}\n`);
   return 0;
 }

@@ -1,5 +1,5 @@
 /** Changes of the file that docs/production.md installs. */
-import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
@@ -14,11 +14,7 @@ import {
   differencesOf,
 } from '../../../../src/node/supervisor/restart/comparison/compare-setups.ts';
 import type { NodeSetup } from '../../../../src/node/supervisor/restart/comparison/node-setup.ts';
-import {
-  hasPartitions,
-  readSetup,
-  withStoresInUse,
-} from '../../../../src/node/supervisor/restart/comparison/read-setup.ts';
+import { readSetup, withStoresInUse } from '../../../../src/node/supervisor/restart/comparison/read-setup.ts';
 import { secretInKey, secretInVariable } from '../../../fixtures/planted-secrets.ts';
 import { KEYS_TIMEOUT_MS } from '../../../net/tls/test-certificates.ts';
 import { newKeys } from '../../../net/tls/test-keys.ts';
@@ -30,7 +26,7 @@ const dir = mkdtempSync(join(tmpdir(), 'quorate-setups-'));
 const FILE = readFileSync('deploy/systemd/server.properties', 'utf8')
   .replace('@ID@', '1')
   .replace(/@HOST(\d?)@/g, (_, id) => `kafka-${id || 1}`);
-const CLUSTER = { brokerCount: 3, voters: [1, 2, 3].map((id) => `kafka-${id}:9093`), hasPartitions };
+const CLUSTER = { brokerCount: 3, voters: [1, 2, 3].map((id) => `kafka-${id}:9093`) };
 const without = (key: string): Edit => [new RegExp(`^${key}=.*`, 'm'), ''];
 const SECOND_LISTENER: readonly Edit[] = [
   ['://:9094', '://:9094,NEW://:9095'],
@@ -62,7 +58,6 @@ beforeAll(async () => {
   writeFileSync(join(dir, 'ca.crt'), own.own.certificate);
   writeFileSync(join(dir, 'other.crt'), other.own.certificate);
   writeFileSync(join(dir, 'both.crt'), own.own.certificate + other.own.certificate);
-  mkdirSync(join(dir, 'full', 'orders-0'), { recursive: true });
 }, KEYS_TIMEOUT_MS);
 afterAll(() => rmSync(dir, { recursive: true }));
 
@@ -84,20 +79,6 @@ function compare(
 ): Promise<Comparison> {
   return compareSetups(setupOf(running), setupOf([...running, ...edits]), CLUSTER, accepted);
 }
-
-test('refuses to drop a directory that is still cordoned, and names the command that removes its cordon', async () => {
-  const withDisks = (...names: readonly string[]): NodeSetup =>
-    setupOf([['/data', ['/data', ...names.map((name) => join(dir, name))].join()]]);
-  const refusalsFor = async (cordonedLogDirs: string): Promise<readonly string[]> =>
-    (await compareSetups(withDisks('b', 'c'), withDisks('c'), { ...CLUSTER, cordonedLogDirs }, [])).refusals;
-  expect(await refusalsFor(`${dir}/b`)).toEqual([
-    expect.stringMatching(/^cordoned.log.dirs: .*\/b, .*alter --broker 1 --delete-config cordoned.log.dirs/),
-  ]);
-  expect(await refusalsFor(`${dir}/b, ${dir}/c`)).toEqual([
-    expect.stringContaining(`--add-config 'cordoned.log.dirs=[${dir}/c]'`),
-  ]);
-  for (const harmless of ['*', `${dir}/c`, `${dir}/removed-earlier`]) expect(await refusalsFor(harmless)).toEqual([]);
-});
 
 test.each<[string, readonly Edit[], (readonly Edit[])?]>([
   ['more threads and a rack', ['num.io.threads=16\nbroker.rack=a']],
@@ -186,7 +167,6 @@ test.each<[string, string, Edit, (readonly Edit[])?]>([
   ['listener.security.protocol.map', 'clients use SASL_SSL', ['SASL_SSL', 'SSL']],
   ['quorate.http.listener', 'no longer be served', ['9190', '9191']],
   ['quorate.backup.dir', 'no more backups', without('quorate.backup.dir')],
-  ['log.dirs', 'would be lost', [/,\S+full/, ''], [['/data', '/data,/var/lib/quorate/full']]],
   ['default.replication.factor', 'number of brokers', ['factor=3', 'factor=4']],
   ['min.insync.replicas', 'fall to 1', without('min.insync.replicas')],
   ['min.insync.replicas', 'refuse writes', ['replicas=2', 'replicas=3']],

@@ -1,8 +1,5 @@
 /** The rules about a node's identity and its data. Pure. */
 
-import { parseList } from '../../../../base/settings/config-values.ts';
-import { shellWord } from '../../../../base/text/shell-word.ts';
-import { CORDONED_LOG_DIRS } from '../../../../metadata/configs.ts';
 import { type Circumstances, type NodeSetup, never, type Objection, risky } from './node-setup.ts';
 
 const REPLACE_NODE = 'Add a new node, and remove this one: see docs/change-the-quorum.md';
@@ -34,10 +31,6 @@ export function* identityObjections(old: NodeSetup, next: NodeSetup): Iterable<O
 }
 
 export function* dataObjections(old: NodeSetup, next: NodeSetup, around: Circumstances): Iterable<Objection> {
-  for (const dir of old.logDirs)
-    if (!next.logDirs.includes(dir) && around.hasPartitions(dir))
-      yield risky('log.dirs', `the replicas in ${dir} would be lost`, 'Move them away first');
-  yield* cordonObjections(old, next, parseList(around.cordonedLogDirs ?? ''));
   if (old.backupDir !== null && next.backupDir === null)
     yield risky('quorate.backup.dir', 'no more backups would be saved', 'Name a directory');
   if (old.values[TIERED] === 'true' && next.values[TIERED] !== 'true')
@@ -52,24 +45,6 @@ export function* dataObjections(old: NodeSetup, next: NodeSetup, around: Circums
   for (const key of Object.keys({ ...old.values, ...next.values }))
     if (DELETES.test(key) && old.values[key] !== next.values[key])
       yield { kind: 'warning', key, text: 'it decides what brokers delete, and applies to existing data' };
-}
-
-/** Kafka compares the names, so another path to the same directory counts as its removal. */
-function* cordonObjections(old: NodeSetup, next: NodeSetup, cordoned: readonly string[]): Iterable<Objection> {
-  const has = ({ logDirNames, logDirs }: NodeSetup, dir: string): boolean => (logDirNames ?? logDirs).includes(dir);
-  const removed = cordoned.filter((dir) => has(old, dir) && !has(next, dir));
-  if (removed.length === 0) return;
-  const rest = cordoned.filter((dir) => !removed.includes(dir));
-  const change =
-    rest.length === 0
-      ? `--delete-config ${CORDONED_LOG_DIRS}`
-      : `--add-config ${shellWord(`${CORDONED_LOG_DIRS}=[${rest.join()}]`)}`;
-  const what = `the stored value has ${removed.join(', ')}, which log.dirs would lack, so the broker would not use its stored configs`;
-  yield risky(
-    CORDONED_LOG_DIRS,
-    what,
-    `Remove the cordon first (quorate configs alter --broker ${next.nodeId} ${change})`,
-  );
 }
 
 function* replicaObjections(old: NodeSetup, next: NodeSetup, brokerCount: number): Iterable<Objection> {

@@ -20,9 +20,8 @@ export interface NodeSetup {
   readonly values: Values;
   /** Directories are without links. */
   readonly metadataDir: string;
+  /** Only the check of release 0.9.0 reads them, before a rollback. */
   readonly logDirs: readonly string[];
-  /** The same as the broker gets them, with links. Release 0.8.0 and earlier ones do not send them. */
-  readonly logDirNames?: readonly string[];
   readonly backupDir: string | null;
   /** The names of the files in Kafka's `libs`; null: KAFKA_HOME is not used. */
   readonly jars: readonly string[] | null;
@@ -71,11 +70,8 @@ export interface Stores {
 export interface Circumstances {
   /** 0: it is not known. */
   readonly brokerCount: number;
-  /** The stored value of that config for this broker. Left out: it has none. */
-  readonly cordonedLogDirs?: string | undefined;
   /** host:port of the voters, as the log has them. Empty for a node without a controller. */
   readonly voters: readonly string[];
-  hasPartitions(dir: string): boolean;
 }
 
 /** What a rule has against a change. */

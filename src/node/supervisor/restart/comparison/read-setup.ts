@@ -59,7 +59,6 @@ export function readSetup(node: ConfiguredNode, wallMs: number): NodeSetup {
     values: Object.fromEntries(file?.written().map(({ key, value }) => [key, file.value(key) ?? value.trim()]) ?? []),
     metadataDir: withoutLinks(controller === null ? broker.dirs[0] : controller.dir),
     logDirs: broker?.logDirs.map(withoutLinks) ?? [],
-    logDirNames: broker?.logDirs ?? [],
     backupDir: controller?.backup.dir ?? null,
     jars: home === null ? null : ifPresent(() => readdirSync(join(home, 'libs'))),
     http: (controller ?? broker).http,
@@ -70,11 +69,6 @@ export function readSetup(node: ConfiguredNode, wallMs: number): NodeSetup {
     ],
     superUsers: file === null ? (controller?.security.superUsers ?? []) : superUsersIn(file),
   };
-}
-
-/** False also for a disk that has failed: its replicas are lost already. */
-export function hasPartitions(dir: string): boolean {
-  return ifPresent(() => readdirSync(dir))?.some((name) => /^(?!__cluster_metadata-).+-\d+$/.test(name)) ?? false;
 }
 
 function kafkaFileOf({ file: name, around, broker, controller }: ConfiguredNode): KafkaFile | null {

@@ -1,0 +1,146 @@
+/**
+ * Gathers the facts for the list in `client/disks/disk-objections.ts` from a node's files, and from the controllers.
+ *
+ * Invariants:
+ * 1. With the directories of its last start and a valid cordon, a node neither replays its metadata nor asks anybody.
+ * 2. Otherwise the controllers' word counts if it comes soon, and else the node's own copy of the metadata.
+ * 3. It writes nothing, and works while the node runs.
+ */
+import { caught, messageOf, QuorateError } from '../../base/error.ts';
+import type { AdminAccess } from '../../client/admin.ts';
+import {
+  type DiskFacts,
+  type DiskObjection,
+  diskObjections,
+  strayCordons,
+} from '../../client/disks/disk-objections.ts';
+import { type BrokerConfig, configFacts } from '../../client/disks/without-directories.ts';
+import { addressText } from '../../config/address.ts';
+import type { ConfiguredNode, NodeBroker } from '../configured-node.ts';
+import { copyDirectoryOf } from '../maintenance/broker-copy/verify-copy.ts';
+import { differsFromNote, goneDirectories, type Placement } from './gone-directories.ts';
+import { NO_CONFIGS, type OwnConfigs, readOwnConfigs, staleConfigs } from './own-configs.ts';
+import { type AskedAdmin, askControllers, type ControllersView, ownPlacement } from './read-placement.ts';
+import { type ReadStock, readStock, stockWithout } from './read-stock.ts';
+
+/** Controllers that have responded may take this long to describe all topics. */
+const TIMEOUT_MS = 10_000;
+
+export interface DiskReview {
+  readonly stock: ReadStock;
+  readonly facts: DiskFacts;
+  readonly objections: readonly DiskObjection[];
+  /** The values that the broker's snapshot must get. */
+  readonly corrections: readonly BrokerConfig[];
+  /** The metadata was needed, and neither the node nor the controllers have it. */
+  readonly isBlind: boolean;
+  /** What could not be read or asked, as clauses. */
+  readonly gaps: readonly string[];
+}
+
+/** The disks of a node that asks the controllers as its broker does; null: it has no broker. */
+export function disksOf(io: AdminAccess, { broker }: ConfiguredNode): NodeDisks | null {
+  if (broker === null) return null;
+  const bootstrap = broker.controllers.map(addressText);
+  return new NodeDisks(broker, () => io.openAdmin({ bootstrap, timeoutMs: TIMEOUT_MS, ...broker.controllerLogin() }));
+}
+
+export class NodeDisks {
+  readonly broker: NodeBroker;
+  readonly #openAdmin: (() => Promise<AskedAdmin>) | null;
+  /** The checks of a start and the supervisor share both. undefined: not read yet. A text: why it is not known. */
+  #own: Placement | QuorateError | null | undefined;
+  #asked: ControllersView | string | undefined;
+
+  /** `openAdmin` null: no controller is asked. */
+  constructor(broker: NodeBroker, openAdmin: (() => Promise<AskedAdmin>) | null) {
+    this.broker = broker;
+    this.#openAdmin = openAdmin;
+  }
+
+  /** null: Kafka rejects the directories, which other checks report. */
+  async stock(): Promise<ReadStock | null> {
+    try {
+      return await readStock(this.broker);
+    } catch (thrown) {
+      if (!(thrown instanceof QuorateError)) throw thrown;
+      return null;
+    }
+  }
+
+  /** `without`: directories of the node, as if they had been taken out of its configuration. */
+  async review(whole: ReadStock, without: readonly string[] = []): Promise<DiskReview> {
+    const { nodeId: brokerId, acceptedLosses: accepted, hasController } = this.broker;
+    const stock = without.length === 0 ? whole : stockWithout(whole, without, hasController);
+    const logDirs = this.broker.logDirs.filter((dir) => !without.includes(dir));
+    const gaps: string[] = [];
+    const own = await readOwnConfigs(copyDirectoryOf(this.broker), brokerId).catch((thrown: unknown): OwnConfigs => {
+      gaps.push(`the broker's copy of the metadata cannot be read (${messageOf(thrown)})`);
+      return NO_CONFIGS;
+    });
+    const mayLack = stock.noted.length === 0 ? !this.#isAsRegistered(stock) : differsFromNote(stock);
+    const mustAsk = mayLack || strayCordons({ ...configFacts(own.latest), logDirs }).length > 0;
+    const asked = mustAsk ? await this.#ask(stock, own.snapshotEnd) : null;
+    if (typeof asked === 'string') gaps.push(`no controller could be asked (${asked})`);
+    const placement = mayLack ? await this.placement(stock) : null;
+    const configs = (typeof asked === 'string' ? null : asked?.configs) ?? own.latest;
+    const gone = goneDirectories(stock, placement);
+    const hasChanged = gone.length > 0 || differsFromNote(stock);
+    const facts = { brokerId, logDirs, gone, hasChanged, ...configFacts(configs), accepted };
+    const corrections = staleConfigs(own.inSnapshot, configs, logDirs);
+    return {
+      stock,
+      facts,
+      objections: diskObjections(facts),
+      corrections,
+      isBlind: mayLack && placement === null,
+      gaps,
+    };
+  }
+
+  /** Invariant 2. null: it is not known. */
+  async placement(stock: ReadStock): Promise<Placement | null> {
+    const asked = await this.#ask(stock, 0);
+    if (asked !== null && typeof asked !== 'string') return asked.placement;
+    const own = this.ownPlacement();
+    return own instanceof QuorateError ? null : own;
+  }
+
+  /** It blocks the thread. null: the node has no metadata. */
+  ownPlacement(): Placement | QuorateError | null {
+    if (this.#own === undefined) this.#own = caught(() => ownPlacement(this.broker));
+    return this.#own;
+  }
+
+  /** The next review asks again. A start that is only tried again need not wait again for silent controllers. */
+  forgetResponse({ evenIfSilent }: { readonly evenIfSilent: boolean }): void {
+    if (evenIfSilent || typeof this.#asked !== 'string') this.#asked = undefined;
+  }
+
+  /** The next review reads and asks everything again. */
+  forget(): void {
+    this.#own = undefined;
+    this.#asked = undefined;
+  }
+
+  /** Before the first note, as after an upgrade or an adoption, the registration says what the last start had. */
+  #isAsRegistered(stock: ReadStock): boolean {
+    const own = this.ownPlacement();
+    if (own === null || own instanceof QuorateError) return false;
+    return own.registered.length > 0 && goneDirectories(stock, own).length === 0;
+  }
+
+  async #ask({ clusterId }: ReadStock, endOffset: number): Promise<ControllersView | string | null> {
+    if (this.#openAdmin === null) return null;
+    if (this.#asked !== undefined) return this.#asked;
+    try {
+      const admin = await this.#openAdmin();
+      const own = { brokerId: this.broker.nodeId, clusterId: clusterId ?? this.broker.clusterId, endOffset };
+      this.#asked = await askControllers(admin, own).finally(() => admin.close());
+    } catch (thrown) {
+      // Whatever the cause, the node must be able to start without the controllers.
+      this.#asked = messageOf(thrown);
+    }
+    return this.#asked;
+  }
+}
