@@ -31,11 +31,11 @@ const FEATURES = [
 
 /** What the controllers say; null: they are silent. */
 let controllers: { partition?: Partial<PartitionRecord>; cordon?: string; clusterId?: string } | null;
-let questions: number;
+let requests: number;
 let events: string[];
 
 beforeEach(() => {
-  [controllers, questions, events] = [null, 0, []];
+  [controllers, requests, events] = [null, 0, []];
   mkdirSync(a);
   writeMetadata();
   format(b, ID_B);
@@ -97,7 +97,7 @@ function writeMetadata(
 }
 
 async function openAdmin(): Promise<Admin> {
-  questions++;
+  requests++;
   if (controllers === null) throw new QuorateError('UNREACHABLE', 'no controller responds');
   const { partition, cordon, clusterId = 'the-cluster' } = controllers;
   const configs = cordon ? [{ name: 'cordoned.log.dirs', value: cordon, source: 'DYNAMIC_BROKER_CONFIG' }] : [];
@@ -129,7 +129,7 @@ async function start(): Promise<string | null> {
 
 describe('the usual start', () => {
   test('asks nobody, also without a note of the last start', async () => {
-    expect([await start(), await start(), questions, events]).toEqual([null, null, 0, []]);
+    expect([await start(), await start(), requests, events]).toEqual([null, null, 0, []]);
   });
 
   test('replays nothing, also with a further disk or a failed one', async () => {
@@ -139,7 +139,7 @@ describe('the usual start', () => {
     configure([a, b, c, join(dir, 'd')]);
     const node = disks();
     node.ownPlacement = () => expect.unreachable('a replay');
-    expect([await prepareDisks(node, log), questions]).toEqual([null, 0]);
+    expect([await prepareDisks(node, log), requests]).toEqual([null, 0]);
   });
 
   test('is not refused for a failed disk whose id is not known, but its later removal is', async () => {
@@ -258,10 +258,10 @@ describe('a cordon', () => {
     expect(await start()).toContain('could delete messages that log.retention.ms keeps');
   });
 
-  test('or a retention that was deleted after the snapshot is taken out of it, without a question', async () => {
+  test('or a retention that was deleted after the snapshot is taken out of it, without asking', async () => {
     const ofOther = config('cordoned.log.dirs', '/other', '2');
     writeMetadata({}, [CORDON, config('log.retention.ms', '1'), ofOther], [LIFTED, config('log.retention.ms', null)]);
-    expect([await start(), await snapshotConfigs(), questions]).toEqual([null, [], 0]);
+    expect([await start(), await snapshotConfigs(), requests]).toEqual([null, [], 0]);
   });
 });
 
