@@ -31,20 +31,25 @@ export interface ReadLog {
   readonly producers: ProducerState;
 }
 
-/** A log that cannot be read is left out, and its error is returned. */
+/**
+ * A log that cannot be read is left out, and its error is returned. Another log of that partition then counts as
+ * damaged, because it may be an unfinished copy between the disks.
+ */
 export function inspectLogs({ topic, logs }: Manifest): { logs: readonly KeptLog[]; error: string | null } {
   let error: string | null = null;
-  const summaries = logs.flatMap((log) => {
+  const unread = new Set<number>();
+  const summaries = logs.flatMap((log): KeptLog | [] => {
     try {
       const { summary, segments } = readKeptLog(topic.topicId, log);
       const oldestAgeMs = oldestAgeMsOf(segments, summary.startOffset);
       return oldestAgeMs === null ? summary : { ...summary, oldestAgeMs };
     } catch (thrown) {
       error = messageOf(thrown);
+      unread.add(log.partition);
       return [];
     }
   });
-  return { logs: summaries, error };
+  return { logs: summaries.map((log) => (unread.has(log.partition) ? { ...log, isDamaged: true } : log)), error };
 }
 
 export function readKeptLog(topicId: Uuid, log: LinkedLog): ReadLog {

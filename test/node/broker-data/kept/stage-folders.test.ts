@@ -131,6 +131,15 @@ describe('keeping', () => {
     expect(keep(dir)).toMatchObject({ logs: [], error: expect.stringContaining('zero.log is no segment') });
   });
 
+  test('calls a log damaged if its other log of that partition cannot be read, because it may be a copy', () => {
+    const [source, target] = [newDirectory(), newDirectory()];
+    writeFolder(source, DELETED_FOLDER);
+    writeFolder(target, DELETED_FOLDER, { segments: [[batchAt(0)]] });
+    const manifest = { ...keep(source), logs: [...keep(source).logs, ...keep(target).logs] };
+    rmSync(source, { recursive: true });
+    expect(inspectLogs(manifest).logs).toMatchObject([{ endOffset: 10, isDamaged: true }]);
+  });
+
   test('does not offer a log that has lost a file', () => {
     const dir = newDirectory();
     writeFolder(dir, DELETED_FOLDER);
