@@ -69,7 +69,7 @@ describe('settings as quorate.PATH', () => {
   test('has a row for each key in the manual, before the part about cluster.yaml', () => {
     const [first = ''] = readFileSync('docs/settings.md', 'utf8').split('\n## In a cluster.yaml\n');
     const rows = [...first.matchAll(/^\| `(quorate\.[\w.]+)` \|/gm)].map(([, key]) => key);
-    expect(rows.sort()).toEqual(['quorate.http.listener', ...OWN_SETTINGS.keys()].sort());
+    expect(rows.sort()).toEqual(['quorate.accepted.losses', 'quorate.http.listener', ...OWN_SETTINGS.keys()].sort());
   });
 
   test('makes the backup directory absolute, and rejects a path that only a shell would expand', () => {
