@@ -4,6 +4,7 @@
  */
 import { isTrue } from '../../../base/settings/config-values.ts';
 import type { Uuid } from '../../../base/uuid.ts';
+import { isDirectoryOnline } from '../../../metadata/partitions/directory-table.ts';
 import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
 import type { Topic } from '../../../metadata/topics.ts';
 import type { DeletedPartition, DeletedTopic } from '../../../schema/commands/reports/kept-reports.ts';
@@ -83,13 +84,17 @@ export function wasTiered({ configs }: DeletedTopic): boolean {
 }
 
 /** The response to a deletion waits for this, so it reads only the columns that it needs. */
-function partitionsOf({ partitions }: ReadonlyState, topic: Topic): readonly DeletedPartition[] {
+function partitionsOf({ partitions, brokers }: ReadonlyState, topic: Topic): readonly DeletedPartition[] {
   const found: DeletedPartition[] = [];
   for (let at = 0; at < topic.partitionCount; at++) {
     const row = topic.rowOf(at);
+    const replicas = partitions.replicasOf(row);
+    // If the replica's disk has failed, all that its node can keep is an unfinished copy on another disk.
+    const hasLog = (brokerId: number): boolean =>
+      isDirectoryOnline(brokers.get(brokerId)?.logDirs ?? [], partitions.directoryAt(row, replicas.indexOf(brokerId)));
     const partition = {
-      replicas: partitions.replicasOf(row),
-      inSync: partitions.isrOf(row).concat(partitions.elrOf(row)),
+      replicas,
+      inSync: partitions.isrOf(row).concat(partitions.elrOf(row)).filter(hasLog),
       leader: partitions.leaderOf(row),
       leaderEpoch: partitions.leaderEpochOf(row),
     };

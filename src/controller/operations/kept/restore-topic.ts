@@ -194,7 +194,12 @@ function usableLogs(step: Step, results: Results): readonly HeldLog[] {
   return [...results].flatMap(([brokerId, { logs }]) => {
     if (restore.failures.has(brokerId) || hasGivenFiles(step, brokerId)) return [];
     const logDirs = decision.state.brokers.get(brokerId)?.logDirs ?? [];
-    return logs.filter((log) => isDirectoryOnline(logDirs, log.directoryId)).map((log) => ({ ...log, brokerId }));
+    const { online = [], offline = [] } = Object.groupBy(logs, ({ directoryId }) =>
+      isDirectoryOnline(logDirs, directoryId) ? 'online' : 'offline',
+    );
+    // The other log of such a partition may be an unfinished copy between the disks.
+    const doubted = new Set(offline.map(({ partition }) => partition));
+    return online.map((log): HeldLog => ({ ...log, brokerId, ...(doubted.has(log.partition) && { isDamaged: true }) }));
   });
 }
 

@@ -23,6 +23,13 @@ test('notes who could read a topic, and which replicas were complete or being ad
   ]);
 });
 
+test('does not count a replica as complete if its disk has failed', () => {
+  const term = new KeptTerm();
+  const directories = ['disk of 1', 'failed disk', 'disk of 3'].map(named);
+  term.createAndDelete('orders', [{ isr: [1], elr: [2, 3], directories }]);
+  expect(term.context.deletions.since(0)[0]?.topic.partitions[0]?.inSync).toEqual([1, 3]);
+});
+
 test('notes nothing about an unknown topic, with a time of 0, or for native brokers', () => {
   const term = new KeptTerm();
   term.context.deletions.note(named('unknown'), 1, term.now);

@@ -92,6 +92,17 @@ test.each<[string, Change]>([
   expect(step(term)).toMatchObject(NEW_PLAN);
 });
 
+test("prefers another broker's log to a copy whose original is on a failed disk", () => {
+  const term = inspecting();
+  const [failed, working] = DISKS.map((directoryId) => ({ directoryId }));
+  const tiered = { partition: 0, firstOffset: 4 };
+  term.change(1, { logDirs: DISKS.slice(1) });
+  work(term, [1], { logs: [keptLog({ ...tiered, ...failed }), keptLog({ partition: 0, endOffset: 0, ...working })] });
+  work(term, [2], { logs: [keptLog({ ...tiered, directoryId: named('disk of 2') })] });
+  work(term, [3], { logs: [] });
+  expect(step(term)).toMatchObject({ gapCodes: expect.arrayContaining(['no-early-segments:0']) });
+});
+
 test('lets no node stage folders for a name that is not reserved', () => {
   const term = staging();
   loseReservation(term);
