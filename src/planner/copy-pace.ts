@@ -1,8 +1,8 @@
 /**
  * How fast the copies between the directories of one broker must be.
  *
- * Kafka applies neither retention nor compaction to a replica while it is copied. So all that is written to it meanwhile
- * stays on both disks. The copies of a broker share one throttle, so each may last as long as all of them together.
+ * Kafka applies neither retention nor compaction to a replica while it is copied. So all that is written to it
+ * meanwhile stays on both disks. The copies of a broker share one throttle, so each may last as long as all together.
  */
 import { isNearlyFull, spareBytesOf } from '../base/disk-reserve.ts';
 import { bytesText, durationText } from '../base/text/amount-text.ts';

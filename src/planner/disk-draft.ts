@@ -102,12 +102,12 @@ export class DiskDraft {
     this.#brokerId = report.brokerId;
     const diskAt = new Map<number, Disk>();
     for (const [at, reported] of report.directories.entries()) {
-      const { path, replicas, bytes, isCordoned } = reported;
+      const { path, replicas, bytes } = reported;
       const first = firstOfDisk(report.directories, at);
       const disk = diskAt.get(first) ?? new Disk(reported, reservePercent);
       if (!diskAt.has(first)) this.disks.push(disk);
       diskAt.set(first, disk);
-      const directory = { path, disk, replicas, isOpen: !isCordoned && !closedPaths.includes(path) };
+      const directory = { path, disk, replicas, isOpen: !isClosed(reported) && !closedPaths.includes(path) };
       disk.otherBytes -= bytes;
       disk.directories.push(directory);
       this.directories.push(directory);
@@ -145,6 +145,11 @@ export class DiskDraft {
     if (to === origin) this.#moved.delete(replica);
     else this.#moved.add(replica);
   }
+}
+
+/** Whether a cordon keeps plans from choosing it, also one that the broker does not enforce. */
+export function isClosed({ isCordoned, isCordonIgnored }: LogDirectory): boolean {
+  return isCordoned || isCordonIgnored === true;
 }
 
 /** Names the disk of a directory by an index. Two empty directories are known to share it only through a third. */

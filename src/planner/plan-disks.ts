@@ -11,7 +11,14 @@
  */
 import { UNEVEN_PERCENT } from '../base/disk-reserve.ts';
 import type { DiskReport, Shortage } from './broker-space.ts';
-import { type DirectoryMove, type Disk, DiskDraft, type DraftDirectory, type DraftReplica } from './disk-draft.ts';
+import {
+  type DirectoryMove,
+  type Disk,
+  DiskDraft,
+  type DraftDirectory,
+  type DraftReplica,
+  isClosed,
+} from './disk-draft.ts';
 import type { Steps } from './draft.ts';
 import { GOAL_MARGIN_PERCENT, TARGET_MARGIN_PERCENT } from './plan-relief.ts';
 
@@ -42,7 +49,7 @@ export function brokerObstacle({ brokerId, hasFailedDirectory }: DiskReport): st
 export function directoryObstacle(report: DiskReport, path: string): string | null {
   const { brokerId, directories } = report;
   const directory = directories.find((each) => each.path === path);
-  if (directory?.isCordoned === true)
+  if (directory !== undefined && isClosed(directory))
     return `${path} of broker ${brokerId} is cordoned; take it out of cordoned.log.dirs, or choose another directory`;
   return brokerObstacle(report) ?? (directory === undefined ? unknownDirectoryText(report, path) : null);
 }

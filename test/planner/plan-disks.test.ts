@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { DirectoryMove } from '../../src/planner/disk-draft.ts';
 import type { Steps } from '../../src/planner/draft.ts';
-import { planDiskRelief, planEmptying, planEvenDisks } from '../../src/planner/plan-disks.ts';
+import { directoryObstacle, planDiskRelief, planEmptying, planEvenDisks } from '../../src/planner/plan-disks.ts';
 import { BrokerDisks, type TestDisk } from '../fixtures/broker-disks.ts';
 import { directory, GIB } from '../fixtures/disks.ts';
 
@@ -171,4 +171,16 @@ describe('emptying', () => {
     const plan = atOnce(planEmptying(broker.report(), ['/a'], RESERVE));
     expect(plan?.moves.map(({ toPath }) => toPath).sort()).toEqual(['/b', '/b', '/c', '/c']);
   });
+});
+
+test('no plan chooses a directory whose cordon the broker ignores', () => {
+  const reported = new BrokerDisks(1, [{ path: '/a', replicas: { 't-0': 10 } }, { path: '/b' }]).report();
+  const directories = reported.directories.map((one) => ({
+    ...one,
+    ...(one.path === '/b' && { isCordonIgnored: true as const }),
+  }));
+  const report = { ...reported, directories };
+  expect(planEmptying(report, ['/a'], 10).next().value).toBeNull();
+  expect(planEmptying(reported, ['/a'], 10).next().value).toMatchObject({ moves: [{ toPath: '/b' }] });
+  expect(directoryObstacle(report, '/b')).toContain('is cordoned');
 });
