@@ -1,4 +1,4 @@
-/** Checks that the planned copies between directories end before their writes fill a disk. The job checks that again. */
+/** Checks that planned copies between directories end before their writes fill a disk. The job checks that again. */
 import { QuorateError } from '../../base/error.ts';
 import { counted } from '../../base/text/sentences.ts';
 import { isDiskMove } from '../../metadata/moves/move-tables.ts';

@@ -7,6 +7,7 @@ import type { AdminClient } from '../admin-client.ts';
 import { brokersForNewTopics, type ConfigsOf, internalTopicWarnings } from '../health/internal-topics.ts';
 import type { FindDefaults } from '../minimums/find-minimums.ts';
 import { nameOf } from '../partitions/described-partitions.ts';
+import { checkCopyPace } from './check-copy-pace.ts';
 import type { SizesOf } from './cluster-layout.ts';
 import type { DisksOf } from './cluster-space.ts';
 import { markedBrokers } from './marked-brokers.ts';
@@ -68,6 +69,7 @@ export async function prepareJob(sources: JobSources, request: JobRequest, throt
   const { raisesQuorateVersion } = await admin.execute({ ...command, validateOnly: true });
   const notes = [
     ...plan.notes,
+    ...(await checkCopyPace(sources, plan.moves, throttle)),
     ...refusedWritesNotes(plan.moves, minimums),
     ...(await plannedThrottleNotes(admin, plan.moves, throttle)),
     ...(request.type === 'DECOMMISSION' ? await internalTopicNotes(sources, request.brokerIds) : []),
