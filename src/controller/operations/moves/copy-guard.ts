@@ -1,7 +1,7 @@
 /**
  * Keeps a job's copies between the directories of one broker from filling a disk, and from lasting for ever. It is made
- * for one round. Retention is paused for a replica while it is copied (`planner/copy-pace.ts`). Up to Kafka 4.1 it stays
- * paused if the copy is stopped, so that is the last resort.
+ * for one round. Retention is paused for a replica while it is copied (`planner/copy-pace.ts`). Up to Kafka 4.1 it
+ * stays paused if the copy is stopped, so that is the last resort.
  *
  * Invariants:
  * 1. A copy begins only if it is expected to end well before its writes have used up a disk.
@@ -11,6 +11,7 @@
  * 4. A copy is stopped for its source only if it is written to, and the measured gain is too low.
  * 5. A copy is stopped for standing still only if all copies of the broker do, because it may be waiting for its turn.
  *    No copy begins beside one that has waited for long, so that comes to an end.
+ * 6. After a copy was stopped as too slow, the job begins none of a replica that is written to, which would fare alike.
  */
 import { must } from '../../../base/assert.ts';
 import { DELETION_MS, isNearlyFull } from '../../../base/disk-reserve.ts';
@@ -103,10 +104,18 @@ export class CopyGuard {
 
   /** For a copy that the report shows. null: it goes on. */
   reasonToStop(copy: Copy): string | null {
-    const { stillMs, behindMs } = this.#watch;
+    const { stillMs } = this.#watch;
     const { brokerId } = this.#guarded.report;
     if (stillMs >= this.#maxStillMs)
       return `its copy was stopped, because it has not grown for ${durationText(stillMs)}; see the log of broker ${brokerId}. If the replica is damaged and the partition has another one, move it to another broker instead`;
+    const reason = this.#whyTooSlow(copy);
+    if (reason !== null) this.#watch.tooSlowJobId = this.#guarded.job.jobId;
+    return reason;
+  }
+
+  #whyTooSlow(copy: Copy): string | null {
+    const { behindMs } = this.#watch;
+    const { brokerId } = this.#guarded.report;
     if (behindMs >= BEHIND_FACTOR * this.#maxStillMs)
       return `its copy was stopped, because it has not gained on the replica for ${durationText(behindMs)}; try again when less is written to it, or with a higher throttle`;
     const fullMs = this.#fullBeforeEnd(copy);
@@ -116,6 +125,12 @@ export class CopyGuard {
 
   #admission(copy: Copy): Admission {
     const [watch, reservePercent, others] = [this.#watch, this.#reservePercent, this.#copies];
+    const { job, report } = this.#guarded;
+    if (watch.tooSlowJobId === job.jobId && watch.writes.rateOf(copy.name) > 0) {
+      const reason = `it is written to, and broker ${report.brokerId} has copied another such replica too slowly; check its disks, and try again`;
+      // A job keeps only its first problems, so the copy that is being stopped comes first.
+      return others.length > 0 ? QUEUED : { kind: 'skipped', reason };
+    }
     if (others.some(({ name }) => watch.behindMsOf(name) >= this.#maxStillMs)) return QUEUED;
     const all = [...others, copy];
     if (reservePercent === null) return { kind: 'admitted' };
@@ -124,7 +139,6 @@ export class CopyGuard {
     if (hasAmpleSpace(all, reservePercent)) return { kind: 'admitted' };
     if (watch.measuredMs < MEASURE_MS) return QUEUED;
     const deadline = deadlineOf(all, watch.writes.rateOf, reservePercent);
-    const { job, report } = this.#guarded;
     const mayRaise = job.type === 'HEALING' && job.throttleBytesPerSecond > 0 && others.length === 0;
     if (deadline === null || endsInTime(all, deadline, mayRaise ? 0 : this.#throttle(all))) return { kind: 'admitted' };
     if (others.length > 0 || this.#maySpaceBecomeFree()) return QUEUED;

@@ -1,6 +1,6 @@
 /**
- * What the reports of one broker show over time: the writes to its replicas, the fall of its free space, and the progress
- * of the copies between its directories. This is soft state, which begins again with each registration of the broker.
+ * What the reports of one broker show over time: the writes to its replicas, the fall of its free space, and the
+ * progress of the copies between its directories. This soft state begins again with each registration of the broker.
  */
 import type { DiskReport } from '../../../planner/broker-space.ts';
 import { runningCopies } from '../../../planner/copy-pace.ts';
@@ -27,7 +27,7 @@ interface Progress {
   readonly bytes: number;
   /** For how long it has not changed its size. */
   readonly stillMs: number;
-  /** For how long it has not gained on its replica, and its rest at the beginning of the current {@link GAIN_PERIOD_MS}. */
+  /** For how long it has not gained on its replica, and its rest when the current {@link GAIN_PERIOD_MS} began. */
   readonly behindMs: number;
   readonly markedRestBytes: number;
 }
@@ -38,6 +38,8 @@ export class DiskWatch {
   lastCopyMs = Number.NEGATIVE_INFINITY;
   /** By `topic-partition`: the gain to which the job has raised the broker's rate for a copy, and when. */
   readonly raises = new Map<string, { readonly bytesPerSecond: number; readonly atMs: number }>();
+  /** The last job that has stopped a copy because it was too slow; 0: none has. */
+  tooSlowJobId = 0;
   #last: DiskReport | null = null;
   #firstMs = 0;
   /** When a copy last began or ended. That changes the share of the others. */
@@ -91,8 +93,8 @@ export class DiskWatch {
   }
 
   /**
-   * The bytes per second by which these copies have lately gained on their replicas, at best. A throttle lets them go in
-   * bursts. null: they have not been watched for `minSpanMs`.
+   * The bytes per second by which these copies have lately gained on their replicas, at best. A throttle lets them go
+   * in bursts. null: they have not been watched for `minSpanMs`.
    */
   gainOf(names: readonly string[], minSpanMs: number): number | null {
     const last = this.#samples.at(-1);
@@ -104,7 +106,7 @@ export class DiskWatch {
     return gains.length === 0 ? null : Math.max(...gains);
   }
 
-  /** The bytes per second by which the free space falls. Retention frees it in jumps, so only its lowest points count. */
+  /** The bytes per second by which the free space falls. Retention frees it in jumps, so its lowest points count. */
   fallOf(path: string): number {
     if (this.measuredMs < GROWTH_WINDOW_MS) return 0;
     const middleMs = (this.#samples.at(-1)?.atMs ?? 0) - GROWTH_WINDOW_MS / 2;

@@ -12,7 +12,7 @@
  * 3. Brokers do not keep a rate exactly, and a leader also counts the headers of its responses. So if the same copies
  *    gain less than the throttle at both ends for a whole window, both ends get more. An end that gains more loses it.
  * 4. That correction at most doubles a rate, because the cause may be a slow disk that recovers.
- * 5. The gain that `copy-guard.ts` demands for a copy between directories replaces a lower throttle, and does so at once.
+ * 5. The gain that `copy-guard.ts` demands for a copy between directories replaces a lower throttle at once.
  */
 import type { ActiveMove } from '../../../metadata/moves/move-records.ts';
 import { rateKey, type Throttles } from '../../../metadata/moves/throttles.ts';

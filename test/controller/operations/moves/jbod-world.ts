@@ -1,11 +1,12 @@
 /** A controller whose broker 1 has several disks, and all replicas of the topic `t`. The other brokers have one. */
+import { filledItemsOf } from '../../../../src/base/settings/config-values.ts';
 import type { ControllerOptions } from '../../../../src/controller/options.ts';
 import { CORDONED_LOG_DIRS } from '../../../../src/metadata/configs.ts';
 import type { MoveJob, PartitionMove } from '../../../../src/metadata/moves/move-records.ts';
 import { diskMove, jobsNewestFirst } from '../../../../src/metadata/moves/move-tables.ts';
 import { BrokerDisks, type TestDisk } from '../../../fixtures/broker-disks.ts';
 import { GIB } from '../../../fixtures/disks.ts';
-import { createTopics, startKafkaBroker, topic } from '../../requests.ts';
+import { createTopics, heartbeat, named, startBroker, startKafkaBroker, topic } from '../../requests.ts';
 import { activeWorld, type World } from '../../world.ts';
 import { successorOf } from './move-world.ts';
 
@@ -24,6 +25,8 @@ export class JbodWorld {
   gibPerStep = 0.1;
   /** Whether broker 1 responds. It follows orders even if not. */
   responds = true;
+  /** What broker 1 does in one step. */
+  work: (ms: number) => void = () => this.broker.copy(this.gibPerStep);
 
   constructor(disks: readonly TestDisk[], options: Partial<ControllerOptions> = {}) {
     this.world = activeWorld({ brokerSessionTimeoutMs: 1e9, requestsDisks: true, ...options });
@@ -50,12 +53,25 @@ export class JbodWorld {
     this.world = successorOf(this.world);
   }
 
-  pass(ms: number): void {
+  /** Broker 1 registers again. */
+  restartBroker(): void {
+    const { world } = this;
+    const { logDirs = [], features = [] } = world.state.brokers.get(1) ?? {};
+    world.run(heartbeat(world, 1, { wantFence: true, wantShutDown: true }));
+    startBroker(world, 1, {
+      brokerKind: 'kafka',
+      logDirs,
+      features,
+      incarnationId: named(`run at ${world.endOffset}`),
+    });
+  }
+
+  pass(ms: number, stepMs = STEP_MS): void {
     const { world, broker } = this;
-    for (let passed = 0; passed < ms; passed += STEP_MS) {
-      world.nowMs += STEP_MS;
+    for (let passed = 0; passed < ms; passed += stepMs) {
+      world.nowMs += stepMs;
       while (world.controller.nextDeadlineMs() <= world.nowMs) world.tick();
-      const cordoned = this.configOf(CORDONED_LOG_DIRS)?.split(',') ?? [];
+      const cordoned = filledItemsOf(this.configOf(CORDONED_LOG_DIRS) ?? '');
       for (const disk of broker.disks) disk.isCordoned = cordoned.includes(disk.path);
       for (const { request } of world.take('requestDisks')) {
         const report = this.#brokerOf(request.broker.brokerId).report(request.orders);
@@ -66,7 +82,7 @@ export class JbodWorld {
         const { directories, hasFailedDirectory = false } = this.#brokerOf(asked.brokerId).report();
         world.controller.noteSpace(asked, { directories, hasFailedDirectory }, world.nowMs);
       }
-      broker.copy(this.gibPerStep);
+      this.work(stepMs);
     }
   }
 
