@@ -6,6 +6,8 @@ import type { SeparateProfile } from './cli/profiles.ts';
 import { drawPlan as drawComparison } from './comparison/plan.ts';
 import { runComparison } from './comparison/run-comparison.ts';
 import type { Counters } from './counters.ts';
+import { drawPlan as drawDisks } from './disks/plan.ts';
+import { DisksRun } from './disks/run-disks.ts';
 import { drawPlan as drawForgetting } from './forgetting/plan.ts';
 import { runForgetting } from './forgetting/run-forgetting.ts';
 import { drawPlan as drawFormation } from './formation/plan.ts';
@@ -88,6 +90,13 @@ export const SEPARATE_WORLDS: Readonly<Record<SeparateProfile, SeparateWorld>> =
     tracing?.write(JSON.stringify(plan));
     const world = runForgetting(plan, tracing?.write);
     return runOf(seed, `${plan.voters} voters`, world, world.violation);
+  },
+  async disks(seed, keep, tracing) {
+    const drawn = drawDisks(seed);
+    const plan = { ...drawn, faults: drawn.faults.filter(keep) };
+    tracing?.write(JSON.stringify(plan));
+    const world = new DisksRun(plan, tracing?.write).run();
+    return runOf(seed, plan.faults.map(({ kind }) => kind).join(', ') || 'no fault', world, world.violation);
   },
   async kept(seed, keep, tracing) {
     const drawn = drawKept(seed);

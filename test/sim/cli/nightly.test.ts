@@ -32,6 +32,7 @@ test('a nightly run continues after the finished seeds and alternates between th
     'hand-back 5000-5004',
     'formation 5000-5009',
     'forgetting 5000-5019',
+    'disks 5000-5004',
     'access 5000-5002',
     'kept 5000-5019',
     'swarm 5005-5009',

@@ -29,6 +29,7 @@ const PARTS = [
   { profile: 'hand-back', seeds: 500, batch: 5 },
   { profile: 'formation', seeds: 1_000, batch: 50 },
   { profile: 'forgetting', seeds: 2_000, batch: 50 },
+  { profile: 'disks', seeds: 500, batch: 10 },
   { profile: 'access', seeds: 300, batch: 3 },
   { profile: 'kept', seeds: 2_000, batch: 20 },
 ] as const;

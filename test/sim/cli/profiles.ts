@@ -13,6 +13,7 @@ export const ALL_PROFILES = [
   'access',
   'kept',
   'forgetting',
+  'disks',
 ] as const;
 
 export type AnyProfile = (typeof ALL_PROFILES)[number];

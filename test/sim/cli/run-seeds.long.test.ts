@@ -76,7 +76,7 @@ test.each([
   ['--profile restart --seed 7 --parts 1,x', '--parts needs a whole number, not x'],
   ['--page run.html', '--page shows one run'],
   ['--messages', 'needs the profile rolling-migration or hand-back'],
-  ['--profile sick', 'sickness, rolling-migration, hand-back, formation, access, kept, forgetting, not sick'],
+  ['--profile sick', 'sickness, rolling-migration, hand-back, formation, access, kept, forgetting, disks, not sick'],
 ])('rejects %s', (line, message) => {
   expect(() => readArguments(line.split(' '))).toThrow(message);
 });

@@ -31,6 +31,7 @@ const BATCH: Readonly<Record<AnyProfile, number>> = {
   'hand-back': 10,
   formation: 50,
   forgetting: 50,
+  disks: 10,
   access: 5,
   kept: 20,
 };

@@ -27,6 +27,7 @@ export const CHECKED_FROM_SEEDS: Readonly<Record<AnyProfile, number | null>> = {
   access: 100,
   kept: 300,
   forgetting: 300,
+  disks: 300,
 };
 
 const SUBJECT_SEEDS = 100;

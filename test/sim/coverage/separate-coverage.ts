@@ -2,6 +2,7 @@
 import { ACCESS_COVERAGE } from '../access/coverage.ts';
 import type { SeparateProfile } from '../cli/profiles.ts';
 import { NODE_INCIDENTS, ZONE_INCIDENTS } from '../comparison/plan.ts';
+import { FAULTS as DISK_FAULTS } from '../disks/plan.ts';
 import { FAULTS as KEPT_FAULTS } from '../kept/plan.ts';
 import { FAULTS } from '../restart/plan.ts';
 import { PLAIN_PRODUCERS, READ_FAULTS } from '../sickness/clients.ts';
@@ -132,6 +133,16 @@ export const SEPARATE_COVERAGE: Readonly<Record<SeparateProfile, SeparateCoverag
       'logged.controller-log-shrank': 2,
       'logged.files-written-again': 20,
       'logged.log-truncated': 5,
+    },
+  },
+  disks: {
+    seeds: 200,
+    counts: {
+      ...faults(DISK_FAULTS, 8),
+      'check.V4': 50,
+      'job.throttleAdvised': 1,
+      'stop.fillsSource': 1,
+      'stop.standsStill': 2,
     },
   },
   formation: {
