@@ -25,6 +25,7 @@ const PURE = [
   'src/migration/follower/core',
   'src/node/disks/copy-plan.ts',
   'src/node/disks/gone-directories.ts',
+  'src/node/disks/removal-verdict.ts',
   'src/node/maintenance/backup/choose-copy.ts',
   'src/node/maintenance/broker-copy/copy-verdict.ts',
   'src/node/watch/delay-meter.ts',

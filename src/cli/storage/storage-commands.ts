@@ -8,6 +8,7 @@ import type { CliContext } from '../cli-context.ts';
 import { command, group, type OptionsOf, offline } from '../command.ts';
 import { NODE } from '../options.ts';
 import { FORMAT } from './format-options.ts';
+import { OK_TO_REMOVE_COMMAND } from './ok-to-remove-command.ts';
 import { info } from './storage-info.ts';
 import { REPAIR, repair } from './storage-repair-command.ts';
 
@@ -15,6 +16,7 @@ export const STORAGE_COMMANDS = group(
   offline(command('random-uuid', 'print a new cluster id', [], printRandomUuid)),
   offline(command('info', "show which cluster and node a node's directories belong to", [NODE], info)),
   command('format', "format a node's directories before its first start", FORMAT, format),
+  OK_TO_REMOVE_COMMAND,
   command(
     'repair',
     "move a damaged controller's files aside, so that it copies the metadata from the leader; it has no vote until you run quorum replace-controller",

@@ -1,5 +1,5 @@
 /**
- * Adds directories to a broker's cordon.
+ * Changes the stored list of a broker's cordoned directories.
  *
  * Invariants:
  * 1. The new list has every directory that is cordoned now, also if the broker does not enforce that.
@@ -56,9 +56,18 @@ export async function planCordon(admin: Admin, report: DiskReport, paths: readon
 
 /** Does nothing if the cordon is in force already, or the brokers have none. */
 export async function storeCordon(admin: Admin, cordon: Cordon | null, validateOnly: boolean): Promise<void> {
-  if (cordon === null || cordon.added.length === 0) return;
-  const configs = [{ name: CORDONED_LOG_DIRS, operation: 'SET', value: cordon.value }] as const;
-  const resources = [{ resourceType: 'BROKER', resourceName: String(cordon.brokerId), configs }] as const;
+  if (cordon !== null && cordon.added.length > 0) await writeCordon(admin, cordon.brokerId, cordon.value, validateOnly);
+}
+
+/** `value` null deletes the stored cordon. */
+export async function writeCordon(
+  admin: Admin,
+  brokerId: number,
+  value: string | null,
+  validateOnly: boolean,
+): Promise<void> {
+  const configs = [{ name: CORDONED_LOG_DIRS, operation: value === null ? 'DELETE' : 'SET', value }] as const;
+  const resources = [{ resourceType: 'BROKER', resourceName: String(brokerId), configs }] as const;
   const reply = await admin.execute({ kind: 'IncrementalAlterConfigs', resources, validateOnly });
   throwFailure(reply.resources[0]?.failure);
 }
@@ -73,7 +82,7 @@ export function liftCommand(brokerId: number, others: readonly string[]): string
 }
 
 /** null: the broker has none. */
-export async function readStoredCordon(admin: Admin, brokerId: number): Promise<string | null> {
+async function readStoredCordon(admin: Admin, brokerId: number): Promise<string | null> {
   const resources = [{ resourceType: 'BROKER', resourceName: String(brokerId), names: [CORDONED_LOG_DIRS] }] as const;
   const [described] = (await admin.execute({ kind: 'DescribeConfigs', resources })).resources.map(({ result }) =>
     succeeded(result),

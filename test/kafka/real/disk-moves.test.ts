@@ -26,6 +26,7 @@ const POLL_MS = 300;
 const PROPERTIES = [
   'log.segment.delete.delay.ms=100',
   'log.initial.task.delay.ms=100',
+  'metadata.log.max.snapshot.interval.ms=10000',
   'broker.session.timeout.ms=4000',
   'broker.heartbeat.interval.ms=500',
 ];
@@ -134,7 +135,7 @@ test.skipIf(kafkaProblem() !== null).for(['3.9.2', KAFKA_VERSION])(
     fillUp(first, DISK_MIB - 1);
     const health = async (): Promise<string> => (await run(operator.args('cluster health'))).stdout;
     await operator.until(async () => (await health()).includes('nearly full'), 'the nearly full disk');
-    expect(await operator.run('cluster health')).toMatch(/free in \S+101\/[02]; to move replicas there, run/);
+    expect(await operator.run('cluster health')).toMatch(/but\s+job 1 has\s+just\s+moved/);
     await operator.run('brokers disks 101');
 
     await operator.run('partitions rebalance --yes --no-follow --measure 0 --throttle 100KiB');
@@ -180,12 +181,26 @@ test.skipIf(kafkaProblem() !== null).for(['3.9.2', KAFKA_VERSION])(
 
     const steps = await operator.run(`brokers empty-disk 101 ${removed} --yes`);
     expect(steps).toContain(`Broker 101 has no replicas in ${removed}.`);
-    expect(steps).toContain(`The node's metadata is in ${first}.`);
+    if (hasCordons) {
+      // By itself, a broker does not enforce a cordon that it has read from its snapshot.
+      const copy = join(first, '__cluster_metadata-0');
+      const hasCordon = (name: string): boolean => readFileSync(join(copy, name)).includes(removed);
+      const snapshots = (): readonly string[] => readdirSync(copy).filter((name) => name.endsWith('.checkpoint'));
+      await until(() => snapshots().some(hasCordon), 'a snapshot with the cordon', WAIT_MS);
+      await cluster.kill('broker-101', 'SIGTERM');
+      await cluster.startBroker(101);
+      await operator.run('topics create --topic late --replica-assignment 101,101');
+      const late = async (): Promise<Disks['replicas']> =>
+        (await operator.disks()).replicas.filter(({ topic }) => topic === 'late');
+      await operator.until(async () => (await late()).length === 2, 'the new replicas');
+      expect((await late()).map(({ directory }) => directory)).not.toContain(removed);
+      await applications.untilBalanced();
+    }
     await cluster.kill('broker-101', 'SIGTERM');
-    const uncordon = /Lift the cordon: quorate (.*)/.exec(steps)?.[1];
-    expect(uncordon !== undefined).toBe(hasCordons);
-    if (uncordon !== undefined) await operator.run(uncordon);
     const file = join(cluster.dir, 'broker-101.properties');
+    const check = /quorate (storage ok-to-remove .*)/.exec(steps)?.[1] ?? '';
+    const verdict = await operator.run(check.replace('server.properties', file));
+    expect(verdict.includes('lifted')).toBe(hasCordons);
     writeFileSync(file, readFileSync(file, 'utf8').replace(`,${removed}`, ''));
     await cluster.startBroker(101);
     await applications.untilBalanced();
