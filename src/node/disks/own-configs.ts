@@ -2,7 +2,7 @@
  * Finds the cordon and the retention in a broker's copy of the metadata. Every start does this, so it replays nothing:
  * it searches the files for the names of these configs, and decodes only the batches that have one.
  */
-import { createReadStream } from 'node:fs';
+import { open } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { strayCordons } from '../../client/disks/disk-objections.ts';
@@ -15,17 +15,15 @@ import {
 import { segmentPath, snapshotPath } from '../../engine/storage/layout.ts';
 import { NodeDisk } from '../../engine/storage/node-disk.ts';
 import { CORDONED_LOG_DIRS } from '../../metadata/configs.ts';
-import {
-  checkedBatchesOf,
-  firstSegmentFor,
-  newestSnapshotId,
-  segmentBases,
-} from '../../migration/follower/kafka-log.ts';
-import { readFollowedBatch } from '../../net/kafka/log/read-batches.ts';
+import { firstSegmentFor, newestSnapshotId, segmentBases } from '../../migration/follower/kafka-log.ts';
+import { HEADER_BYTES } from '../../net/kafka/log/batch.ts';
+import { type CheckedBatch, checkBatch } from '../../net/kafka/log/checked-batch.ts';
+import { PREFIX_BYTES, readFollowedBatch } from '../../net/kafka/log/read-batches.ts';
 import { brokerConfigsIn, RECORDS_PER_STEP } from '../supervisor/broker/snapshot-configs.ts';
 
 const NAMES = [CORDONED_LOG_DIRS, ...RETENTION_PREFIXES].map((name) => Buffer.from(name));
-const LONGEST_NAME = Math.max(...NAMES.map(({ length }) => length));
+/** Where a batch states its length. */
+const LENGTH_AT = 8;
 const CHUNK_BYTES = 1024 * 1024;
 
 export interface OwnConfigs {
@@ -39,19 +37,15 @@ export interface OwnConfigs {
 
 export const NO_CONFIGS: OwnConfigs = { snapshotEnd: 0, inSnapshot: [], latest: [] };
 
-/** `dir`: the broker's metadata.log.dir. Like Kafka, it reads a file up to its first damage. */
+/** `dir`: the broker's metadata.log.dir. An incomplete end of the log is ignored. */
 export async function readOwnConfigs(dir: string, brokerId: number): Promise<OwnConfigs> {
   const disk = new NodeDisk(dir);
   const configs = new Map<string, BrokerConfig>();
   const present = (): readonly BrokerConfig[] => [...configs.values()].filter(({ value }) => value !== null);
   const read = async (path: string, from: number): Promise<void> => {
-    if (!(await fileHasName(join(dir, path)))) return;
-    let batches = 0;
-    for (const found of checkedBatchesOf(disk, path)) {
-      // A controller may share this thread.
-      if (++batches % RECORDS_PER_STEP === 0) await setImmediate();
-      if ('problem' in found || found.batch.endOffset <= from || !hasName(found.batch.bytes)) continue;
-      for (const part of readFollowedBatch(found.batch.bytes, RECORDS_PER_STEP)) {
+    for await (const batch of batchesWithName(join(dir, path))) {
+      if (batch.endOffset <= from) continue;
+      for (const part of readFollowedBatch(batch.bytes, RECORDS_PER_STEP)) {
         for (const config of brokerConfigsIn(part, brokerId))
           if (isDiskConfig(config.name)) configs.set(`${config.resourceName}/${config.name}`, config);
         await setImmediate();
@@ -83,16 +77,34 @@ export function staleConfigs(
   });
 }
 
-async function fileHasName(file: string): Promise<boolean> {
-  let before: Buffer = Buffer.alloc(0);
-  for await (const chunk of createReadStream(file, { highWaterMark: CHUNK_BYTES }) as AsyncIterable<Buffer>) {
-    if (hasName(chunk) || hasName(Buffer.concat([before, chunk.subarray(0, LONGEST_NAME)]))) return true;
-    before = chunk.subarray(-LONGEST_NAME);
+/** A log can have a million small batches, so the others get neither a checksum nor an object. */
+async function* batchesWithName(file: string): AsyncIterable<CheckedBatch> {
+  await using handle = await open(file);
+  const { size } = await handle.stat();
+  let buffer = Buffer.allocUnsafe(CHUNK_BYTES);
+  for (let position = 0; position + PREFIX_BYTES <= size;) {
+    const chunk = buffer.subarray(0, (await handle.read(buffer, 0, buffer.length, position)).bytesRead);
+    let [at, name] = [0, nextName(chunk, 0)];
+    while (at + PREFIX_BYTES <= chunk.length) {
+      const length = PREFIX_BYTES + chunk.readInt32BE(at + LENGTH_AT);
+      if (length < HEADER_BYTES || position + at + length > size) return;
+      if (length > buffer.length) buffer = Buffer.allocUnsafe(length);
+      if (at + length > chunk.length) break;
+      if (name < at + length) {
+        const batch = checkBatch(chunk.subarray(at, at + length));
+        if (typeof batch === 'string') return;
+        yield batch;
+        name = nextName(chunk, at + length);
+      }
+      at += length;
+    }
+    // A running broker may have cut the file.
+    if (at === 0 && chunk.buffer === buffer.buffer) return;
+    position += at;
   }
-  return false;
 }
 
-function hasName({ buffer, byteOffset, length }: Uint8Array): boolean {
-  const bytes = Buffer.from(buffer, byteOffset, length);
-  return NAMES.some((name) => bytes.includes(name));
+/** Infinity: none follows. */
+function nextName(bytes: Buffer, from: number): number {
+  return Math.min(...NAMES.map((name) => bytes.indexOf(name, from)).filter((at) => at >= 0));
 }
