@@ -6,7 +6,7 @@
  * 2. Otherwise the controllers' word counts if it comes soon, and else the node's own copy of the metadata.
  * 3. It writes nothing, and works while the node runs.
  */
-import { caught, messageOf, QuorateError } from '../../base/error.ts';
+import { messageOf, QuorateError } from '../../base/error.ts';
 import type { AdminAccess } from '../../client/admin.ts';
 import {
   type DiskFacts,
@@ -108,7 +108,12 @@ export class NodeDisks {
 
   /** It blocks the thread. null: the node has no metadata. */
   ownPlacement(): Placement | QuorateError | null {
-    if (this.#own === undefined) this.#own = caught(() => ownPlacement(this.broker));
+    try {
+      if (this.#own === undefined) this.#own = ownPlacement(this.broker);
+    } catch (thrown) {
+      // Kafka may be able to read what this release cannot, so no error here may end a start.
+      this.#own = new QuorateError('CORRUPT', messageOf(thrown), { cause: thrown });
+    }
     return this.#own;
   }
 

@@ -41,10 +41,14 @@ export async function prepareDisks(disks: NodeDisks, log: Log): Promise<string |
       await correctSnapshot(snapshot, corrections);
       log('info', 'kafka-broker-configs-corrected', { names: corrections.map(({ name }) => name) });
     }
-    // This comes first, because a copy that has become the replica no longer shows that something is gone.
-    const movedTo = countsAsComplete(facts) ? setCleanShutdownAside(broker.logDirs) : null;
+    const online = new Set<string>();
+    for (const { path, kind } of stock.present) if (kind === 'formatted' && (await isWritable(path))) online.add(path);
+    // With an offline directory, Kafka claims no clean shutdown. This comes first, because a copy that has become the
+    // replica no longer shows that something is gone.
+    const mayBeElected = online.size === stock.present.length && countsAsComplete(facts);
+    const movedTo = mayBeElected ? setCleanShutdownAside(broker.logDirs) : null;
     if (movedTo !== null) log('warn', 'kafka-broker-starts-unclean', { movedTo });
-    await mendCopies(disks, stock, log);
+    if (stock.folders.length > stock.logs.size) await mendCopies(disks, stock, online, log);
   }
   disks.forgetResponse({ evenIfSilent: false });
   return null;
@@ -67,10 +71,7 @@ function countsAsComplete({ brokerId, gone }: DiskFacts): boolean {
     .some(({ replicas, isr, elr }) => replicas.length > 1 && [...isr, ...elr].includes(brokerId));
 }
 
-async function mendCopies(disks: NodeDisks, stock: ReadStock, log: Log): Promise<void> {
-  if (stock.folders.length === stock.logs.size) return;
-  const online = new Set<string>();
-  for (const { path, kind } of stock.present) if (kind === 'formatted' && (await isWritable(path))) online.add(path);
+async function mendCopies(disks: NodeDisks, stock: ReadStock, online: ReadonlySet<string>, log: Log): Promise<void> {
   const partitions = await copiedPartitions(stock.folders.filter(({ dir }) => online.has(dir)));
   const placement = partitions.some(needsAssignment) ? await disks.placement(stock) : null;
   const assigned = new Map(placement?.replicas.map(({ name, directory }) => [name, directory]));
