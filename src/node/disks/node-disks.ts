@@ -14,17 +14,28 @@ import {
   diskObjections,
   strayCordons,
 } from '../../client/disks/disk-objections.ts';
-import { type BrokerConfig, configFacts } from '../../client/disks/without-directories.ts';
+import { type BrokerConfig, configFacts, storedBrokerConfigs } from '../../client/disks/without-directories.ts';
+import { orWhy } from '../../client/health/survey.ts';
 import { addressText } from '../../config/address.ts';
 import type { ConfiguredNode, NodeBroker } from '../configured-node.ts';
 import { copyDirectoryOf } from '../maintenance/broker-copy/verify-copy.ts';
 import { differsFromNote, goneDirectories, type Placement } from './gone-directories.ts';
 import { NO_CONFIGS, type OwnConfigs, readOwnConfigs, staleConfigs } from './own-configs.ts';
-import { type AskedAdmin, askControllers, type ControllersView, ownPlacement } from './read-placement.ts';
+import { type AskedAdmin, askPlacement, askRegistration, type Caller, ownPlacement } from './read-placement.ts';
 import { type ReadStock, readStock, stockWithout } from './read-stock.ts';
 
 /** Controllers that have responded may take this long to describe all topics. */
 const TIMEOUT_MS = 10_000;
+
+/** What the controllers have said. null: that part is not known. */
+interface Described {
+  readonly placement: Placement | null;
+  readonly configs: readonly BrokerConfig[] | null;
+  readonly isSilent: boolean;
+  readonly gaps: readonly string[];
+}
+
+const NOT_ASKED: Described = { placement: null, configs: null, isSilent: false, gaps: [] };
 
 export interface DiskReview {
   readonly stock: ReadStock;
@@ -48,9 +59,9 @@ export function disksOf(io: AdminAccess, { broker }: ConfiguredNode): NodeDisks 
 export class NodeDisks {
   readonly broker: NodeBroker;
   readonly #openAdmin: (() => Promise<AskedAdmin>) | null;
-  /** The checks of a start and the supervisor share both. undefined: not read yet. A text: why it is not known. */
+  /** The checks of a start and the supervisor share both. undefined: not read yet. */
   #own: Placement | QuorateError | null | undefined;
-  #asked: ControllersView | string | undefined;
+  #asked: Described | undefined;
 
   /** `openAdmin` null: no controller is asked. */
   constructor(broker: NodeBroker, openAdmin: (() => Promise<AskedAdmin>) | null) {
@@ -80,10 +91,10 @@ export class NodeDisks {
     });
     const mayLack = stock.noted.length === 0 ? !this.#isAsRegistered(stock) : differsFromNote(stock);
     const mustAsk = mayLack || strayCordons({ ...configFacts(own.latest), logDirs }).length > 0;
-    const asked = mustAsk ? await this.#ask(stock, own.snapshotEnd) : null;
-    if (typeof asked === 'string') gaps.push(`no controller could be asked (${asked})`);
+    const asked = mustAsk ? await this.#ask(stock, own.snapshotEnd) : NOT_ASKED;
+    gaps.push(...asked.gaps);
     const placement = mayLack ? await this.placement(stock) : null;
-    const configs = (typeof asked === 'string' ? null : asked?.configs) ?? own.latest;
+    const configs = asked.configs ?? own.latest;
     const gone = goneDirectories(stock, placement);
     const hasChanged = gone.length > 0 || differsFromNote(stock);
     const facts = { brokerId, logDirs, gone, hasChanged, ...configFacts(configs), accepted };
@@ -100,8 +111,8 @@ export class NodeDisks {
 
   /** Invariant 2. null: it is not known. */
   async placement(stock: ReadStock): Promise<Placement | null> {
-    const asked = await this.#ask(stock, 0);
-    if (asked !== null && typeof asked !== 'string') return asked.placement;
+    const { placement } = await this.#ask(stock, 0);
+    if (placement !== null) return placement;
     const own = this.ownPlacement();
     return own instanceof QuorateError ? null : own;
   }
@@ -119,7 +130,7 @@ export class NodeDisks {
 
   /** The next review asks again. A start that is only tried again need not wait again for silent controllers. */
   forgetResponse({ evenIfSilent }: { readonly evenIfSilent: boolean }): void {
-    if (evenIfSilent || typeof this.#asked !== 'string') this.#asked = undefined;
+    if (evenIfSilent || this.#asked?.isSilent === false) this.#asked = undefined;
   }
 
   /** The next review reads and asks everything again. */
@@ -135,17 +146,33 @@ export class NodeDisks {
     return own.registered.length > 0 && goneDirectories(stock, own).length === 0;
   }
 
-  async #ask({ clusterId }: ReadStock, endOffset: number): Promise<ControllersView | string | null> {
-    if (this.#openAdmin === null) return null;
-    if (this.#asked !== undefined) return this.#asked;
+  async #ask({ clusterId }: ReadStock, endOffset: number): Promise<Described> {
+    if (this.#openAdmin === null) return NOT_ASKED;
+    const caller = { brokerId: this.broker.nodeId, clusterId: clusterId ?? this.broker.clusterId, endOffset };
     try {
-      const admin = await this.#openAdmin();
-      const own = { brokerId: this.broker.nodeId, clusterId: clusterId ?? this.broker.clusterId, endOffset };
-      this.#asked = await askControllers(admin, own).finally(() => admin.close());
+      if (this.#asked === undefined) {
+        const admin = await this.#openAdmin();
+        this.#asked = await askForEach(admin, caller).finally(() => admin.close());
+      }
     } catch (thrown) {
       // Whatever the cause, the node must be able to start without the controllers.
-      this.#asked = messageOf(thrown);
+      this.#asked = { ...NOT_ASKED, isSilent: true, gaps: [`no controller could be asked (${messageOf(thrown)})`] };
     }
     return this.#asked;
   }
+}
+
+/** The node may lack the permission for one part, or the topics may be too many for one reply. */
+async function askForEach(admin: AskedAdmin, caller: Caller): Promise<Described> {
+  const registered = await askRegistration(admin, caller);
+  const configs = registered === null ? null : await orWhy(() => storedBrokerConfigs(admin, caller.brokerId));
+  const placement = await orWhy(() => askPlacement(admin, caller.brokerId, registered));
+  return {
+    placement: typeof placement === 'string' ? null : placement,
+    configs: typeof configs === 'string' ? null : configs,
+    isSilent: false,
+    gaps: [configs, placement].flatMap((why) =>
+      typeof why === 'string' ? `the controllers did not describe everything (${why})` : [],
+    ),
+  };
 }

@@ -1,6 +1,7 @@
 /** Reads what the metadata says about a broker's directories and replicas, in the node or at the controllers. */
 import { join } from 'node:path';
 import { isFailure, QuorateError, succeeded } from '../../base/error.ts';
+import type { Uuid } from '../../base/uuid.ts';
 import type { Admin } from '../../client/admin.ts';
 import { type BrokerConfig, storedBrokerConfigs } from '../../client/disks/without-directories.ts';
 import { allTopicsOf } from '../../client/partitions/all-topics.ts';
@@ -61,21 +62,42 @@ function lastKnownState(broker: KafkaBroker): MetadataState | null {
   return ofKafka(home);
 }
 
-/**
- * Throws unless the controllers are of this cluster, and have everything below `endOffset`. `clusterId` null: it is not
- * known yet.
- */
-export async function askControllers(
+/** Which node asks. */
+export interface Caller {
+  readonly brokerId: number;
+  /** null: it is not known yet. */
+  readonly clusterId: string | null;
+  /** The controllers must have every record below it. */
+  readonly endOffset: number;
+}
+
+/** Throws unless the controllers are those of the node, and describe everything. */
+export async function askControllers(admin: AskedAdmin, caller: Caller): Promise<ControllersView> {
+  const registered = await askRegistration(admin, caller);
+  const placement = await askPlacement(admin, caller.brokerId, registered);
+  return { placement, configs: registered === null ? null : await storedBrokerConfigs(admin, caller.brokerId) };
+}
+
+/** The ids of the broker's directories; null: it is not registered. Throws unless the controllers are the node's. */
+export async function askRegistration(
   admin: AskedAdmin,
-  { brokerId, clusterId, endOffset }: { brokerId: number; clusterId: string | null; endOffset: number },
-): Promise<ControllersView> {
+  { brokerId, clusterId, endOffset }: Caller,
+): Promise<readonly Uuid[] | null> {
   const quorum = await admin.describeQuorum({ timeoutMs: FIRST_RESPONSE_MS });
   if (clusterId !== null && quorum.clusterId !== clusterId)
     throw new QuorateError('INCONSISTENT_CLUSTER_ID', 'the controllers belong to another cluster');
   if ((quorum.highWatermark ?? 0) < endOffset)
     throw new QuorateError('POSITION_OUT_OF_RANGE', "the broker's snapshot is newer than the controllers' metadata");
   const [broker] = (await admin.execute({ kind: 'DescribeBrokers', brokerIds: [brokerId] })).brokers;
-  const registered = broker === undefined || isFailure(broker) ? null : broker.logDirs;
+  return broker === undefined || isFailure(broker) ? null : broker.logDirs;
+}
+
+/** Throws if some topics are hidden from the node. */
+export async function askPlacement(
+  admin: AskedAdmin,
+  brokerId: number,
+  registered: readonly Uuid[] | null,
+): Promise<Placement> {
   const topics = allTopicsOf(await admin.execute({ kind: 'DescribeTopics', topics: null })).map(succeeded);
   const replicas = topics.flatMap(({ name, partitions }) =>
     partitions.flatMap((one) => {
@@ -84,6 +106,5 @@ export async function askControllers(
       return at < 0 ? [] : [{ ...one, name: `${name}-${one.partition}`, directory }];
     }),
   );
-  const configs = registered === null ? null : await storedBrokerConfigs(admin, brokerId);
-  return { placement: { registered: registered ?? [], replicas }, configs };
+  return { registered: registered ?? [], replicas };
 }

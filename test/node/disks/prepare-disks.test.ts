@@ -30,7 +30,12 @@ const FEATURES = [
 ];
 
 /** What the controllers say; null: they are silent. */
-let controllers: { partition?: Partial<PartitionRecord>; cordon?: string; clusterId?: string } | null;
+let controllers: {
+  partition?: Partial<PartitionRecord>;
+  cordon?: string;
+  clusterId?: string;
+  hidesTopics?: true;
+} | null;
 let requests: number;
 let events: string[];
 
@@ -99,11 +104,13 @@ function writeMetadata(
 async function openAdmin(): Promise<Admin> {
   requests++;
   if (controllers === null) throw new QuorateError('UNREACHABLE', 'no controller responds');
-  const { partition, cordon, clusterId = 'the-cluster' } = controllers;
+  const { partition, cordon, hidesTopics, clusterId = 'the-cluster' } = controllers;
   const configs = cordon ? [{ name: 'cordoned.log.dirs', value: cordon, source: 'DYNAMIC_BROKER_CONFIG' }] : [];
   const replies: Partial<Record<Command['kind'], unknown>> = {
     DescribeBrokers: { brokers: [{ logDirs: [ID_A, ID_B, ID_C] }] },
-    DescribeTopics: { topics: [{ name: 'orders', partitions: [orders(partition)] }] },
+    DescribeTopics: hidesTopics
+      ? { topics: [], hasHiddenTopics: true }
+      : { topics: [{ name: 'orders', partitions: [orders(partition)] }] },
     DescribeConfigs: { resources: [{ resourceName: '1', result: { configs } }] },
   };
   return {
@@ -243,6 +250,15 @@ describe('a cordon', () => {
     controllers = {};
     expect(await prepareDisks(node, log)).toBeNull();
     expect((await snapshotConfigs()) ?? []).toEqual([]);
+  });
+
+  test('counts as lifted although the node may not describe the topics, for which its own copy counts', async () => {
+    writeMetadata({}, [config('cordoned.log.dirs', b)]);
+    configure([a, c]);
+    controllers = { hidesTopics: true };
+    const obstacle = await start();
+    expect(obstacle).toContain('orders-0');
+    expect(obstacle).not.toContain('cordon');
   });
 
   test('that was stored while the node was down is refused', async () => {
