@@ -67,9 +67,11 @@ export async function prepareJob(sources: JobSources, request: JobRequest, throt
     validateOnly: false,
   };
   const { raisesQuorateVersion } = await admin.execute({ ...command, validateOnly: true });
+  // The plan has said already that it measures the writes.
+  const meter = { ...sources.meter, onStart: () => {} };
   const notes = [
     ...plan.notes,
-    ...(await checkCopyPace(sources, plan.moves, throttle)),
+    ...(await checkCopyPace({ ...sources, meter }, plan.moves, throttle)),
     ...refusedWritesNotes(plan.moves, minimums),
     ...(await plannedThrottleNotes(admin, plan.moves, throttle)),
     ...(request.type === 'DECOMMISSION' ? await internalTopicNotes(sources, request.brokerIds) : []),
