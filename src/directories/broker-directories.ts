@@ -54,7 +54,7 @@ export function readBrokerDirectories(
   return all;
 }
 
-function readBrokerDirectory(dir: string): BrokerDirectory {
+export function readBrokerDirectory(dir: string): BrokerDirectory {
   const found = caught(() => inspectKafkaIdentity(new NodeDisk(dir)));
   if (found === null) return { dir, kind: 'empty' };
   if (found instanceof QuorateError) {

@@ -7,7 +7,7 @@ import type { Admin } from '../../client/admin.ts';
 import { diskObjections } from '../../client/disks/disk-objections.ts';
 import { configFacts } from '../../client/disks/without-directories.ts';
 import { writeCordon } from '../../client/moves/cordon.ts';
-import { brokerHolder } from '../../directories/broker-directories.ts';
+import { brokerHolder, readBrokerDirectory } from '../../directories/broker-directories.ts';
 import { metadataFolders } from '../../directories/broker-folders.ts';
 import { keptFilesIn } from '../broker-data/kept/kept-files.ts';
 import { loadManifests } from '../broker-data/kept/manifests.ts';
@@ -19,6 +19,7 @@ import { askControllers, ownPlacement } from './read-placement.ts';
 import { type ReadStock, readStock, stockWithout } from './read-stock.ts';
 import {
   type LeavingDirectory,
+  metadataProblem,
   type RemovalFacts,
   type RemovalOptions,
   type RemovalProblem,
@@ -51,6 +52,12 @@ export async function checkRemoval(
   options: RemovalOptions,
 ): Promise<Removal> {
   const paths = [...new Set(given.map((path) => resolve(path)))];
+  const [home] = broker.dirs;
+  // Without that directory, nothing else about the node can be read.
+  if (paths.includes(home) && readBrokerDirectory(home).kind === 'failed') {
+    const problems = [metadataProblem(home, true)];
+    return { okToRemove: false, directories: paths, liftedCordon: false, problems, remarks: [] };
+  }
   const stock = await stockWith(broker, paths);
   const { placement, cordon, isUnfenced, whyUnasked } = await readMetadata(withAdmin, broker, stock);
   const entries = filledItemsOf(cordon ?? '');
@@ -66,8 +73,19 @@ export async function checkRemoval(
     isBlind: placement === null,
   };
   const { problems, remarks, liftsCordon } = removalVerdict(facts, options);
-  if (liftsCordon) await withAdmin((admin) => writeCordon(admin, broker.nodeId, others.join() || null, false));
+  if (liftsCordon) await shortenCordon(withAdmin, broker.nodeId, others);
   return { okToRemove: problems.length === 0, directories: paths, liftedCordon: liftsCordon, problems, remarks };
+}
+
+/** By default the command authenticates as the node's broker, which usually may not change configs. */
+async function shortenCordon(withAdmin: WithAdmin, brokerId: number, entries: readonly string[]): Promise<void> {
+  try {
+    await withAdmin((admin) => writeCordon(admin, brokerId, entries.join() || null, false));
+  } catch (thrown) {
+    if (!(thrown instanceof QuorateError) || thrown.code !== 'CLUSTER_AUTHORIZATION_FAILED') throw thrown;
+    const wayOut = "Give an administrator's credentials with --command-config";
+    throw new QuorateError(thrown.code, `only the cordon is left, but it was not lifted: ${thrown.message}. ${wayOut}`);
+  }
 }
 
 /** The operator may already have taken `paths` out of the file. A path that the node never had is a mistake. */

@@ -83,12 +83,7 @@ function* problemsOf(
 ): Iterable<RemovalProblem> {
   const run = isRunning ? 'Run' : 'Start the node, and run';
   const hasReplicas = !hasDied && partitions.length > 0;
-  if (hasMetadata) {
-    const remedy = hasDied
-      ? 'Mount its disk. If that is lost, see docs/disks.md#if-the-disk-has-died'
-      : 'Move it while the node is stopped: see docs/directories.md#move-the-metadata-to-another-disk';
-    yield { kind: 'metadata', message: `${path} has the node's metadata.`, remedy };
-  }
+  if (hasMetadata) yield metadataProblem(path, hasDied);
   if (hasReplicas) {
     const message = `${path} has ${counted(partitions.length, 'replica')}: ${firstNames(partitions, MAX_NAMED)}.`;
     yield { kind: 'replicas', message, remedy: `${run}: quorate brokers empty-disk ${brokerId} ${shellWord(path)}` };
@@ -107,6 +102,13 @@ function* problemsOf(
     if (refuses) yield { kind: 'start', message: sentence(what), remedy: message.slice(`${what}. `.length) };
 }
 
+export function metadataProblem(path: string, hasDied: boolean): RemovalProblem {
+  const remedy = hasDied
+    ? 'Mount its disk. If that is lost, see docs/disks.md#if-the-disk-has-died'
+    : 'Move it while the node is stopped: see docs/directories.md#move-the-metadata-to-another-disk';
+  return { kind: 'metadata', message: `${path} has the node's metadata.`, remedy };
+}
+
 function cordonProblem(facts: RemovalFacts, hasOtherProblems: boolean): RemovalProblem {
   const message = `The stored cordon names ${facts.cordon.leaving.join(', ')}, and a broker that lacks a cordoned directory ignores its stored configs.`;
   return { kind: 'cordon', message, remedy: cordonRemedy(facts, hasOtherProblems) };
@@ -114,7 +116,8 @@ function cordonProblem(facts: RemovalFacts, hasOtherProblems: boolean): RemovalP
 
 function cordonRemedy({ brokerId, cordon, isRunning, whyUnasked }: RemovalFacts, hasOtherProblems: boolean): string {
   const lift = 'this command with --lift-cordon.';
-  if (whyUnasked !== null) return `When a controller responds, run: ${liftCommand(brokerId, cordon.others)}`;
+  if (whyUnasked !== null)
+    return `When a controller responds, run this as an administrator: ${liftCommand(brokerId, cordon.others)}`;
   if (hasOtherProblems) return `When nothing else is left and the node is stopped, run ${lift}`;
   return isRunning ? `Stop the node, and run ${lift}` : `Run ${lift}`;
 }

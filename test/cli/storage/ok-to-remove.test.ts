@@ -35,9 +35,10 @@ const BROKER = { resourceType: 'BROKER', resourceName: '1' } as const;
 
 let world: World;
 let doControllersRespond: boolean;
+let mayAlterConfigs: boolean;
 
 beforeEach(async () => {
-  [world, doControllersRespond] = [activeWorld(), true];
+  [world, doControllersRespond, mayAlterConfigs] = [activeWorld(), true, true];
   startBroker(world, 1, { brokerKind: 'kafka', logDirs: [ID_A, ID_B, ID_C], features: kafkaFeatures() });
   startKafkaBroker(world, 2);
   const updates = [{ feature: 'metadata.version', maxVersionLevel: 30, upgradeType: 'UPGRADE' }] as const;
@@ -92,6 +93,11 @@ function okToRemove(...args: readonly string[]): Promise<Outcome> {
     if (!doControllersRespond) throw new QuorateError('UNREACHABLE', 'no controller responds');
     const admin = new WorldAdmin(world);
     admin.quorum = { ...admin.quorum, clusterId: 'the-cluster' };
+    const execute = admin.execute.bind(admin);
+    admin.execute = (command) => {
+      if (mayAlterConfigs || command.kind !== 'IncrementalAlterConfigs') return execute(command);
+      return Promise.reject(new QuorateError('CLUSTER_AUTHORIZATION_FAILED', 'denied'));
+    };
     return admin;
   };
   return run(['storage', 'ok-to-remove', ...args, '-c', file], { openAdmin });
@@ -172,6 +178,14 @@ describe('a cordon', () => {
     expect(storedCordon()).toBeNull();
   });
 
+  test("that the broker's credentials may not lift gives no yes, and names the option for others", async () => {
+    cordon(b);
+    stopBroker();
+    mayAlterConfigs = false;
+    const outcome = await okToRemove(b, '--lift-cordon');
+    expect(outcome).toEqual({ exitCode: 5, out: '', err: expect.stringContaining('--command-config') });
+  });
+
   test("is found in the node's own metadata if no controller responds", async () => {
     writeOwnMetadata({ kind: 'Config', ...BROKER, name: CORDONED_LOG_DIRS, value: b });
     doControllersRespond = false;
@@ -229,4 +243,10 @@ test("the node's own metadata names the only replica of a dead disk, also withou
   rmSync(b, { recursive: true });
   doControllersRespond = false;
   expect((await verdict(b)).problems).toMatchObject([{ message: expect.stringContaining('replica of orders-0') }]);
+});
+
+test.for(['is not mounted', 'cannot be read'])('the directory with the metadata may not go if it %s', async (what) => {
+  rmSync(a, { recursive: true });
+  if (what === 'cannot be read') writeFileSync(a, '');
+  expect((await verdict(a)).problems).toMatchObject([{ kind: 'metadata', remedy: expect.stringMatching(/^Mount/) }]);
 });
