@@ -308,7 +308,8 @@ export class BrokerSupervisor {
   }
 
   #holdBack(problem: string): void {
-    const pauseMs = this.#state.noteHeldBack(problem);
+    // Health and the status file show one line.
+    const pauseMs = this.#state.noteHeldBack(problem.replaceAll('\n', '. Also, '));
     this.#options.logger.log('error', 'kafka-broker-not-started', { problem, triesAgainInMs: pauseMs });
     this.#publish();
     this.#restart = setTimeout(() => this.#onceDisksRespond(() => this.#start()), pauseMs);
