@@ -41,6 +41,8 @@ export interface Partition {
   readonly leader: number;
   readonly replicas: readonly number[];
   readonly isr: readonly number[];
+  /** The replicas whose broker is fenced, or whose disk has failed. */
+  readonly offline: readonly number[];
 }
 
 /** The cluster, as one broker sees it. */
@@ -93,9 +95,9 @@ export class Client {
     const response = await this.#send(port, (to) => metadataV12.api.async(to, null));
     if (response === null) return null;
     const entries = response.topics.flatMap(({ name, partitions }) =>
-      partitions.map(({ leaderId, replicaNodes, isrNodes }): [string, Partition] => [
+      partitions.map(({ leaderId, replicaNodes, isrNodes, offlineReplicas }): [string, Partition] => [
         name ?? '',
-        { leader: leaderId, replicas: replicaNodes, isr: isrNodes.toSorted() },
+        { leader: leaderId, replicas: replicaNodes, isr: isrNodes.toSorted(), offline: offlineReplicas },
       ]),
     );
     return { brokers: response.brokers.map(({ nodeId }) => nodeId).sort(), partitions: new Map(entries.sort()) };
@@ -116,11 +118,11 @@ export class Client {
     timeoutMs: number = TIMEOUT_MS,
   ): Promise<ReadonlyMap<string, number>> {
     const records = batches.flatMap(({ topic, timestampMs, messages }) =>
-      messages.map(({ id, key, isTombstone }) => ({
+      messages.map(({ id, key, isTombstone, bytes = 0 }) => ({
         topic,
         timestamp: BigInt(timestampMs),
         key: Buffer.from(key),
-        value: isTombstone ? null : Buffer.from(id),
+        value: isTombstone ? null : Buffer.from(id.padEnd(bytes, '.')),
         headers: new Map([[Buffer.from('id'), Buffer.from(id)]]),
       })),
     );
@@ -169,7 +171,7 @@ export class Client {
 
   /** Returns the names of those that it has created. */
   async createTopics(port: number, topics: readonly Topic[]): Promise<readonly string[]> {
-    const requests = topics.map(({ name, replicas, minIsr, allowsUnclean, isCompacted }) => ({
+    const requests = topics.map(({ name, replicas, minIsr, allowsUnclean, isCompacted, configs = {} }) => ({
       name,
       numPartitions: -1,
       replicationFactor: -1,
@@ -179,6 +181,7 @@ export class Client {
         { name: 'unclean.leader.election.enable', value: `${allowsUnclean}` },
         { name: 'cleanup.policy', value: isCompacted ? 'compact' : 'delete' },
         ...(isCompacted ? [{ name: 'segment.ms', value: `${HOUR_MS}` }] : []),
+        ...Object.entries(configs).map(([key, value]) => ({ name: key, value })),
       ],
     }));
     const response = await this.#send(port, (to) => createTopicsV7.api.async(to, requests, TIMEOUT_MS, false));

@@ -190,9 +190,9 @@ export class Cluster {
   }
 }
 
-/** A partition may stay without a leader while one of its replicas is down. */
-function isCatchingUp({ leader, replicas, isr }: Partition, brokers: readonly number[]): boolean {
-  const running = replicas.filter((id) => brokers.includes(id)).sort();
+/** A partition may stay without a leader while one of its replicas is down, or its disk is. */
+function isCatchingUp({ leader, replicas, isr, offline }: Partition, brokers: readonly number[]): boolean {
+  const running = replicas.filter((id) => brokers.includes(id) && !offline.includes(id)).sort();
   return leader < 0 ? running.length === replicas.length : !isDeepStrictEqual(isr, running);
 }
 

@@ -18,6 +18,7 @@ export interface Topic {
   readonly minIsr: number;
   readonly allowsUnclean: boolean;
   readonly isCompacted: boolean;
+  readonly configs?: Readonly<Record<string, string>>;
 }
 
 export const DISKS = ['new', 'emptied', 'stale', 'cloned'] as const;
@@ -68,13 +69,18 @@ export function canServe({ brokers, controllers }: Layout, nodes: readonly numbe
   return 2 * voters.length > controllers.length && brokers.some((id) => nodes.includes(id));
 }
 
-export function stepText({ day, event: { kind, ...details } }: Step): string {
+export function stepText({ day, event }: { readonly day: number; readonly event: { readonly kind: string } }): string {
+  const { kind, ...details } = event;
   const fields = Object.entries(details).map(([name, value]) => `${name}=${value}`);
   return [`day ${day}:`, kind, ...fields].join(' ');
 }
 
-export function topicText({ name, replicas, minIsr, allowsUnclean, isCompacted }: Topic): string {
-  const traits = [...(allowsUnclean ? ['unclean elections'] : []), ...(isCompacted ? ['compacted'] : [])];
+export function topicText({ name, replicas, minIsr, allowsUnclean, isCompacted, configs = {} }: Topic): string {
+  const traits = [
+    ...(allowsUnclean ? ['unclean elections'] : []),
+    ...(isCompacted ? ['compacted'] : []),
+    ...Object.entries(configs).map((config) => config.join('=')),
+  ];
   return `${name} (${[`replicas ${replicas.join(':')}`, `min ISR ${minIsr}`, ...traits].join(', ')})`;
 }
 

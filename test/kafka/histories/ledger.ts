@@ -5,6 +5,8 @@ export interface Message {
   readonly id: string;
   readonly key: string;
   readonly isTombstone: boolean;
+  /** The value is the id, with dots up to this length. */
+  readonly bytes?: number;
 }
 
 /** What has become of a topic. The lists have ids of messages. */

@@ -4,16 +4,21 @@ import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { childrenOf, crash } from '../../e2e/crash.ts';
 import { END_SIGNALS } from '../../machines/command.ts';
+import { drawDiskHistory } from './disks/draw.ts';
+import { diskHistoryText } from './disks/history.ts';
+import { enterOwnMounts } from './disks/mounts.ts';
+import { tryDiskHistories } from './disks/trials.ts';
 import { drawHistory } from './draw.ts';
 import { type History, historyText, stepText } from './history.ts';
 import { shrink } from './shrink.ts';
-import { type Trial, Trials } from './trials.ts';
+import { type Trial, type TrialOptions, Trials } from './trials.ts';
 import { type Harm, harmOnlyIn, harmText, hasHarm, type Outcome, verdictLines } from './verdict.ts';
 
 const USAGE = `usage: npm test -- histories [options]
 
+  --disks         draw moves between disks, and what goes wrong during them; these run only on Quorate
   --seeds LIST    the histories, such as 3,7,20-29 (default 1-40); even seeds have separate controllers
-  --steps N       the length of each (default 20)
+  --steps N       the length of each (default 20, and 5 with --disks)
   --replay FILE   run this history.json instead
   --quorate FILE  the bin/quorate of the build under test (default: this one)
   --dir DIR       where outcomes and logs are kept (default dist-test/histories); no kept run is repeated
@@ -26,7 +31,8 @@ const USAGE = `usage: npm test -- histories [options]
 const { values } = parseArgs({
   options: {
     seeds: { type: 'string', default: '1-40' },
-    steps: { type: 'string', default: '20' },
+    disks: { type: 'boolean' },
+    steps: { type: 'string' },
     replay: { type: 'string' },
     quorate: { type: 'string', default: join('bin', 'quorate') },
     dir: { type: 'string', default: join('dist-test', 'histories') },
@@ -38,26 +44,45 @@ const { values } = parseArgs({
     help: { type: 'boolean' },
   },
 });
-const histories =
-  values.replay === undefined
-    ? seedsIn(values.seeds).map((seed) => drawHistory(seed, countIn(values.steps)))
-    : [JSON.parse(readFileSync(values.replay, 'utf8')) as History];
+const options: TrialOptions = {
+  dir: resolve(values.dir),
+  quorate: resolve(values.quorate),
+  kafkaRuns: countIn(values['kafka-runs']),
+  lock: values.lock ?? null,
+};
 
 if (values.help) console.log(USAGE);
-else if (values.list) for (const history of histories) console.log(historyText(history));
-else await main();
+else if (values.disks) {
+  if (!values.list) enterOwnMounts();
+  await main(historiesOf(drawDiskHistory, '5'), diskHistoryText, (all) =>
+    tryDiskHistories(all, options, values.shrink === true),
+  );
+} else await main(historiesOf(drawHistory, '20'), historyText, tryHistories);
 
-async function main(): Promise<void> {
+function historiesOf<Drawn>(draw: (seed: number, length: number) => Drawn, usualSteps: string): readonly Drawn[] {
+  if (values.replay !== undefined) return [JSON.parse(readFileSync(values.replay, 'utf8')) as Drawn];
+  return seedsIn(values.seeds).map((seed) => draw(seed, countIn(values.steps ?? usualSteps)));
+}
+
+/** `tryAll` returns the seeds that have failed. */
+async function main<Drawn>(
+  histories: readonly Drawn[],
+  textOf: (history: Drawn) => string,
+  tryAll: (all: readonly Drawn[]) => Promise<readonly number[]>,
+): Promise<void> {
+  if (values.list) return console.log(histories.map(textOf).join('\n'));
   for (const signal of END_SIGNALS) process.on(signal, () => process.exit(1));
   process.on('exit', () => {
     for (const pid of childrenOf(process.pid)) crash(pid);
   });
-  const trials = new Trials({
-    dir: resolve(values.dir),
-    quorate: resolve(values.quorate),
-    kafkaRuns: countIn(values['kafka-runs']),
-    lock: values.lock ?? null,
-  });
+  const failed = await tryAll(histories);
+  const failures = failed.length === 0 ? '' : ` These seeds FAILED: ${failed}`;
+  console.log(`${histories.length - failed.length} of ${histories.length} histories passed.${failures}`);
+  process.exitCode = failed.length === 0 ? 0 : 1;
+}
+
+async function tryHistories(histories: readonly History[]): Promise<readonly number[]> {
+  const trials = new Trials(options);
   const failed: number[] = [];
   for (const history of histories) {
     const trial = await trials.run(history, (quorate) => !values.lazy || hasHarm(quorate));
@@ -67,9 +92,7 @@ async function main(): Promise<void> {
     failed.push(history.seed);
     if (values.shrink) await shrinkAndReport(trials, history, harm);
   }
-  const failures = failed.length === 0 ? '' : ` These seeds FAILED: ${failed}`;
-  console.log(`${histories.length - failed.length} of ${histories.length} histories passed.${failures}`);
-  process.exitCode = failed.length === 0 ? 0 : 1;
+  return failed;
 }
 
 function report({ seed, layout, steps }: History, { verdict, quorate, kafka, dir }: Trial): void {

@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 import { must } from '../../../src/base/assert.ts';
 import { randomUuid } from '../../../src/base/uuid.ts';
 import { systemRandom } from '../../../src/client/system-random.ts';
-import { javaProgram, KAFKA_VERSION } from '../../../src/jvm/kafka-release.ts';
+import { javaProgram } from '../../../src/jvm/kafka-release.ts';
 import { freePorts } from '../../e2e/cluster.ts';
 import { childrenOf } from '../../e2e/crash.ts';
 import { ProcessTable } from '../real/process-table.ts';
@@ -20,12 +20,10 @@ export const FOREIGN_BROKER = 7;
 export const SESSION_MS = 3_000;
 /** As a service manager does, the run kills a node that takes longer to stop. Without a quorum, that takes minutes. */
 const STOP_TIMEOUT_MS = 12_000;
-/** Kafka's own tool formats for its own release. */
-const KAFKA_RELEASE = KAFKA_VERSION.replace(/\.\d+$/, '');
-const HEAP = ['-Xms96m', '-Xmx256m'];
-const SHOW_TIME = '-Dorg.slf4j.simpleLogger.showDateTime=true';
+export const HEAP = ['-Xms96m', '-Xmx256m'];
+export const SHOW_TIME = '-Dorg.slf4j.simpleLogger.showDateTime=true';
 /** For a quick start. */
-const JVM = [
+export const JVM = [
   '-XX:+UseSerialGC',
   '-XX:TieredStopAtLevel=1',
   '-XX:+UnlockDiagnosticVMOptions',
@@ -49,9 +47,15 @@ const BROKER_LINES = [
   'num.io.threads=2',
 ];
 
+export type Settings = Readonly<Record<string, string>>;
+
 export interface Programs {
   /** The `quorate` under test. */
   readonly quorate: string;
+  /** Kafka's version. */
+  readonly release: string;
+  /** null: Quorate runs the release that it has fetched. */
+  readonly kafkaHome: string | null;
   readonly classPath: string;
   /** Options by which Java reads or writes a class archive. */
   readonly archiveOptions: readonly string[];
@@ -63,6 +67,8 @@ export class Nodes {
   readonly #programs: Programs;
   readonly #dir: string;
   readonly #ports: readonly number[];
+  /** By node, what replaces or adds to the usual lines of its file. */
+  readonly #settings = new Map<number, Settings>();
   readonly #processes = new ProcessTable<number>((id) => this.logFile(id));
 
   /** Empties `dir`, and formats the nodes in it. */
@@ -72,7 +78,7 @@ export class Nodes {
     const ports = await freePorts(layout.controllers.length + layout.brokers.length + 1);
     const nodes = new Nodes(dir, layout, engine, programs, ports);
     nodes.#writeJavaScript();
-    for (const id of [...nodesOf(layout), FOREIGN_BROKER]) writeFileSync(nodes.#file(id), nodes.#properties(id));
+    for (const id of [...nodesOf(layout), FOREIGN_BROKER]) nodes.configure(id, {});
     await Promise.all(nodesOf(layout).map((id) => nodes.format(id, 'first')));
     return nodes;
   }
@@ -102,16 +108,26 @@ export class Nodes {
     return join(this.#dir, `node-${id}.log`);
   }
 
+  file(id: number): string {
+    return join(this.#dir, `node-${id}.properties`);
+  }
+
+  /** Changes the node's file. */
+  configure(id: number, settings: Settings): void {
+    this.#settings.set(id, { ...this.#settings.get(id), ...settings });
+    writeFileSync(this.file(id), this.#properties(id));
+  }
+
   isRunning(id: number): boolean {
     return this.#processes.isRunning(id);
   }
 
   /** The other cluster's broker is always Kafka's own program. */
   start(id: number): void {
-    const options = { cwd: this.#dir, env: this.#environment };
+    const options = { cwd: this.#dir, env: this.environment };
     if (this.#engine === 'quorate' && id !== FOREIGN_BROKER)
-      this.#processes.start(id, this.#programs.quorate, ['server', '-c', this.#file(id)], options);
-    else this.#processes.start(id, this.#java, [...this.#javaOptions, 'kafka.Kafka', this.#file(id)], options);
+      this.#processes.start(id, this.#programs.quorate, ['server', '-c', this.file(id)], options);
+    else this.#processes.start(id, this.#java, [...this.#javaOptions, 'kafka.Kafka', this.file(id)], options);
   }
 
   async kill(id: number): Promise<void> {
@@ -214,12 +230,14 @@ export class Nodes {
 
   async #formatByQuorate(id: number, disk: 'first' | 'later'): Promise<void> {
     const flags = disk === 'later' ? ['--no-initial-controllers', '--ignore-formatted'] : [];
-    const args = ['storage', ...this.#formatArguments(id), '--release-version', KAFKA_RELEASE, ...flags];
-    await run(this.#programs.quorate, args, { env: this.#environment });
+    // Kafka's own tool formats for its own release.
+    const level = this.#programs.release.replace(/\.\d+$/, '');
+    const args = ['storage', ...this.#formatArguments(id), '--release-version', level, ...flags];
+    await run(this.#programs.quorate, args, { env: this.environment });
   }
 
   #formatArguments(id: number): readonly string[] {
-    return ['format', '-t', CLUSTER_ID, '-c', this.#file(id)];
+    return ['format', '-t', CLUSTER_ID, '-c', this.file(id)];
   }
 
   /** Every start of Java goes through this script, also those with which Quorate checks a node's file. */
@@ -237,19 +255,16 @@ export class Nodes {
     return [...HEAP, SHOW_TIME, '-cp', this.#programs.classPath];
   }
 
-  get #environment(): NodeJS.ProcessEnv {
+  get environment(): NodeJS.ProcessEnv {
     return {
       ...process.env,
+      ...(this.#programs.kafkaHome !== null && { KAFKA_HOME: this.#programs.kafkaHome }),
       JAVA_HOME: this.#dir,
       KAFKA_HEAP_OPTS: HEAP.join(' '),
       // In place of the defaults, which choose another collector and start the JMX agent.
       KAFKA_JVM_PERFORMANCE_OPTS: SHOW_TIME,
       KAFKA_JMX_OPTS: SHOW_TIME,
     };
-  }
-
-  #file(id: number): string {
-    return join(this.#dir, `node-${id}.properties`);
   }
 
   #properties(id: number): string {
@@ -271,7 +286,9 @@ export class Nodes {
       ...(isController ? ['controller.quorum.auto.join.enable=true'] : []),
       ...(isBroker ? BROKER_LINES : []),
     ];
-    return `${lines.join('\n')}\n`;
+    const own = this.#settings.get(id) ?? {};
+    const usual = lines.filter((line) => !(line.slice(0, line.indexOf('=')) in own));
+    return `${[...usual, ...Object.entries(own).map((setting) => setting.join('='))].join('\n')}\n`;
   }
 }
 

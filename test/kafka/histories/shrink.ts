@@ -1,13 +1,12 @@
 /** Shrinks a failing history by removing steps. Each attempt takes a whole run, so the caller sees every success. */
 import { type Removal, removals } from '../../sim/shrink/list-removal.ts';
-import type { History } from './history.ts';
 
 /** Yields ever shorter histories that still fail. */
-export async function* shrink(
+export async function* shrink<History extends { readonly steps: readonly unknown[] }>(
   history: History,
   stillFails: (candidate: History) => Promise<boolean>,
 ): AsyncGenerator<History> {
-  let { steps } = history;
+  let steps: readonly unknown[] = history.steps;
   let from: Removal | null = null;
   for (let isSearching = true; isSearching;) {
     isSearching = false;

@@ -57,6 +57,17 @@ export class Traffic {
     await this.#send(topics, tail.slice(1), 0, 1);
   }
 
+  /** Writes large messages with acks=all, each as a batch of its own. `at`: the part of the day that has passed. */
+  async fill(topics: readonly string[], ids: readonly string[], bytes: number, at: number): Promise<void> {
+    let taking = topics;
+    for (const id of ids) taking = await this.#send(taking, [{ id, key: id, isTombstone: false, bytes }], at, -1);
+  }
+
+  /** The cluster may lose these messages, by default all so far. */
+  giveUp(topic: string, ids?: readonly string[]): void {
+    this.#ledger(topic).allowDeletion(ids);
+  }
+
   async deleteRecords(topics: readonly string[], part: 'all' | 'half'): Promise<void> {
     const before = await this.#read(topics);
     for (const [port, led] of this.#cluster.byLeader([...before.keys()])) {

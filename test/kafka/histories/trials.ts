@@ -39,9 +39,7 @@ export class Trials {
 
   constructor(options: TrialOptions) {
     this.#options = options;
-    const bundle = join(dirname(realpathSync(options.quorate)), '..', 'dist', 'program');
-    const files = readdirSync(bundle).filter((name) => name.endsWith('.js'));
-    this.build = hashOf(files.sort().map((name) => readFileSync(join(bundle, name), 'utf8')));
+    this.build = buildOf(options.quorate);
   }
 
   /** `needsKafka`: whether Quorate's outcome is worth a comparison. */
@@ -62,7 +60,7 @@ export class Trials {
   async #outcome(history: History, engine: Engine, dir: string): Promise<Outcome> {
     const file = `${dir}.json`;
     if (existsSync(file)) return JSON.parse(readFileSync(file, 'utf8')) as Outcome;
-    const outcome = await this.#withLock(async () => {
+    const outcome = await withLock(this.#options.lock, async () => {
       this.#prepared ??= await prepare(this.#options.dir, this.#options.quorate);
       return runHistory(history, engine, this.#prepared, dir);
     });
@@ -70,21 +68,27 @@ export class Trials {
     for (const name of readdirSync(dir)) if (name.endsWith('-backup')) rmSync(join(dir, name), { recursive: true });
     return outcome;
   }
+}
 
-  async #withLock<T>(action: () => Promise<T>): Promise<T> {
-    if (this.#options.lock === null) return action();
-    const holder = spawn('flock', [this.#options.lock, 'cat'], { stdio: ['pipe', 'pipe', 'inherit'] });
-    try {
-      holder.stdin.write('\n');
-      const [echo] = await Promise.race([once(holder.stdout, 'data'), once(holder, 'exit')]);
-      if (!Buffer.isBuffer(echo)) throw new Error(`cannot lock ${this.#options.lock}`);
-      return await action();
-    } finally {
-      holder.stdin.end();
-    }
+export function buildOf(quorate: string): string {
+  const bundle = join(dirname(realpathSync(quorate)), '..', 'dist', 'program');
+  const files = readdirSync(bundle).filter((name) => name.endsWith('.js'));
+  return hashOf(files.sort().map((name) => readFileSync(join(bundle, name), 'utf8')));
+}
+
+export async function withLock<T>(lock: string | null, action: () => Promise<T>): Promise<T> {
+  if (lock === null) return action();
+  const holder = spawn('flock', [lock, 'cat'], { stdio: ['pipe', 'pipe', 'inherit'] });
+  try {
+    holder.stdin.write('\n');
+    const [echo] = await Promise.race([once(holder.stdout, 'data'), once(holder, 'exit')]);
+    if (!Buffer.isBuffer(echo)) throw new Error(`cannot lock ${lock}`);
+    return await action();
+  } finally {
+    holder.stdin.end();
   }
 }
 
-function hashOf(value: unknown): string {
+export function hashOf(value: unknown): string {
   return createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 8);
 }
