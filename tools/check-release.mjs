@@ -34,6 +34,7 @@ const STEPS = [
   partOf('manual', ''),
   partOf('mistakes', '--requests 1-50'),
   partOf('histories', '--seeds 1-6'),
+  partOf('histories', '--disks --seeds 1-8', 'disks'),
   partOf('tls', '--setups 2000'),
   partOf('ports', '--seed 2 --cases 2000'),
   partOf('kafka-own', '--short'),

@@ -42,6 +42,8 @@ jobs:
             command: npm test -- histories --seeds "$(seq -s, 1 2 39)"
           - name: Histories with separate controllers
             command: npm test -- histories --seeds "$(seq -s, 2 2 40)"
+          - name: Histories of disks
+            command: npm test -- histories --disks
           - name: TLS set-ups
             command: npm test -- tls
           - name: Ports
