@@ -80,6 +80,9 @@ jobs:
         run: |
           python3 -m venv "$RUNNER_TEMP/python" && "$RUNNER_TEMP/python/bin/pip" install confluent-kafka
           echo "QUORATE_BENCH_PYTHON=$RUNNER_TEMP/python/bin/python" >> "$GITHUB_ENV"
+      # Ubuntu lets no ordinary user mount in a user namespace.
+      - if: matrix.name == 'Histories of disks'
+        run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: ${{ matrix.command }}
       - name: Keep the scenarios of failed seeds
         if: failure()

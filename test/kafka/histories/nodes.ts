@@ -63,7 +63,7 @@ export interface Programs {
 
 export class Nodes {
   readonly layout: Layout;
-  readonly #engine: Engine;
+  readonly engine: Engine;
   readonly #programs: Programs;
   readonly #dir: string;
   readonly #ports: readonly number[];
@@ -86,7 +86,7 @@ export class Nodes {
   private constructor(dir: string, layout: Layout, engine: Engine, programs: Programs, ports: readonly number[]) {
     this.#dir = dir;
     this.layout = layout;
-    this.#engine = engine;
+    this.engine = engine;
     this.#programs = programs;
     this.#ports = ports;
   }
@@ -125,7 +125,7 @@ export class Nodes {
   /** The other cluster's broker is always Kafka's own program. */
   start(id: number): void {
     const options = { cwd: this.#dir, env: this.environment };
-    if (this.#engine === 'quorate' && id !== FOREIGN_BROKER)
+    if (this.engine === 'quorate' && id !== FOREIGN_BROKER)
       this.#processes.start(id, this.#programs.quorate, ['server', '-c', this.file(id)], options);
     else this.#processes.start(id, this.#java, [...this.#javaOptions, 'kafka.Kafka', this.file(id)], options);
   }
@@ -173,13 +173,13 @@ export class Nodes {
   async format(id: number, disk: 'first' | 'later'): Promise<void> {
     rmSync(this.disk(id), { recursive: true, force: true });
     if (!this.layout.controllers.includes(id)) this.label(id, CLUSTER_ID);
-    else if (this.#engine === 'quorate') await this.#formatByQuorate(id, disk);
+    else if (this.engine === 'quorate') await this.#formatByQuorate(id, disk);
     else await run(this.#java, [...this.#javaOptions, 'kafka.tools.StorageTool', ...this.#formatArguments(id)]);
   }
 
   /** What the manual says for a lost controller of Quorate: the broker keeps its files. false: the node has none. */
   async tryFormatController(id: number): Promise<boolean> {
-    if (this.#engine !== 'quorate' || !this.layout.controllers.includes(id)) return false;
+    if (this.engine !== 'quorate' || !this.layout.controllers.includes(id)) return false;
     rmSync(join(this.disk(id), this.layout.brokers.includes(id) ? '__cluster_metadata-1' : ''), {
       recursive: true,
       force: true,

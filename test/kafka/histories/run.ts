@@ -3,9 +3,10 @@ import assert from 'node:assert/strict';
 import { appendFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pause } from '../../e2e/until.ts';
+import { startBroker, tryAcceptLosses } from './broker-start.ts';
 import { Cluster, eventually, REST_TIMEOUT_MS } from './cluster.ts';
 import { nodesForReplacement } from './draw.ts';
-import { type Disk, type Engine, type Event, type History, nodesOf, type Step, stepText } from './history.ts';
+import { canServe, type Disk, type Engine, type Event, type History, nodesOf, type Step, stepText } from './history.ts';
 import { CLUSTER_ID, copyFolder, FOREIGN_BROKER, Nodes, SESSION_MS } from './nodes.ts';
 import type { Prepared } from './prepare.ts';
 import { Traffic } from './traffic.ts';
@@ -216,11 +217,26 @@ class Run {
     else if (disk === 'emptied') this.#nodes.empty(id);
     else if (disk === 'stale') await copyFolder(this.#backupOf(id), this.#nodes.disk(id));
     else await this.#nodes.clone(peers[(peers.indexOf(id) + 1) % peers.length] ?? id, id);
-    this.#start([id]);
-    await this.#cluster.settle();
+    await this.#startWithOtherDisk(id);
     if (this.#cluster.running.includes(id) || !(await this.#nodes.tryFormatController(id))) return;
     this.#note(`controller ${id} is formatted again`);
+    await this.#startWithOtherDisk(id);
+  }
+
+  /** Quorate refuses to start a broker without its only replicas, until the operator accepts their loss. */
+  async #startWithOtherDisk(id: number): Promise<void> {
+    const { layout } = this.#history;
+    if (
+      this.#nodes.engine === 'quorate' &&
+      layout.brokers.includes(id) &&
+      canServe(layout, [...this.#cluster.running, id])
+    ) {
+      const start = await startBroker(this.#nodes, id);
+      if (start.kind === 'refused' && tryAcceptLosses(this.#nodes, id, start.why))
+        this.#note(`the loss of the disk of node ${id} is accepted`);
+    }
     this.#start([id]);
+    await this.#cluster.settle();
   }
 
   /** The metadata changes while the volume is away. The node is started again when it is back. */

@@ -1,6 +1,5 @@
 /**
- * Draws a history of disks from a seed. The seeds take turns in the four pairs of a layout and a release. A change here
- * gives every seed another history, so choose those in tools/kafka-steps.mjs again.
+ * Draws a history of disks from a seed. The seeds take turns in the four pairs of a layout and a release.
  */
 import { SeededRandom } from '../../../../src/base/random.ts';
 import { KAFKA_VERSION } from '../../../../src/jvm/kafka-release.ts';

@@ -2,23 +2,16 @@
  * Removes and replaces disks by the manual, and by what the build under test prints. It knows nothing that those do not
  * say, so a step that they lack is missing here too.
  */
-import { readFileSync } from 'node:fs';
-import { type Cluster, eventually } from '../cluster.ts';
+import { type Start, startBroker, tryAcceptLosses } from '../broker-start.ts';
+import type { Cluster } from '../cluster.ts';
 import { CLUSTER_ID } from '../nodes.ts';
 import type { Commands } from './commands.ts';
 import { BROKER, type DiskHistory } from './history.ts';
 import type { Journal } from './journal.ts';
 import type { Disk } from './mounts.ts';
 
-/** Long enough for a busy machine. */
-const START_TIMEOUT_MS = 180_000;
-/** A node starts its broker again and again. After so many failures the operator gives up. */
-const FAILED_STARTS = 2;
 /** So often the operator does what a refusal says. */
 const MAX_REFUSALS = 3;
-
-/** `why`: the node's error, or what else has happened. */
-type Start = { readonly kind: 'serves' } | { readonly kind: 'refused' | 'fails'; readonly why: string };
 
 type Habits = Pick<DiskHistory, 'deadDisk' | 'asksFirst'>;
 
@@ -116,11 +109,8 @@ export class Operator {
     let start = await this.#start();
     for (let refusals = 0; start.kind === 'refused' && refusals < MAX_REFUSALS; refusals++) {
       const [, command] = /To lift .*?, run `quorate (.*?)`/.exec(start.why) ?? [];
-      const losses = [...start.why.matchAll(/To accept the loss, set quorate\.accepted\.losses=(\S+)$/gm)];
       if (command !== undefined) await this.#commands.attempt(command);
-      else if (lost !== null && losses.length > 0)
-        this.#cluster.nodes.configure(BROKER, { 'quorate.accepted.losses': losses.map(([, items]) => items).join() });
-      else break;
+      else if (lost === null || !tryAcceptLosses(this.#cluster.nodes, BROKER, start.why)) break;
       start = await this.#start();
     }
     return start;
@@ -128,40 +118,13 @@ export class Operator {
 
   /** Leaves the node stopped unless it serves. */
   async #start(): Promise<Start> {
-    const { nodes } = this.#cluster;
-    const from = readFileSync(nodes.logFile(BROKER), 'utf8').length;
-    const output = (): string => readFileSync(nodes.logFile(BROKER), 'utf8').slice(from);
-    const hasGivenUp = (): boolean => output().split('"event":"kafka-broker-ended"').length > FAILED_STARTS;
-    // A combined node starts its controller, and refuses only to start its broker.
-    const refusal = (): string | undefined =>
-      /"event":"kafka-broker-not-started","problem":(".*"),"/.exec(output())?.[1];
-    const serves = (): boolean => output().includes('Kafka Server started');
     this.#journal.log('the node starts');
-    nodes.start(BROKER);
-    await eventually(
-      () => !nodes.isRunning(BROKER) || hasGivenUp() || refusal() !== undefined || serves(),
-      START_TIMEOUT_MS,
-    );
-    if (serves()) {
-      this.#cluster.start([BROKER]);
-      await this.#cluster.settle();
-      return { kind: 'serves' };
-    }
-    const held = refusal();
-    const hasRefused = held !== undefined || !(nodes.isRunning(BROKER) || hasGivenUp());
-    await nodes.stop(BROKER);
-    if (hasRefused) {
-      const why =
-        held === undefined
-          ? output()
-              .slice(Math.max(0, output().search(/^error/m)))
-              .trim()
-          : String(JSON.parse(held));
-      this.#journal.note(`the node refuses to start: ${why}`);
-      return { kind: 'refused', why };
-    }
-    const [fault = 'it hangs'] = /(Encountered fatal fault|Exiting Kafka due to)[^"]*/.exec(output()) ?? [];
-    return { kind: 'fails', why: fault };
+    const start = await startBroker(this.#cluster.nodes, BROKER);
+    if (start.kind === 'refused') this.#journal.note(`the node refuses to start: ${start.why}`);
+    if (start.kind !== 'serves') return start;
+    this.#cluster.start([BROKER]);
+    await this.#cluster.settle();
+    return start;
   }
 
   #setDisks(disks: readonly Disk[]): void {
