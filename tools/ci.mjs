@@ -1,7 +1,16 @@
 // The steps of `.ci/run`. It runs first what fails most often. This file and those that it imports must run before
 // `npm ci`.
 import { spawnSync } from 'node:child_process';
-import { FETCH_KAFKA, HISTORIES, KAFKA_SMOKE, PORTS, RANDOM_FAILURES, TLS_SETUPS, TWIN_RUN } from './kafka-steps.mjs';
+import {
+  DISK_HISTORY,
+  FETCH_KAFKA,
+  HISTORIES,
+  KAFKA_SMOKE,
+  PORTS,
+  RANDOM_FAILURES,
+  TLS_SETUPS,
+  TWIN_RUN,
+} from './kafka-steps.mjs';
 import { OLDEST_RELEASE } from './node-releases.mjs';
 import { ENVIRONMENT, runSteps } from './run-steps.mjs';
 import { CHECKS, longSteps } from './steps.mjs';
@@ -64,6 +73,7 @@ await runSteps([
   TLS_SETUPS,
   PORTS,
   HISTORIES,
+  DISK_HISTORY,
   RANDOM_FAILURES,
   TWIN_RUN,
   ['the oldest release of Node', `node tools/test-releases.mjs --short ${OLDEST_RELEASE}`],

@@ -84,6 +84,15 @@ export const HISTORIES = [
   `rm -rf dist-test/short-histories && ${program('kafka/histories/main')} --seeds 8,271 --steps 4 --lazy --dir dist-test/short-histories`,
 ];
 
+/**
+ * In seed 1, a disk dies while it is emptied, and the operator removes it. The step needs the compiled tests.
+ * @type {import('./run-steps.mjs').Step}
+ */
+export const DISK_HISTORY = [
+  'Kafka: a history of disks',
+  `rm -rf dist-test/disk-history && ${program('kafka/histories/main')} --disks --seeds 1 --steps 2 --dir dist-test/disk-history`,
+];
+
 /** @param {string} name @returns {import('./run-steps.mjs').Step} */
 function smokeStep(name, flags = '') {
   return [`Kafka: ${name}`, `vitest run --project kafka test/kafka/real/${name}.test.ts ${flags}`];

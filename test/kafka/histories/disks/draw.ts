@@ -1,5 +1,6 @@
 /**
- * Draws a history of disks from a seed. The seeds take turns in the four pairs of a layout and a release.
+ * Draws a history of disks from a seed. The seeds take turns in the four pairs of a layout and a release. A change here
+ * gives every seed another history, so choose the one in tools/kafka-steps.mjs again.
  */
 import { SeededRandom } from '../../../../src/base/random.ts';
 import { KAFKA_VERSION } from '../../../../src/jvm/kafka-release.ts';

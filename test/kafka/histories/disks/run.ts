@@ -108,12 +108,13 @@ class Run {
   }
 
   async #end(): Promise<number> {
-    const { steps } = this.#history;
     this.#journal.begin("the manual's steps");
     await this.#tidyUp();
     await this.#messages.restore();
     await this.#operator.removeLeavingDisks();
     await this.#messages.awaitRetention('expires-first');
+    // A broker that does not start again would hide what is lost by now.
+    await this.#count(1);
     for (const how of ['stop', 'kill'] as const) {
       this.#journal.begin(`the restart after a ${how}`);
       await this.#operator.restart(how);
@@ -122,10 +123,13 @@ class Run {
     this.#journal.begin('the count');
     await this.#messages.awaitRetention('expires-last');
     await this.#commands.attempt('cluster health --wait 20');
-    return this.#messages.count(
-      (steps.at(-1)?.day ?? 0) + 1,
-      this.#disks.filter(({ isDead }) => !isDead),
-    );
+    return this.#count(2);
+  }
+
+  /** `later`: so many days after the last step. */
+  #count(later: number): Promise<number> {
+    const working = this.#disks.filter(({ isDead }) => !isDead);
+    return this.#messages.count((this.#history.steps.at(-1)?.day ?? 0) + later, working);
   }
 
   async #happen(event: DiskEvent): Promise<void> {

@@ -9,7 +9,7 @@ import type { DiskHistory } from './history.ts';
 import { type DiskOutcome, runDiskHistory } from './run.ts';
 
 /** Raise it when a change to the runs makes the kept outcomes useless. */
-const METHOD = 1;
+const METHOD = 2;
 
 /** Prints each outcome, and returns the seeds that have failed. */
 export async function tryDiskHistories(
