@@ -28,8 +28,7 @@ export interface HeldReplica extends Pick<PartitionDescription, 'replicas' | 'is
 export interface GoneDirectory {
   /** null: only its id is known. */
   readonly path: string | null;
-  /** null: only its path is known. */
-  readonly id: Uuid | null;
+  readonly id: Uuid;
   /** Those that have no log in the other directories. */
   readonly replicas: readonly HeldReplica[];
   /** It has the log of the node's controller, and no other directory has. */
@@ -65,26 +64,25 @@ export interface DiskObjection {
 interface Harm extends Pick<DiskObjection, 'kind' | 'what'> {
   readonly isLoss: boolean;
   readonly todo: string;
-  /** The items that accept it. Empty: they are not known. */
+  /** The items that accept it. */
   readonly items: readonly string[];
 }
 
 export function diskObjections(facts: DiskFacts): readonly DiskObjection[] {
   const harms = [...facts.gone.flatMap((directory) => [...harmsWithout(facts, directory)]), ...cordonHarms(facts)];
-  const isOpen = ({ isLoss, items }: Harm): boolean =>
-    isLoss && (items.length === 0 || items.some((item) => !facts.accepted.includes(item)));
+  const isOpen = ({ isLoss, items }: Harm): boolean => isLoss && items.some((item) => !facts.accepted.includes(item));
   return harms.map((harm): DiskObjection => {
     const { kind, what, isLoss, todo, items } = harm;
     if (!isLoss) return { kind, what, refuses: false, message: `${what}. ${todo}` };
     if (!isOpen(harm)) return { kind, what, refuses: false, message: `${what}. ${ACCEPTED_LOSSES} accepts that` };
     const value = [...new Set([...facts.accepted, ...items])].join();
-    const accept = items.length === 0 ? '' : `. To accept the loss, set ${ACCEPTED_LOSSES}=${value}`;
-    return { kind, what, refuses: true, message: `${what}. ${todo}${accept}` };
+    const accept = `To accept the loss, set ${ACCEPTED_LOSSES}=${value}`;
+    return { kind, what, refuses: true, message: `${what}. ${todo}. ${accept}` };
   });
 }
 
 /** Whether no other broker is known to have every committed message. */
-export function isOnlyComplete({ replicas, isr, elr, lastKnownElr }: HeldReplica, brokerId: number): boolean {
+function isOnlyComplete({ replicas, isr, elr, lastKnownElr }: HeldReplica, brokerId: number): boolean {
   const complete = [[...isr, ...elr], lastKnownElr].find((brokers) => brokers.length > 0) ?? replicas;
   return complete.every((id) => id === brokerId);
 }
@@ -97,7 +95,7 @@ export function strayCordons({ cordon, logDirs }: Pick<DiskFacts, 'cordon' | 'lo
 
 function* harmsWithout({ brokerId }: DiskFacts, { path, id, replicas, hasVoterLog }: GoneDirectory): Iterable<Harm> {
   const lacks = `node ${brokerId} would start without ${path ?? `its directory ${id}`}`;
-  const items = id === null ? [] : [id];
+  const items = [id];
   if (hasVoterLog) {
     const todo = `${IS_MOUNTED} To remove that disk, first move its folders __cluster_metadata-* (docs/directories.md, "Move the metadata to another disk"). If it has failed, see docs/change-the-quorum.md, "A lost disk"`;
     yield { kind: 'voter-log', isLoss: true, what: `${lacks}, which has the log of its controller`, todo, items };

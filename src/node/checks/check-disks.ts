@@ -40,7 +40,7 @@ function blindFormatProblems(disks: NodeDisks, { stock, facts, isBlind }: DiskRe
   if (!isBlind && !stock.lacksVoterLog) return [];
   const loss = blindFormatLoss(stock, disks.broker.logDirs, () => disks.ownPlacement());
   if (loss === null) return [];
-  const ids = facts.gone.flatMap(({ id }) => id ?? []);
+  const ids = facts.gone.map(({ id }) => id);
   if (ids.length === 0) return [`${loss}. ${MOUNT_IT}`];
   if (ids.every((id) => facts.accepted.includes(id))) return [];
   return [

@@ -5,7 +5,7 @@ import { caught, isFailure, QuorateError } from '../../base/error.ts';
 import { filledItemsOf } from '../../base/settings/config-values.ts';
 import type { Admin } from '../../client/admin.ts';
 import { diskObjections } from '../../client/disks/disk-objections.ts';
-import { configFacts } from '../../client/disks/without-directories.ts';
+import { configFacts } from '../../client/disks/stored-configs.ts';
 import { writeCordon } from '../../client/moves/cordon.ts';
 import { brokerHolder, readBrokerDirectory } from '../../directories/broker-directories.ts';
 import { metadataFolders } from '../../directories/broker-folders.ts';

@@ -14,7 +14,7 @@ import {
   diskObjections,
   strayCordons,
 } from '../../client/disks/disk-objections.ts';
-import { type BrokerConfig, configFacts, storedBrokerConfigs } from '../../client/disks/without-directories.ts';
+import { type BrokerConfig, configFacts, storedBrokerConfigs } from '../../client/disks/stored-configs.ts';
 import { orWhy } from '../../client/health/survey.ts';
 import { addressText } from '../../config/address.ts';
 import type { ConfiguredNode, NodeBroker } from '../configured-node.ts';
@@ -22,7 +22,7 @@ import { copyDirectoryOf } from '../maintenance/broker-copy/verify-copy.ts';
 import { differsFromNote, goneDirectories, type Placement } from './gone-directories.ts';
 import { NO_CONFIGS, type OwnConfigs, readOwnConfigs, staleConfigs } from './own-configs.ts';
 import { type AskedAdmin, askPlacement, askRegistration, type Caller, ownPlacement } from './read-placement.ts';
-import { type ReadStock, readStock, stockWithout } from './read-stock.ts';
+import { type ReadStock, readStock } from './read-stock.ts';
 
 /** Controllers that have responded may take this long to describe all topics. */
 const TIMEOUT_MS = 10_000;
@@ -79,11 +79,8 @@ export class NodeDisks {
     }
   }
 
-  /** `without`: directories of the node, as if they had been taken out of its configuration. */
-  async review(whole: ReadStock, without: readonly string[] = []): Promise<DiskReview> {
-    const { nodeId: brokerId, acceptedLosses: accepted, hasController } = this.broker;
-    const stock = without.length === 0 ? whole : stockWithout(whole, without, hasController);
-    const logDirs = this.broker.logDirs.filter((dir) => !without.includes(dir));
+  async review(stock: ReadStock): Promise<DiskReview> {
+    const { nodeId: brokerId, acceptedLosses: accepted, logDirs } = this.broker;
     const gaps: string[] = [];
     const own = await readOwnConfigs(copyDirectoryOf(this.broker), brokerId).catch((thrown: unknown): OwnConfigs => {
       gaps.push(`the broker's copy of the metadata cannot be read (${messageOf(thrown)})`);

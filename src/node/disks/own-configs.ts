@@ -6,12 +6,7 @@ import { open } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { strayCordons } from '../../client/disks/disk-objections.ts';
-import {
-  type BrokerConfig,
-  configFacts,
-  isDiskConfig,
-  RETENTION_PREFIXES,
-} from '../../client/disks/without-directories.ts';
+import { type BrokerConfig, configFacts, isDiskConfig, RETENTION_PREFIXES } from '../../client/disks/stored-configs.ts';
 import { segmentPath, snapshotPath } from '../../engine/storage/layout.ts';
 import { NodeDisk } from '../../engine/storage/node-disk.ts';
 import { CORDONED_LOG_DIRS } from '../../metadata/configs.ts';

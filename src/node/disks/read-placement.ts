@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { isFailure, QuorateError, succeeded } from '../../base/error.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import type { Admin } from '../../client/admin.ts';
-import { type BrokerConfig, storedBrokerConfigs } from '../../client/disks/without-directories.ts';
+import { type BrokerConfig, storedBrokerConfigs } from '../../client/disks/stored-configs.ts';
 import { allTopicsOf } from '../../client/partitions/all-topics.ts';
 import type { KafkaBroker } from '../../config/kafka/kafka-broker.ts';
 import { FOLDER_BESIDE_BROKER } from '../../config/kafka/kafka-directories.ts';

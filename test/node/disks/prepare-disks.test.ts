@@ -216,13 +216,6 @@ describe.each([true, false])('a directory that is gone (with a note: %s)', (hasN
     expect(await start()).toBeNull();
     expect(readdirSync(a)).toContain('.kafka_cleanshutdown');
   });
-
-  test('can be supposed, without a change of the file', async () => {
-    const node = disks();
-    const { facts, objections } = await node.review(must(await node.stock(), 'it is readable'), [b]);
-    expect(facts.gone).toMatchObject([{ path: b, id: ID_B, replicas: [{ name: 'orders-0' }] }]);
-    expect(objections).toMatchObject([{ kind: 'only-replica', refuses: true }]);
-  });
 });
 
 test('a node that has lost all its disks is refused only if the controllers say so', async () => {

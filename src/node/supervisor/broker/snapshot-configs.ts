@@ -14,7 +14,7 @@ import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { concatenated } from '../../../base/bytes.ts';
 import { QuorateError } from '../../../base/error.ts';
-import type { BrokerConfig } from '../../../client/disks/without-directories.ts';
+import type { BrokerConfig } from '../../../client/disks/stored-configs.ts';
 import { snapshotPath } from '../../../engine/storage/layout.ts';
 import { NodeDisk } from '../../../engine/storage/node-disk.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../../metadata/configs.ts';

@@ -9,7 +9,7 @@ import { messageOf, QuorateError, succeeded } from '../../../base/error.ts';
 import type { Log } from '../../../base/log.ts';
 import { shellWord } from '../../../base/text/shell-word.ts';
 import type { Admin } from '../../../client/admin.ts';
-import type { BrokerConfig } from '../../../client/disks/without-directories.ts';
+import type { BrokerConfig } from '../../../client/disks/stored-configs.ts';
 import { loadKafkaIdentity } from '../../../directories/kafka-identity.ts';
 import { NodeDisk } from '../../../engine/storage/node-disk.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../../metadata/configs.ts';

@@ -1,11 +1,8 @@
-/** Asks the controllers for the facts of `disk-objections.ts`, for a running broker whose directories are to go. */
+/** The stored configs of a broker that `disk-objections.ts` needs: its cordon, and its retention. */
 import { succeeded } from '../../base/error.ts';
-import { isReservedDirectoryId } from '../../base/uuid.ts';
 import { CORDONED_LOG_DIRS, DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
-import type { DiskReport, StoredReplica } from '../../planner/broker-space.ts';
 import type { Admin } from '../admin.ts';
-import { describedPartitions } from '../partitions/described-partitions.ts';
-import type { DiskFacts, GoneDirectory } from './disk-objections.ts';
+import type { DiskFacts } from './disk-objections.ts';
 
 /** How the names of the broker's configs begin that decide what it deletes. */
 export const RETENTION_PREFIXES: readonly string[] = ['log.retention.', 'log.local.retention.', 'log.cleanup.policy'];
@@ -16,36 +13,6 @@ export interface BrokerConfig {
   readonly name: string;
   /** null: it is deleted. */
   readonly value: string | null;
-}
-
-/**
- * The facts if the broker were started without `paths`, which are spelled as in its report. `voterLogDir`: the
- * directory with the log of its node's controller; null: there is none, or that is not known.
- */
-export async function factsWithout(
-  admin: Pick<Admin, 'execute'>,
-  report: DiskReport,
-  paths: readonly string[],
-  voterLogDir: string | null,
-): Promise<DiskFacts> {
-  const { brokerId } = report;
-  const pathOf = ({ directory }: StoredReplica): string => report.directories[directory]?.path ?? '';
-  const held = [...report.replicas].filter(([, stored]) => paths.includes(pathOf(stored)));
-  const topics = held.map(([name]) => name.slice(0, name.lastIndexOf('-')));
-  const partitions = await describedPartitions(admin, topics, true);
-  const gone = paths.map((path): GoneDirectory => {
-    const replicas = held.flatMap(([name, stored]) => {
-      const partition = pathOf(stored) === path ? partitions.get(name) : undefined;
-      return partition?.replicas.includes(brokerId) ? [{ ...partition, name }] : [];
-    });
-    // The broker names only paths, and the metadata only ids. Right after a move, the two can disagree.
-    const ids = new Set(replicas.flatMap((one) => one.directories[one.replicas.indexOf(brokerId)] ?? []));
-    const [id = null] = ids.size === 1 ? [...ids].filter((each) => !isReservedDirectoryId(each)) : [];
-    return { path, id, replicas, hasVoterLog: path === voterLogDir };
-  });
-  const logDirs = report.directories.map(({ path }) => path).filter((path) => !paths.includes(path));
-  const configs = await storedBrokerConfigs(admin, brokerId);
-  return { brokerId, logDirs, gone, hasChanged: true, ...configFacts(configs), accepted: [] };
 }
 
 /** The cordon and the retention that the controllers have stored for this broker, and for all brokers. */
