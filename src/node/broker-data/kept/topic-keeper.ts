@@ -26,7 +26,7 @@ import { CoordinatorReading } from './coordinator-reading.ts';
 import { KeptCopies } from './kept-copies.ts';
 import { diskSize, KeptDirectory } from './kept-directory.ts';
 import { AGES_FILE, type KeptFile, keptFilesAmong, type LinkedLog, type Manifest } from './kept-files.ts';
-import { missingBytesOf, topicsToRelease } from './kept-space.ts';
+import { hasOnlyCopiesIn, missingBytesOf, topicsToRelease } from './kept-space.ts';
 import { KeptThread } from './kept-thread.ts';
 import { RestoreTasks } from './restore-tasks.ts';
 
@@ -231,8 +231,21 @@ export class TopicKeeper {
 
   #freeSpace(dir: string, disk: DiskSize): boolean {
     const released = topicsToRelease(this.#copies.all(), dir, disk, this.#reservePercent);
-    this.#release(released, 'NO_SPACE', `${dir} needs the space`);
+    const { copies = [], logs = [] } = Object.groupBy(released, (one) =>
+      hasOnlyCopiesIn(one, dir) ? 'copies' : 'logs',
+    );
+    if (copies.length > 0) this.#begin(this.#dropCopies(copies, dir));
+    this.#release(logs, 'NO_SPACE', `${dir} needs the space`);
     return missingBytesOf(disk, this.#reservePercent) <= 0;
+  }
+
+  /** These topics were deleted during a move to `dir`. */
+  async #dropCopies(manifests: readonly Manifest[], dir: string): Promise<void> {
+    for (const { topic, logs } of manifests)
+      this.#copies.update(topic.topicId, { logs: logs.filter((log) => log.dir !== dir) });
+    const topicIds = manifests.map(({ topic }) => topic.topicId);
+    await this.#save(topicIds).catch((thrown: unknown) => this.#logError('the dropping of unfinished copies', thrown));
+    this.#sweepSoon();
   }
 
   #release(manifests: readonly Manifest[], state: 'NO_SPACE' | 'PURGED', reason: string): void {

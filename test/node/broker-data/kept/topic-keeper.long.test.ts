@@ -7,6 +7,7 @@ import { ONE_UUID, TWO_UUID, type Uuid } from '../../../../src/base/uuid.ts';
 import { DIRECTORY_UNASSIGNED } from '../../../../src/metadata/partitions/directory-table.ts';
 import { countKeptTopics, manifestPath, removeKeptFiles } from '../../../../src/node/broker-data/kept/kept-files.ts';
 import { KeptThread } from '../../../../src/node/broker-data/kept/kept-thread.ts';
+import { loadManifests } from '../../../../src/node/broker-data/kept/manifests.ts';
 import { TopicKeeper } from '../../../../src/node/broker-data/kept/topic-keeper.ts';
 import type {
   KeptCopy,
@@ -15,7 +16,7 @@ import type {
   KeptTaskResult,
 } from '../../../../src/schema/commands/reports/kept-reports.ts';
 import { until } from '../../../e2e/until.ts';
-import { deleted, GIVEN_UP, NEW_ID, newDirectory, OLD_ID, writeFolder } from './broker-folders.ts';
+import { batchAt, deleted, GIVEN_UP, NEW_ID, newDirectory, OLD_ID, writeFolder } from './broker-folders.ts';
 
 const GIB = 2 ** 30;
 const KEEP_MS = 3_600_000;
@@ -37,15 +38,16 @@ class Node {
   /** On the monotonic clock for the ages. */
   ageClockMs = 0;
   freeBytes = 50 * GIB;
+  fullDir: string | null = null;
   isWithKafka = false;
   readonly results: KeptTaskResult[] = [];
   #nowMs = 0;
 
-  constructor(dir: string) {
+  constructor(...dirs: readonly string[]) {
     this.keeper = new TopicKeeper({
-      ...{ dirs: [dir], reportNow: () => {}, monotonicMs: () => this.ageClockMs },
+      ...{ dirs, reportNow: () => {}, monotonicMs: () => this.ageClockMs },
       log: (_level, event) => void this.events.push(event),
-      diskSize: async () => ({ totalBytes: 100 * GIB, freeBytes: this.freeBytes }),
+      diskSize: async (dir) => ({ totalBytes: 100 * GIB, freeBytes: dir === this.fullDir ? 0 : this.freeBytes }),
     });
     onTestFinished(() => this.keeper.close());
   }
@@ -171,6 +173,27 @@ test('the oldest topic goes first when a disk nears its reserve, also without a 
   await node.runUntil(() => countKeptTopics([dir]) === 1, 'a topic to go', null);
   node.report();
   expect([OLD_ID, NEW_ID].map((topicId) => node.heard.get(topicId)?.state)).toEqual(['NO_SPACE', 'KEPT']);
+});
+
+test.for([
+  { full: 'target', source: [0, 10, 20], copy: [0], state: 'KEPT' },
+  { full: 'source', source: [0, 10, 20], copy: [0], state: 'NO_SPACE' },
+  // Records were deleted during the move, so the log has fewer bytes than its copy.
+  { full: 'source', source: [20], copy: [0, 10], state: 'NO_SPACE' },
+] as const)('a topic that was deleted during a move is $state when the $full fills', async (given) => {
+  const dirs = { source: newDirectory(), target: newDirectory() };
+  const segmentsOf = (offsets: readonly number[]) => ({ segments: [offsets.map((offset) => batchAt(offset))] });
+  writeFolder(dirs.source, `orders-0${GIVEN_UP}-delete`, segmentsOf(given.source));
+  writeFolder(dirs.target, `orders-0${GIVEN_UP}-delete`, segmentsOf(given.copy));
+  const node = new Node(dirs.source, dirs.target);
+  const keep = [deleted('orders')];
+  await node.runUntil(() => node.heard.get(OLD_ID)?.directories?.length === 2, 'both logs', { keep });
+  node.fullDir = dirs[given.full];
+  await node.runUntil(() => countKeptTopics([dirs[given.full]]) === 0, 'the space');
+  node.report();
+  const directories = given.state === 'KEPT' ? [dirs.source] : [];
+  expect(node.heard.get(OLD_ID)).toMatchObject({ state: given.state, directories });
+  if (given.state === 'KEPT') expect(loadManifests([dirs.source]).manifests[0]?.logs).toHaveLength(1);
 });
 
 test.for(['its time runs out', 'it is purged', 'newer ones displace it', 'Kafka runs the cluster'])(
