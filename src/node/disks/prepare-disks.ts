@@ -80,13 +80,9 @@ async function mendCopies(disks: NodeDisks, stock: ReadStock, online: ReadonlySe
     const assignedDir = stock.present.find(({ id }) => id === assigned.get(partition.name))?.path ?? null;
     const failure = caught(() => {
       for (const step of planCopies(partition, { areAllOnline, assignedDir, endOf: endOfLog })) {
-        const movedTo = carryOut(step);
-        const event = step.action === 'set aside' ? 'kafka-replica-copy-set-aside' : 'kafka-replica-copy-kept';
-        log('warn', event, {
-          folder: join(step.copy.dir, step.copy.folder),
-          movedTo,
-          why: step.reason,
-        });
+        const fields = { folder: join(step.copy.dir, step.copy.folder), movedTo: carryOut(step), why: step.reason };
+        if (step.action === 'set aside') log('warn', 'kafka-replica-copy-set-aside', fields);
+        else log('warn', 'kafka-replica-copy-kept', fields);
       }
     });
     // Kafka meets the same error, and starts without that directory.
