@@ -42,7 +42,7 @@ export interface DiskFacts {
   readonly gone: readonly GoneDirectory[];
   /** The node's directories differ from those of its last start. */
   readonly hasChanged: boolean;
-  /** The stored value of `cordoned.log.dirs`; null: there is none. */
+  /** The stored value of `cordoned.log.dirs`, or null if it is not set. */
   readonly cordon: string | null;
   /** The names of the broker's stored configs that decide what it deletes. */
   readonly retentionConfigs: readonly string[];

@@ -22,7 +22,7 @@ const LENGTH_AT = 8;
 const CHUNK_BYTES = 1024 * 1024;
 
 export interface OwnConfigs {
-  /** The end offset of the newest snapshot; 0: there is none. */
+  /** The end offset of the newest snapshot, or 0 if the broker has no snapshot. */
   readonly snapshotEnd: number;
   /** Kafka 4 applies these before it has fetched anything. */
   readonly inSnapshot: readonly BrokerConfig[];
