@@ -33,6 +33,7 @@ export type {
   RemovePlannedMoveRecord,
 } from './metadata/moves/move-records.ts';
 export type { LogEnd } from './metadata/partitions/log-end.ts';
+export type { PartitionFilter } from './metadata/partitions/partition-filters.ts';
 export type {
   AbortTransactionRecord,
   AccessControlEntryRecord,

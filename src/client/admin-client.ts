@@ -71,6 +71,7 @@ import type { AdminCoreOptions } from './core/admin-options.ts';
 import { encodedOrFailure } from './encoded.ts';
 import type { FollowedRecord, FollowOptions } from './follow/follow-records.ts';
 import type { MetadataSnapshot } from './metadata-snapshot.ts';
+import { readAllTopics } from './partitions/read-topics.ts';
 import { passwordRemoval, sendPassword } from './send-password.ts';
 import {
   auditLogCall,
@@ -176,17 +177,21 @@ export class AdminClient {
     return this.execute({ kind: 'DeleteTopics', topics }, options);
   }
 
-  /** All topics by name. */
+  /** All topics by name. Many topics are read in several requests, each of which shows the state at its own time. */
   listTopics(options: ReadOptions = {}): Promise<ListTopicsReply> {
-    return this.execute({ kind: 'ListTopics', ...queryOptionsOf(options) }, options);
+    return readAllTopics(this.#with(options), { kind: 'ListTopics', ...queryOptionsOf(options) });
   }
 
-  /** Topics with their partitions; null: all. */
+  /** Topics with their partitions; null: all. Many are read in several requests, as in {@link listTopics}. */
   describeTopics(
     topics: readonly TopicSelector[] | null = null,
     options: ReadOptions = {},
   ): Promise<DescribeTopicsReply> {
-    return this.execute({ kind: 'DescribeTopics', topics, ...queryOptionsOf(options) }, options);
+    return readAllTopics(this.#with(options), { kind: 'DescribeTopics', topics, ...queryOptionsOf(options) });
+  }
+
+  #with(options: ExecuteOptions): Pick<AdminClient, 'execute'> {
+    return { execute: (command) => this.execute(command, options) };
   }
 
   /** Adds partitions; `count` is the total afterwards. */
@@ -347,7 +352,7 @@ export class AdminClient {
     options: ExecuteOptions & { readonly mechanism?: ScramMechanism } = {},
   ): Promise<void> {
     const who = { name: user, mechanism: options.mechanism };
-    const admin: Pick<AdminClient, 'execute'> = { execute: (command) => this.execute(command, options) };
+    const admin = this.#with(options);
     const send = async (change: AlterUserScramCredentialsCommand): Promise<void> =>
       throwFailure((await this.execute(change, options)).results[0]?.failure);
     if (password === null) await send(await passwordRemoval(admin, who));

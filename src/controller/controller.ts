@@ -327,7 +327,7 @@ export class ControllerCore {
     const context = { ...this.#context, state };
     switch (command.kind) {
       case 'ListTopics':
-        return listTopics(context);
+        return listTopics(context, command);
       case 'DescribeTopics':
         return describeTopics(context, command);
       case 'DescribeBrokers':

@@ -9,7 +9,7 @@
  */
 import { type Failure, isFailure } from '../base/error.ts';
 import type { StateView } from '../metadata/state-view.ts';
-import type { DescribeTopicsReply, ReadKind, Replies, Reply } from '../schema/commands/commands.ts';
+import type { DescribeTopicsReply, ReadKind, Replies, Reply, TopicDescription } from '../schema/commands/commands.ts';
 import type { ControllerContext } from './context.ts';
 import type { ControllerOptions } from './options.ts';
 
@@ -42,6 +42,14 @@ export class StepWork {
     if (this.#done < this.#perStep) return false;
     this.#done = 0;
     return true;
+  }
+
+  /** Runs work that yields its amounts, with a pause after each complete step. */
+  *paced<T>(amounts: Generator<number, T, void>): Generator<null, T, void> {
+    for (let next = amounts.next(); ; next = amounts.next()) {
+      if (next.done === true) return next.value;
+      if (this.spend(next.value)) yield null;
+    }
   }
 }
 
@@ -95,6 +103,13 @@ export function joinReplies(parts: readonly ReadReply[]): ReadReply {
   return whole.kind === 'DescribeTopics' ? { ...whole, topics: withWholeTopics(whole.topics) } : whole;
 }
 
+const CONTINUATION = Symbol('continuation');
+
+/** Marks the further partitions of the topic in the previous part. The mark is not sent. */
+export function asContinuation(piece: TopicDescription): TopicDescription {
+  return Object.assign(piece, { [CONTINUATION]: true });
+}
+
 /**
  * Whether the first topic of this part continues the last one of the previous part. Each of the two is alone in its
  * part.
@@ -102,7 +117,7 @@ export function joinReplies(parts: readonly ReadReply[]): ReadReply {
 export function isContinued(part: Reply): boolean {
   if (part.kind !== 'DescribeTopics') return false;
   const [topic] = part.topics;
-  return topic !== undefined && 'partitions' in topic && (topic.partitions[0]?.partition ?? 0) > 0;
+  return topic !== undefined && CONTINUATION in topic;
 }
 
 function withWholeTopics(topics: DescribeTopicsReply['topics']): DescribeTopicsReply['topics'] {
@@ -115,7 +130,7 @@ function withWholeTopics(topics: DescribeTopicsReply['topics']): DescribeTopicsR
     }
     const pieces = [topic.partitions];
     for (let next = topics[at]; next !== undefined && 'partitions' in next; next = topics[++at]) {
-      if ((next.partitions[0]?.partition ?? 0) === 0) break;
+      if (!(CONTINUATION in next)) break;
       pieces.push(next.partitions);
     }
     whole.push(pieces.length === 1 ? topic : { ...topic, partitions: pieces.flat() });

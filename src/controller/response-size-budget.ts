@@ -28,6 +28,10 @@ export class ResponseSizeBudget {
     this.#maxBytes = maxBytes;
   }
 
+  get bytes(): number {
+    return this.#bytes;
+  }
+
   /**
    * Reserves space for a topic with its configs, but without its partitions. Returns the failure if it does not fit, or
    * null.

@@ -10,6 +10,7 @@
 import { assert, broken } from '../base/assert.ts';
 import type { Uuid } from '../base/uuid.ts';
 import { CowMap, type MapView } from './cow-map.ts';
+import { NameOrder, placeOf, type Sorting } from './name-order.ts';
 
 /** Consecutive partitions in consecutive rows. */
 export interface RowExtent {
@@ -97,6 +98,8 @@ export interface TopicsView {
   byNumber(number: number): Topic | undefined;
   /** In no particular order. */
   all(): IterableIterator<Topic>;
+  /** The topics from this name on, in ascending order of name. They must not change until the iteration ends. */
+  inNameOrder(from: string): Sorting<Iterable<Topic>>;
   /** For iteration in steps: the number of shards, and the topics in one. */
   readonly shardCount: number;
   shard(index: number): ReadonlyMap<string, Topic>;
@@ -125,8 +128,19 @@ class TopicShards implements TopicsView {
   readonly #byId: MapView<Topic>;
   readonly #numbersByName: MapView<number>;
   readonly #byNumber: readonly (Topic | undefined)[];
+  protected readonly order: NameOrder;
+  /** Counts the topics that were added or removed. */
+  protected version: number;
 
-  constructor(byId: MapView<Topic>, numbersByName: MapView<number>, byNumber: readonly (Topic | undefined)[]) {
+  constructor(
+    byId: MapView<Topic>,
+    numbersByName: MapView<number>,
+    byNumber: readonly (Topic | undefined)[],
+    order: NameOrder,
+    version: number,
+  ) {
+    this.order = order;
+    this.version = version;
     this.#byId = byId;
     this.#numbersByName = numbersByName;
     this.#byNumber = byNumber;
@@ -153,6 +167,15 @@ class TopicShards implements TopicsView {
     return this.#byId.values();
   }
 
+  *inNameOrder(from: string): Sorting<Iterable<Topic>> {
+    const numbers = yield* this.order.numbersOf(this.version, this.#byNumber);
+    return this.#topicsOf(numbers, placeOf(from, numbers, this.#byNumber));
+  }
+
+  *#topicsOf(numbers: readonly number[], from: number): Generator<Topic> {
+    for (let at = from; at < numbers.length; at++) yield this.#byNumber[numbers[at] as number] as Topic;
+  }
+
   get shardCount(): number {
     return this.#byId.shardCount;
   }
@@ -169,13 +192,12 @@ export class TopicTable extends TopicShards {
   readonly #freeNumbers: number[] = [];
   /** Names with a "." or "_", by collision key. Other names cannot collide. */
   readonly #collisions = new Map<string, readonly string[]>();
-  #additions = 0;
 
   constructor() {
     const topics = new CowMap<Topic>();
     const numbersByName = new CowMap<number>();
     const byNumber: (Topic | undefined)[] = [];
-    super(topics, numbersByName, byNumber);
+    super(topics, numbersByName, byNumber, new NameOrder(), 0);
     this.#topics = topics;
     this.#numbersByName = numbersByName;
     this.#byNumber = byNumber;
@@ -183,7 +205,7 @@ export class TopicTable extends TopicShards {
 
   /** Changes whenever a topic is added or removed. */
   get additions(): number {
-    return this.#additions;
+    return this.version;
   }
 
   /** An existing name, other than `name`, that looks the same in metrics; or null. */
@@ -218,7 +240,7 @@ export class TopicTable extends TopicShards {
       'topics invariant 1: cannot add a topic that already exists',
     );
     this.#byNumber[topic.number] = topic;
-    this.#additions++;
+    this.version++;
     if (!canCollide(topic.name)) return;
     const key = collisionKey(topic.name);
     this.#collisions.set(key, [...(this.#collisions.get(key) ?? []), topic.name]);
@@ -240,7 +262,7 @@ export class TopicTable extends TopicShards {
     const isHere = this.#topics.delete(topic.id) && this.#numbersByName.delete(topic.name);
     assert(isHere, 'topics invariant 1: cannot remove a topic that does not exist');
     this.#byNumber[topic.number] = undefined;
-    this.#additions++;
+    this.version++;
     if (!canCollide(topic.name)) return;
     const key = collisionKey(topic.name);
     const left = (this.#collisions.get(key) ?? []).filter((name) => name !== topic.name);
@@ -250,7 +272,13 @@ export class TopicTable extends TopicShards {
 
   /** A view that does not change with later writes. */
   freeze(): TopicsView {
-    return new TopicShards(this.#topics.freeze(), this.#numbersByName.freeze(), this.#byNumber.slice());
+    return new TopicShards(
+      this.#topics.freeze(),
+      this.#numbersByName.freeze(),
+      this.#byNumber.slice(),
+      this.order,
+      this.version,
+    );
   }
 }
 

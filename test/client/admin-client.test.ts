@@ -214,7 +214,7 @@ describe('AdminClient', () => {
     follower.respond = () => ({ kind: 'reply', reply: { kind: 'ListTopics', topics: [], readFrom } });
     const admin = client([dead.address, busy.address, follower.address]);
     expect(await admin.listTopics({ consistency: 'local' })).toEqual({ kind: 'ListTopics', topics: [], readFrom });
-    expect(follower.commands).toEqual([{ kind: 'ListTopics', consistency: 'local' }]);
+    expect(follower.commands).toEqual([{ kind: 'ListTopics', consistency: 'local', limit: expect.any(Number) }]);
   });
 
   test('a local read fails with UNREACHABLE and a reason for each address if none responds', async () => {

@@ -18,17 +18,17 @@ export async function findMinIsr(
   findDefaults: FindDefaults,
   topics: readonly Topic[],
 ): Promise<{ readonly minIsr: MinIsr; readonly warnings: readonly string[] }> {
-  const plain = topics.find((topic) => ownValue(topic) === null);
+  const plain = topics.find((topic) => ownMinIsr(topic) === null);
   const { defaults, warnings } = plain === undefined ? NOT_NEEDED : await findDefaults(plain.name);
   const hidden = topics.filter(({ areConfigsHidden }) => areConfigsHidden).map(({ name }) => name);
   const assumed = `you lack the permission DescribeConfigs on ${firstNames(hidden, MAX_NAMED)}, so the default ${MIN_INSYNC_REPLICAS} is assumed`;
   return {
-    minIsr: (topic, leader) => minIsrOf(ownValue(topic), defaults, leader),
+    minIsr: (topic, leader) => minIsrOf(ownMinIsr(topic), defaults, leader),
     warnings: hidden.length === 0 ? warnings : [...warnings, assumed],
   };
 }
 
-function ownValue({ configs }: Topic): number | null {
+export function ownMinIsr({ configs }: Topic): number | null {
   const own = configs.find(({ name }) => name === MIN_INSYNC_REPLICAS);
   return own === undefined ? null : wholeNumberOf(own.value);
 }

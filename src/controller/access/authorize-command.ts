@@ -16,7 +16,7 @@ import { type AllowedPart, allowedPart, codeOf, divided, wholeOf } from './allow
 import { refusalOfForwarder } from './authorize-request.ts';
 import type { AccessState, Client } from './client.ts';
 import { tokenFilter } from './hidden-tokens.ts';
-import { withoutHidden, withoutHiddenConfigs } from './hidden-topics.ts';
+import { withoutHidden } from './hidden-topics.ts';
 import { denialsOf, denialText, LOGIN_ENDED, type Rights, refuse } from './rights.ts';
 import { rightsOf } from './rights-of.ts';
 import { missingRoleFor, wrongBroker } from './role-rights.ts';
@@ -54,7 +54,14 @@ export function authorizeCommand(client: Client, state: AccessState, command: Co
       : null;
   const hiding = (whole: AllowedPart): AllowedPart => {
     const part = maySee === null ? whole : withFilter(whole, (reply) => withoutHidden(reply, { maySee, topics }));
-    return maySeeConfigs === null ? part : withFilter(part, (reply) => withoutHiddenConfigs(reply, maySeeConfigs));
+    const { command: allowed } = part;
+    if ((maySee ?? maySeeConfigs) === null || (allowed.kind !== 'ListTopics' && allowed.kind !== 'DescribeTopics'))
+      return part;
+    // These handlers must know too, so that nothing hidden ends a page or decides a filter.
+    return {
+      ...part,
+      command: { ...allowed, sight: { ...(maySee && { maySee }), ...(maySeeConfigs && { maySeeConfigs }) } },
+    };
   };
   if (parts === null) return rights.retry ?? hiding(wholeOf(command));
 

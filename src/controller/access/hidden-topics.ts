@@ -26,12 +26,6 @@ function namedTopics<R extends { readonly topics: readonly object[] }>(reply: R,
   return { ...reply, topics: reply.topics.filter((topic) => !('name' in topic) || maySee(String(topic.name))) };
 }
 
-/** A client that needs all topics must learn that it has only some. */
-function allTopics<R extends { readonly topics: readonly object[] }>(reply: R, sight: Sight): R {
-  const visible = namedTopics(reply, sight);
-  return visible.topics.length === reply.topics.length ? reply : { ...visible, hasHiddenTopics: true };
-}
-
 /** A topic may have been restored under a name that is hidden. */
 const keptTopics: Filter<'ListKeptTopics'> = (reply, sight) => ({
   ...reply,
@@ -42,9 +36,9 @@ const keptTopics: Filter<'ListKeptTopics'> = (reply, sight) => ({
 
 /** The replies that list topics which the client has not named, each with the way to leave hidden ones out. */
 const LISTINGS: { readonly [K in Reply['kind']]?: Filter<K> } = {
-  ListTopics: allTopics,
+  ListTopics: namedTopics,
   ListKeptTopics: keptTopics,
-  DescribeTopics: allTopics,
+  DescribeTopics: namedTopics,
   DescribeStopImpact: namedTopics,
   DescribeLeaderships: namedTopics,
   ListPartitionReassignments: namedTopics,
@@ -99,14 +93,6 @@ export function listsTopics(kind: Command['kind']): boolean {
 export function withoutHidden<R extends Reply>(reply: R, sight: Sight): R {
   const filter = LISTINGS[reply.kind] as Filter<Reply['kind']> | undefined;
   return (filter?.(reply, sight) ?? reply) as R;
-}
-
-export function withoutHiddenConfigs<R extends Reply>(reply: R, maySeeConfigs: Sight['maySee']): R {
-  if (reply.kind !== 'DescribeTopics') return reply;
-  const topics = reply.topics.map((topic) =>
-    isFailure(topic) || maySeeConfigs(topic.name) ? topic : { ...topic, configs: [], areConfigsHidden: true },
-  );
-  return { ...reply, topics };
 }
 
 /** Replaces the names of hidden topics in all sentences of a value, such as the reasons why a broker is sick. */

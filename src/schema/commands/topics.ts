@@ -2,18 +2,22 @@
 
 import { type Failure, isFailure } from '../../base/error.ts';
 import type { Uuid } from '../../base/uuid.ts';
+import type { PartitionFilter } from '../../metadata/partitions/partition-filters.ts';
 import type { PartitionDescription } from '../../metadata/records.ts';
 import { describedOrFailed, failed, outcome } from '../failures.ts';
 import {
   absentAs,
   bool,
+  enumOf,
   int32,
   localOnly,
+  nonNegativeInt32,
   onlyTrue,
   optional,
   repeated,
   repeatedMessage,
   string,
+  uint32,
   uint64,
   uuid,
   wrapped,
@@ -236,28 +240,71 @@ export const createPartitions = change<CreatePartitionsCommand, CreatePartitions
   changes: ({ topics }) => ({ event: 'partitions-created', items: topics }),
 });
 
+/** A place among all topics, in the order of their names. */
+export interface TopicCursor {
+  readonly topic: string;
+  /** The first partition of that topic. */
+  readonly partition: number;
+}
+
+const topicCursor = absentAs<TopicCursor, undefined>(
+  undefined,
+  message<TopicCursor>({ topic: [1, string], partition: [2, nonNegativeInt32] }),
+);
+
+/** What a client may see of the topics. Left out: everything. */
+export interface TopicSight {
+  readonly maySee?: (topic: string) => boolean;
+  readonly maySeeConfigs?: (topic: string) => boolean;
+}
+
+/**
+ * The common fields of the queries that read topics page by page. Each page shows the state at its own time.
+ * Controllers before 0.10.0 ignore the cursor and the limit.
+ */
+export interface TopicsQuery extends Query {
+  /** The `nextCursor` of the previous page. Left out: the first page. */
+  readonly cursor?: TopicCursor;
+  /**
+   * The page ends after so many topics of ListTopics, or partitions of DescribeTopics, or before it gets too large.
+   * Left out: the reply has everything, or the query fails with MESSAGE_TOO_LARGE.
+   */
+  readonly limit?: number;
+  /** The server adds it from the client's permissions. */
+  readonly sight?: TopicSight;
+}
+
+/** The common fields of the replies to a {@link TopicsQuery}. */
+export interface TopicsReply extends QueryReply {
+  /** There are more topics, on which the client lacks the right Describe. */
+  readonly hasHiddenTopics?: true;
+  /** Where the next page begins. Left out: this is the last one. */
+  readonly nextCursor?: TopicCursor;
+}
+
+const pageLimit = absentAs(undefined, uint32);
+
 /** Lists all topics. */
-export interface ListTopicsCommand extends Query {
+export interface ListTopicsCommand extends TopicsQuery {
   readonly kind: 'ListTopics';
 }
 
 /** The reply to {@link ListTopicsCommand}. */
-export interface ListTopicsReply extends QueryReply {
+export interface ListTopicsReply extends TopicsReply {
   readonly kind: 'ListTopics';
   /** In ascending order of name. `partitions` is the number of partitions. */
   readonly topics: readonly { readonly name: string; readonly topicId: Uuid; readonly partitions: number }[];
-  /** There are more topics, on which the client lacks the right Describe. */
-  readonly hasHiddenTopics?: true;
 }
 
 export const listTopics = query<ListTopicsCommand, ListTopicsReply>('ListTopics', {
   field: 7,
   servedBy: 'any controller',
-  request: { consistency: [2, consistency] },
+  request: { consistency: [2, consistency], cursor: [3, topicCursor], limit: [4, pageLimit], sight: localOnly },
   reply: {
     topics: [1, repeatedMessage({ name: [1, string], topicId: [2, uuid], partitions: [3, int32] })],
     readFrom: [2, readFrom],
     hasHiddenTopics: [3, absentAs(undefined, onlyTrue)],
+    nextCursor: [4, topicCursor],
   },
   needs: () => [onTopic('DESCRIBE', null)],
 });
@@ -281,22 +328,50 @@ const topicDescription = message<TopicDescription>({
   areConfigsHidden: [5, absentAs(undefined, onlyTrue)],
 });
 
+/** The `min.insync.replicas` of topics without a value of their own, by the broker that leads the partition. */
+export interface DefaultMinIsr {
+  readonly brokers: readonly { readonly brokerId: number; readonly value: number }[];
+  /** For partitions that none of these brokers leads. */
+  readonly others: number;
+}
+
+const defaultMinIsr = message<DefaultMinIsr>({
+  brokers: [1, repeatedMessage({ brokerId: [1, int32], value: [2, int32] })],
+  others: [2, int32],
+});
+
+const partitionFilter = enumOf<PartitionFilter>({
+  UNDER_REPLICATED: 1,
+  UNAVAILABLE: 2,
+  UNDER_MIN_ISR: 3,
+  AT_MIN_ISR: 4,
+  NOT_PREFERRED_LEADER: 5,
+  WITH_OVERRIDES: 6,
+});
+
 /** Describes topics. */
-export interface DescribeTopicsCommand extends Query {
+export interface DescribeTopicsCommand extends TopicsQuery {
   readonly kind: 'DescribeTopics';
-  /** null: all topics. */
+  /** null: all topics. For the next page of a list, leave out the topics before the cursor's. */
   readonly topics: readonly TopicSelector[] | null;
+  /**
+   * Only the partitions that pass. A topic without any is left out, unless the query or its cursor names it.
+   * Controllers before 0.10.0 ignore this field and the next two.
+   */
+  readonly filter?: PartitionFilter;
+  /** Only the partitions with a replica on this broker. */
+  readonly brokerId?: number;
+  /** For the filters about the minimum ISR. Left out: topics without a value of their own pass them. */
+  readonly defaultMinIsr?: DefaultMinIsr;
   /** The server adds it for Kafka's requests, whose responses have no configs. Nobody is then asked for that right. */
   readonly ignoresConfigs?: true;
 }
 
 /** The reply to {@link DescribeTopicsCommand}. */
-export interface DescribeTopicsReply extends QueryReply {
+export interface DescribeTopicsReply extends TopicsReply {
   readonly kind: 'DescribeTopics';
   /** In the order of the request; if all were requested, in ascending order of name. */
   readonly topics: readonly (TopicDescription | (Failure & { readonly topic: TopicSelector }))[];
-  /** There are more topics, on which the client lacks the right Describe. */
-  readonly hasHiddenTopics?: true;
 }
 
 export const describeTopics = query<DescribeTopicsCommand, DescribeTopicsReply>('DescribeTopics', {
@@ -305,12 +380,19 @@ export const describeTopics = query<DescribeTopicsCommand, DescribeTopicsReply>(
   request: {
     topics: [1, optional(wrappedList(topicSelector))],
     consistency: [2, consistency],
+    cursor: [3, topicCursor],
+    limit: [4, pageLimit],
+    filter: [5, absentAs(undefined, partitionFilter)],
+    brokerId: [6, absentAs(undefined, int32)],
+    defaultMinIsr: [7, absentAs<DefaultMinIsr, undefined>(undefined, defaultMinIsr)],
+    sight: localOnly,
     ignoresConfigs: localOnly,
   },
   reply: {
     topics: [1, repeated(describedOrFailed(topicDescription, { topic: [1, topicSelector] }))],
     readFrom: [2, readFrom],
     hasHiddenTopics: [3, absentAs(undefined, onlyTrue)],
+    nextCursor: [4, topicCursor],
   },
   needs: ({ topics }, known) => (topics === null ? [onTopic('DESCRIBE', null)] : onTopics('DESCRIBE', topics, known)),
 });

@@ -1,12 +1,12 @@
 /** Commands on their way through the verdict, the handler and the completion of the reply. */
 
 import { describe, expect, test, vi } from 'vitest';
-import { type Failure, failure, isFailure } from '../../../src/base/error.ts';
+import { type Failure, failure, isFailure, succeeded } from '../../../src/base/error.ts';
 import { authorizeCommand } from '../../../src/controller/access/authorize-command.ts';
 import type { Client, Refusal } from '../../../src/controller/access/client.ts';
 import { GuardedController } from '../../../src/controller/access/guarded-controller.ts';
 import type { Outcome, Steps } from '../../../src/controller/outcome.ts';
-import { type QuerySteps, type ReadReply, runToEnd } from '../../../src/controller/query-steps.ts';
+import { asContinuation, type QuerySteps, type ReadReply, runToEnd } from '../../../src/controller/query-steps.ts';
 import type { Acl } from '../../../src/metadata/security/security-records.ts';
 import type { Command, DescribeTopicsReply, ReadCommand, Reply } from '../../../src/schema/commands/commands.ts';
 import { createTopics, named, startBroker, topic } from '../requests.ts';
@@ -179,9 +179,10 @@ describe('a read in parts', () => {
     const whole = run(guardedWith([]), description('orders'), null) as DescribeTopicsReply;
     const pieceAt = (at: number): ReadReply => ({
       ...whole,
-      topics: whole.topics.map((each) =>
-        isFailure(each) ? each : { ...each, partitions: each.partitions.slice(at, at + 1) },
-      ),
+      topics: whole.topics.map(succeeded).map((each) => {
+        const piece = { ...each, partitions: each.partitions.slice(at, at + 1) };
+        return at === 0 ? piece : asContinuation(piece);
+      }),
     });
     function* ask(): QuerySteps {
       for (const at of pieces) yield at === null ? null : pieceAt(at);

@@ -9,7 +9,6 @@ import {
   brokerWithoutHidden,
   type Sight,
   withoutHidden,
-  withoutHiddenConfigs,
   withoutHiddenNames,
 } from '../../../src/controller/access/hidden-topics.ts';
 import { COMMANDS, type Reply } from '../../../src/schema/commands/commands.ts';
@@ -89,8 +88,7 @@ test('leaves a reply alone that names no topic', () => {
     },
     { kind: 'DescribeTopics', topics: [{ ...missing, topic: { topicId: ONE_UUID } }] },
   ];
-  for (const reply of replies)
-    expect(withoutHiddenConfigs(withoutHidden(reply, SIGHT), () => false)).toStrictEqual(reply);
+  for (const reply of replies) expect(withoutHidden(reply, SIGHT)).toStrictEqual(reply);
 });
 
 test('hides a partition in the story of a sick broker', () => {

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { failure } from '../../../src/base/error.ts';
 import { allowedPart } from '../../../src/controller/access/allowed-part.ts';
 import { GuardedController } from '../../../src/controller/access/guarded-controller.ts';
-import { isContinued, joinReplies } from '../../../src/controller/query-steps.ts';
+import { joinReplies } from '../../../src/controller/query-steps.ts';
 import { decodeResultFrame, encodeResultFrame } from '../../../src/schema/command-frames.ts';
 import { COMMANDS, type DescribeTopicsReply, isRead, type Reply } from '../../../src/schema/commands/commands.ts';
 import { EncodedParts, joinedFrame, joinedReply } from '../../../src/server/grpc/reply-parts.ts';
@@ -27,8 +27,6 @@ test('any response encoded in parts decodes like the same response in one piece'
     fc.property(response, fc.nat(3), fc.nat(2 ** 32 - 1), fc.boolean(), (result, at, number, isAgain) => {
       if (result.kind !== 'reply') return;
       const [first, last] = cut(result.reply, at);
-      // Topics begin with partition 0, or they are pieces of one: see below.
-      fc.pre(!isContinued(last));
       const encode = (reply: Reply) => encodeResultFrame(number, { kind: 'reply', reply });
       const parts = new EncodedParts(encode);
       if (isAgain) parts.add(first);
