@@ -455,6 +455,12 @@ export class ControllerCore {
     return must(this.#term, 'only the active controller runs periodic work').tick(now, nextOffset);
   }
 
+  /** Whether a fencing or an election is due, which a transaction would hold up. Call it while one is open. */
+  hasUrgentWork(now: Now, nextOffset: number): boolean {
+    const term = must(this.#term, 'only the active controller runs periodic work');
+    return term.work.isUrgent(term.decision(now, nextOffset));
+  }
+
   #healingStatus(): HealingStatus | null {
     if (this.#term === null) return null;
     const { state, options } = this.#context;

@@ -217,10 +217,18 @@ export class CrashDetector {
     return watched?.brokerEpoch === brokerEpoch && watched.listeners.some(({ openedMs }) => openedMs !== null);
   }
 
+  /** Like {@link dueCrash}, but the broker is then not reported again for a while. */
+  takeCrash(nowMs: number): Crash | null {
+    const crash = this.dueCrash(nowMs);
+    const suspect = crash && this.#suspects.get(crash.brokerId);
+    if (suspect) suspect.notBeforeMs = nowMs + RETRY_MS;
+    return crash;
+  }
+
   /**
    * Examines the suspects, and returns the crash of one that must be fenced now. After null, `dueMs` is in the future.
    */
-  takeCrash(nowMs: number): Crash | null {
+  dueCrash(nowMs: number): Crash | null {
     const brokers = this.#brokers;
     if (brokers === null) return null;
     const stepMs = Math.min(nowMs - this.#steppedMs, 2 * STEP_MS); // invariant 5
@@ -242,10 +250,7 @@ export class CrashDetector {
       if (isDue || crash.cause !== 'disconnected') observed.crash = crash;
       const isLeftToWatch = crash.cause === 'disconnected' && brokerKindOf(broker) === 'kafka'; // invariant 9
       if (isDue && (broker.fenced || isLeftToWatch)) this.#suspects.delete(brokerId);
-      else if (isDue && due === null && suspect.notBeforeMs <= nowMs) {
-        suspect.notBeforeMs = nowMs + RETRY_MS;
-        due = crash;
-      }
+      else if (isDue && due === null && suspect.notBeforeMs <= nowMs) due = crash;
     }
     if (due !== null) this.#dueMs = nowMs;
     else this.#dueMs = this.#suspects.size === 0 ? NEVER : nowMs + STEP_MS;

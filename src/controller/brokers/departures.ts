@@ -68,6 +68,11 @@ export function completeDeparture(decision: Decision): TickOutcome | null {
   return null;
 }
 
+/** Whether a second unit is due for the first time. The later ones rarely find anything. */
+export function hasHeadStartEnded({ departures, now }: Decision): boolean {
+  return departures.dueIds(now.monotonicMs).some((brokerId) => departures.isInHeadStart(brokerId));
+}
+
 function* remainingSteps(decision: Decision, brokerId: number): Steps {
   const builder = new BatchBuilder(decision.options);
   const keeps = keptLeaderships(decision, brokerId); // invariant 5

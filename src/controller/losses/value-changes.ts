@@ -83,6 +83,10 @@ export class ValueChanges {
 
   /** Returns the same outcome. None of its records may be applied yet. */
   watch(decision: Decision, command: Command, outcome: Outcome): Outcome {
+    // A command that has given way is decided again.
+    this.#byResource.clear();
+    this.#retentionWrites.length = 0;
+    this.#newAcls.clear();
     if (outcome.kind === 'failed') return outcome;
     this.#noteCommand(decision, command);
     if (outcome.kind === 'transaction') return { ...outcome, steps: this.#watched(decision, outcome.steps) };

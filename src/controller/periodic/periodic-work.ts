@@ -8,7 +8,7 @@
 
 import type { WriteCommand } from '../../schema/commands/commands.ts';
 import { fenceCrashed } from '../brokers/broker-fencing.ts';
-import { completeDeparture } from '../brokers/departures.ts';
+import { completeDeparture, hasHeadStartEnded } from '../brokers/departures.ts';
 import { FailoverGrace } from '../brokers/failover-grace.ts';
 import { mayAllowUncleanElections } from '../configs/alter-configs.ts';
 import type { ControllerContext, Decision } from '../operations/context.ts';
@@ -55,8 +55,8 @@ export class PeriodicWork implements Task<Decision> {
     this.#unclean = new Sweep(uncleanRule(context), uncleanMs, nowMs + uncleanMs);
     this.#noOps = new NoOps(options.noOpIntervalMs || NEVER, nowMs);
     this.#tasks = [
-      new TimedTask(context.crashes, fenceCrashed),
-      new TimedTask(context.departures, completeDeparture),
+      new TimedTask(context.crashes, fenceCrashed, ({ crashes, now }) => crashes.dueCrash(now.monotonicMs) !== null),
+      new TimedTask(context.departures, completeDeparture, hasHeadStartEnded),
       new PublishedMinimum(context, nowMs),
       this.failover,
       new SessionExpiry(context, this.failover),
@@ -89,6 +89,10 @@ export class PeriodicWork implements Task<Decision> {
       if (outcome !== null) return outcome;
     }
     return null;
+  }
+
+  isUrgent(decision: Decision): boolean {
+    return this.#tasks.some((task) => task.dueMs <= decision.now.monotonicMs && task.isUrgent?.(decision) === true);
   }
 
   /** Notifies the tasks that a command concerns, whatever its result. */

@@ -1,6 +1,7 @@
 /** Fences the brokers whose sessions have expired, unless a fail-over, slow commits or failing logins explain that. */
 
 import { sometimes } from '../../base/coverage.ts';
+import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import { fenceSilent } from '../brokers/broker-fencing.ts';
 import type { FailoverGrace } from '../brokers/failover-grace.ts';
 import { SlowController } from '../brokers/slow-controller.ts';
@@ -29,7 +30,18 @@ export class SessionExpiry implements Task {
   }
 
   tick(decision: Decision): TickOutcome | null {
-    const { sessions, state, now } = decision;
+    const broker = this.#expired(decision);
+    if (broker === null) return null;
+    sometimes('controller: silent broker fenced');
+    return fenceSilent(decision, broker);
+  }
+
+  isUrgent(decision: Decision): boolean {
+    return this.#expired(decision) !== null;
+  }
+
+  /** Extends the sessions that may be extended, and returns a broker whose session has still expired. */
+  #expired({ sessions, state, now }: Decision): BrokerRegistration | null {
     sessions.prune((brokerId) => state.brokers.get(brokerId) !== undefined);
     for (;;) {
       const silent = sessions.nextSilent(this.#isUnfenced);
@@ -39,8 +51,7 @@ export class SessionExpiry implements Task {
       if (this.#grace.tryExtend(broker.brokerId, now.monotonicMs)) continue;
       if (this.#tryExtendForLogin(broker.brokerId, now.monotonicMs)) continue;
       if (this.#slowness.tryExtend(broker.brokerId, now.monotonicMs)) continue;
-      sometimes('controller: silent broker fenced');
-      return fenceSilent(decision, broker);
+      return broker;
     }
   }
 

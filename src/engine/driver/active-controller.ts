@@ -6,15 +6,17 @@
  * 1. Records are applied and encoded before they are appended; if that fails, nothing is appended and the node resigns.
  * 2. No other records are written between those of a transaction.
  * 3. `stableOffset` never goes back while active; the state can always be rolled back to it.
+ * 4. No heartbeat that is accepted waits for an administrator's transaction, as long as that gives way.
  */
 
 import { assert, assertNever } from '../../base/assert.ts';
 import { sometimes } from '../../base/coverage.ts';
-import { type ErrorCode, type Failure, failure, isFailure, messageOf } from '../../base/error.ts';
+import { type Failure, failure, isFailure, messageOf } from '../../base/error.ts';
 import { type Offset, offset } from '../../base/ids.ts';
 import type { BoundUse } from '../../base/limiter.ts';
 import type { ControllerWithoutHandlers, GuardedController } from '../../controller/access/guarded-controller.ts';
-import type { Now, Outcome, Steps, TickOutcome, TransactionOutcome } from '../../controller/outcome.ts';
+import type { Now, Outcome, TickOutcome } from '../../controller/outcome.ts';
+import { isOfNode } from '../../controller/urgent-work.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { requiredLevelProblem } from '../../metadata/record-levels.ts';
 import { type MetadataRecord, offsetSpan, totalOffsetSpan } from '../../metadata/records.ts';
@@ -23,15 +25,16 @@ import type { Raft } from '../../raft/raft.ts';
 import { because } from '../../raft/role-change-reason.ts';
 import { encodeRecords } from '../../schema/bytes/records.ts';
 import { isRead, type ReadCommand, type Reply } from '../../schema/commands/commands.ts';
-import type { CommandResult, LeaderAddress } from '../../schema/descriptions.ts';
+import type { LeaderAddress } from '../../schema/descriptions.ts';
 import { CommandQueue, type Submitted, type WaitingCommand } from './command-queue.ts';
 import type { DriverContext } from './context.ts';
 import { DecisionLog } from './decision-log.ts';
 import type { StateHashes } from './hashes/state-hashes.ts';
 import type { Measured } from './options.ts';
-import { type Done, failed, lost, PendingReplies } from './pending-replies.ts';
+import { type Done, failed, PendingReplies } from './pending-replies.ts';
 import { LongQueries } from './reads/long-queries.ts';
 import { RunningQuery, runShortQuery } from './reads/running-query.ts';
+import { Transactions } from './transactions.ts';
 import { UncommittedUnits } from './uncommitted-units.ts';
 
 export interface ActiveControllerDependencies
@@ -41,34 +44,6 @@ export interface ActiveControllerDependencies
   > {
   readonly raft: Pick<Raft, 'append' | 'beginRead' | 'logEndOffset'>;
 }
-
-interface RunningTransaction {
-  readonly name: string;
-  readonly steps: Steps;
-  readonly startOffset: Offset;
-  readonly startedMs: number;
-  /** A batch that was refused because the uncommitted tail was full. It is retried when the tail has shrunk. */
-  blocked: readonly MetadataRecord[] | null;
-  /** Why the transaction is being aborted, until the abort is in the log. */
-  aborting: Failure | null;
-  /** Null for periodic work. */
-  readonly caller: Caller | null;
-}
-
-/** The client that waits for a transaction. */
-interface Caller {
-  readonly deadlineMs: number;
-  readonly reply: () => Reply | Failure;
-  readonly done: Done;
-  /** The command timed out, and the client got the error. */
-  hasReplied: boolean;
-}
-
-/**
- * Refusals after which a transaction waits: for space in the uncommitted tail, or for the end of a leadership that is
- * handed over once everything before is committed.
- */
-const WAITS: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['UNCOMMITTED_TAIL_FULL', 'NOT_CONTROLLER']);
 
 export class ActiveController {
   readonly #context: ActiveControllerDependencies;
@@ -80,8 +55,10 @@ export class ActiveController {
   readonly #commands: CommandQueue;
   /** A queue of their own, so that heartbeats are answered between the steps of a transaction. */
   readonly #heartbeats: CommandQueue;
-  /** Heartbeats that would write records, and wait for the end of a transaction. */
+  /** Heartbeats that wait for the end of a transaction. */
   readonly #heldHeartbeats: CommandQueue;
+  /** One of those would write records. */
+  #hasHeldChange = false;
   readonly #queries: LongQueries;
   /** Queries and other commands alternate, so that neither delays the other. */
   #queriesFirst = false;
@@ -89,8 +66,8 @@ export class ActiveController {
   readonly #pendingCount = { commands: 0, heartbeats: 0 };
   readonly #units = new UncommittedUnits();
   readonly #decisions: DecisionLog;
+  readonly #transactions: Transactions;
   #active = false;
-  #transaction: RunningTransaction | null = null;
   /** This node still leads until the turn ends, but decides nothing more. */
   #resigned = false;
   #stableOffset: Offset;
@@ -118,6 +95,19 @@ export class ActiveController {
       maxWaitingCommands,
       (query) => new RunningQuery(guarded, state, query, context.now()),
     );
+    this.#transactions = new Transactions({
+      now: () => context.now(),
+      options: context.options,
+      get raft() {
+        return context.raft;
+      },
+      state,
+      pending: this.#pending,
+      write: (records, transactional) => this.#write(records, transactional),
+      putBack: (command) => this.#commands.putBack(command, isOfNode),
+      onPeriodicWorkRefused: (work, refusal) => this.#periodicWorkRefused(work, refusal),
+      resign: (reason) => this.#resign(reason),
+    });
     this.#stableOffset = offset(state.appliedEndOffset);
     this.#decisions = new DecisionLog(
       context.report,
@@ -157,11 +147,11 @@ export class ActiveController {
   /** When to run next if nothing else happens. */
   get nextDeadlineMs(): number {
     const controller =
-      this.#active && this.#transaction === null ? this.#controller.nextDeadlineMs() : Number.POSITIVE_INFINITY;
+      this.#active && !this.#transactions.isOpen ? this.#controller.nextDeadlineMs() : Number.POSITIVE_INFINITY;
     return Math.min(
       controller,
       this.#pending.nextDeadlineMs,
-      this.#callerDeadlineMs(),
+      this.#transactions.nextDeadlineMs,
       this.#commands.nextDeadlineMs,
       this.#queries.nextDeadlineMs,
       this.#heartbeats.nextDeadlineMs,
@@ -223,15 +213,7 @@ export class ActiveController {
       // Commands that were committed by the event that ended the leadership are answered as committed.
       this.#pending.release(this.#stableOffset, this.#context.now().monotonicMs);
       this.#active = false;
-      const transaction = this.#transaction;
-      this.#transaction = null;
-      if (transaction !== null) {
-        sometimes('driver: leadership lost within a transaction');
-        // The next leader aborts a transaction that has no end.
-        const { caller } = transaction;
-        if (caller?.hasReplied === false)
-          caller.done(lost(false, 'this controller lost its leadership within the transaction', leader));
-      }
+      this.#transactions.abandon(leader);
       this.#units.clear();
       this.#decisions.clear();
       this.#controller.deactivate();
@@ -252,7 +234,7 @@ export class ActiveController {
    * transaction that never began.
    */
   passOver(endOffset: Offset): void {
-    if (this.#active && (this.#transaction?.aborting ?? null) === null) this.#state.advanceTo(endOffset);
+    if (this.#active && !this.#transactions.isAborting) this.#state.advanceTo(endOffset);
   }
 
   committedTo(highWatermark: Offset): void {
@@ -271,7 +253,7 @@ export class ActiveController {
   release(nowMs: number): void {
     this.#pending.release(this.#stableOffset, nowMs);
     this.#pending.expire(nowMs);
-    this.#expireTransaction(nowMs);
+    this.#transactions.expire(nowMs);
     this.#commands.expire(nowMs);
     this.#queries.expire(nowMs);
     this.#heartbeats.expire(nowMs);
@@ -284,7 +266,7 @@ export class ActiveController {
     const timed = this.#timedCommit;
     if (timed !== null) this.#controller.noteCommitWait(timed.sinceMs, nowMs);
     if (timed !== null && timed.endOffset > this.#stableOffset) return;
-    const endOffset = this.#context.raft.logEndOffset;
+    const endOffset = this.#awaitedOffset;
     this.#timedCommit = endOffset > this.#stableOffset ? { endOffset, sinceMs: nowMs } : null;
   }
 
@@ -303,7 +285,7 @@ export class ActiveController {
   }
 
   #hasWork(): boolean {
-    return this.waitingCommands > 0 || this.#transaction !== null;
+    return this.waitingCommands > 0 || this.#transactions.isOpen;
   }
 
   /** Does one piece of work; false: there is none that can be done now. */
@@ -314,12 +296,14 @@ export class ActiveController {
   }
 
   #queryStep(): boolean {
-    return this.#queries.step(this.#transaction === null, (query, result) => this.#respond(query, result));
+    return this.#queries.step(!this.#transactions.isOpen, (query, result) => this.#respond(query, result));
   }
 
+  readonly #hasUrgentWork = (): boolean =>
+    this.#hasHeldChange || this.#controller.hasUrgentWork(this.#context.now(), this.#context.raft.logEndOffset);
+
   #commandStep(): boolean {
-    const transaction = this.#transaction;
-    if (transaction !== null) return this.#transactionStep(transaction);
+    if (this.#transactions.isOpen) return this.#transactions.step(this.#hasUrgentWork);
     const now = this.#context.now();
     if (this.#controller.nextDeadlineMs() <= now.monotonicMs) {
       const outcome = this.#controller.tick(now, this.#context.raft.logEndOffset);
@@ -345,38 +329,48 @@ export class ActiveController {
     else this.#respond(query, result);
   }
 
-  /** Answers a command once the whole present log is committed, and this node's leadership is confirmed. */
+  /**
+   * Responses wait until the log is committed up to here. An administrator's transaction is left out: the only
+   * responses within it are to queries that began before it, and to heartbeats, which it does not concern.
+   */
+  get #awaitedOffset(): Offset {
+    return this.#transactions.administratorsStartOffset ?? this.#context.raft.logEndOffset;
+  }
+
+  /** Answers a command once the log that it is based on is committed, and this node's leadership is confirmed. */
   #respond({ command, deadlineMs, done }: WaitingCommand, reply: Reply | Failure, wrote = false): void {
     const { raft, clock } = this.#context;
     // The commit proves what was written. A broker that gets an outdated response to a heartbeat soon sends the next
     // one.
     const readRound = wrote || command.kind === 'BrokerHeartbeat' ? 0 : raft.beginRead(clock.monotonicMs());
-    const waits = { endOffset: raft.logEndOffset, readRound, wrote, deadlineMs };
+    const waits = { endOffset: this.#awaitedOffset, readRound, wrote, deadlineMs };
     this.#pending.add(waits, isFailure(reply) ? failed(reply) : { kind: 'reply', reply }, done);
   }
 
   /**
-   * Heartbeats that change nothing are answered even between the steps of a transaction; the others wait for its end.
+   * Heartbeats that change nothing are answered even between the steps of a transaction. The others wait for its end,
+   * and so do refused ones, because a part of the transaction's ACLs may be the cause.
    */
   #heartbeatStep(): boolean {
-    const held = this.#transaction === null ? this.#heldHeartbeats.take() : undefined;
-    const next = held ?? this.#heartbeats.take();
+    const { isOpen } = this.#transactions;
+    if (!isOpen) this.#hasHeldChange = false;
+    const next = (isOpen ? undefined : this.#heldHeartbeats.take()) ?? this.#heartbeats.take();
     if (next === undefined) return false;
     const outcome = this.#execute(next, this.#context.now());
     const writes = outcome.kind === 'transaction' || (outcome.kind === 'records' && outcome.records.length > 0);
-    if (!writes || this.#transaction === null) this.#perform(outcome, next);
-    else {
-      sometimes('driver: heartbeat held by a transaction');
-      this.#heldHeartbeats.offer(next);
-      if (next.command.kind === 'BrokerHeartbeat') {
-        this.#controller.noteContact(next.command.brokerId, this.#context.now().monotonicMs);
-      }
+    if (!isOpen || (!writes && outcome.kind !== 'failed')) {
+      this.#perform(outcome, next);
+      return true;
     }
+    sometimes('driver: heartbeat held by a transaction');
+    this.#heldHeartbeats.offer(next);
+    this.#hasHeldChange ||= writes;
+    if (writes && next.command.kind === 'BrokerHeartbeat')
+      this.#controller.noteContact(next.command.brokerId, this.#context.now().monotonicMs);
     return true;
   }
 
   #perform(outcome: Outcome, waiting: WaitingCommand): void {
-    const { deadlineMs, done } = waiting;
     switch (outcome.kind) {
       case 'failed':
         this.#respond(waiting, outcome.failure);
@@ -388,7 +382,7 @@ export class ActiveController {
         return;
       }
       case 'transaction':
-        this.#begin(outcome, { deadlineMs, reply: outcome.reply, done, hasReplied: false });
+        this.#transactions.begin(outcome, { waiting, reply: outcome.reply });
         return;
       default:
         assertNever(outcome);
@@ -402,7 +396,7 @@ export class ActiveController {
 
   #performPeriodic(outcome: TickOutcome): void {
     if (outcome.kind === 'transaction') {
-      this.#begin(outcome, null);
+      this.#transactions.begin(outcome, null);
       return;
     }
     const refusal = this.#write(outcome.records, false);
@@ -411,93 +405,6 @@ export class ActiveController {
 
   #periodicWorkRefused(work: string, { code, message: reason }: Failure): void {
     this.#context.report('warn', 'periodic-work-refused', { work, code, reason });
-  }
-
-  #begin({ name, before = [], steps }: TransactionOutcome<unknown>, caller: Caller | null): void {
-    const refusedBefore = this.#write(before, false);
-    const startOffset = this.#context.raft.logEndOffset;
-    const startedMs = this.#context.now().monotonicMs;
-    const transaction = { name, steps, startOffset, startedMs, blocked: null, aborting: null, caller };
-    const refusal = refusedBefore ?? this.#write([{ kind: 'BeginTransaction', name }], true);
-    if (refusal !== null) this.#finish(transaction, refusal);
-    else this.#transaction = transaction;
-  }
-
-  /** Writes the next batch of the transaction; false: it must wait until more is committed. */
-  #transactionStep(transaction: RunningTransaction): boolean {
-    if (transaction.aborting !== null) return this.#abort(transaction, transaction.aborting);
-    let records = transaction.blocked;
-    if (records === null) {
-      const step = transaction.steps.next();
-      // A finished generator reports `done` again if the end marker has to wait.
-      if (step.done === true) return this.#end(transaction);
-      records = step.value;
-    }
-    if (records.length === 0) return true;
-    transaction.blocked = null;
-    const refusal = this.#write(records, true);
-    if (refusal === null) return true;
-    if (refusal.code === 'UNCOMMITTED_TAIL_FULL') sometimes('driver: transaction waits for its tail to commit');
-    if (WAITS.has(refusal.code)) {
-      transaction.blocked = records;
-      return false;
-    }
-    return this.#abort(transaction, refusal);
-  }
-
-  /** Writes the end marker; false: it must wait, like a batch. */
-  #end(transaction: RunningTransaction): boolean {
-    const refusal = this.#write([{ kind: 'EndTransaction' }], true);
-    if (refusal !== null) return WAITS.has(refusal.code) ? false : this.#abort(transaction, refusal);
-    this.#transaction = null;
-    this.#finish(transaction, null);
-    return true;
-  }
-
-  /**
-   * Rolls the transaction back and writes the abort marker. False: the marker must wait, like a batch, and so must
-   * everything after it.
-   */
-  #abort(transaction: RunningTransaction, why: Failure): boolean {
-    if (transaction.aborting === null) sometimes('driver: own transaction aborted');
-    transaction.aborting = why;
-    this.#state.rollbackTo(transaction.startOffset);
-    const refusal = this.#write([{ kind: 'AbortTransaction', reason: why.message }], true);
-    if (refusal?.code === 'UNCOMMITTED_TAIL_FULL') sometimes('driver: abort waits for the tail to commit');
-    // A leader that hands over or stops does so once everything before is committed. The next leader then writes the
-    // marker.
-    if (refusal !== null && (WAITS.has(refusal.code) || refusal.code === 'SHUTTING_DOWN')) return false;
-    this.#transaction = null;
-    if (refusal !== null) this.#resign(`a transaction could not be aborted: ${refusal.message}`);
-    this.#finish(transaction, why);
-    return true;
-  }
-
-  /** Answers the client of a transaction that has ended. `refused`: nothing of the transaction was applied. */
-  #finish({ name, caller }: RunningTransaction, refused: Failure | null): void {
-    if (caller === null) {
-      if (refused !== null) this.#periodicWorkRefused(name, refused);
-    } else if (!caller.hasReplied) {
-      const reply = refused ?? caller.reply();
-      const result: CommandResult = isFailure(reply) ? failed(reply) : { kind: 'reply', reply };
-      const { deadlineMs, done } = caller;
-      // The commit of the end or abort marker proves the response.
-      const waits = { endOffset: this.#context.raft.logEndOffset, readRound: 0, wrote: refused === null, deadlineMs };
-      this.#pending.add(waits, result, done);
-    }
-  }
-
-  #callerDeadlineMs(): number {
-    const caller = this.#transaction?.caller ?? null;
-    return caller === null || caller.hasReplied ? Number.POSITIVE_INFINITY : caller.deadlineMs;
-  }
-
-  #expireTransaction(nowMs: number): void {
-    const caller = this.#transaction?.caller ?? null;
-    if (caller === null || this.#callerDeadlineMs() > nowMs) return;
-    sometimes('driver: transaction outlasts its command');
-    caller.hasReplied = true;
-    caller.done(lost(true, 'its transaction has not ended in time', null));
   }
 
   /** Unfinished work is left to the next leader. */

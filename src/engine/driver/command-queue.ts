@@ -47,6 +47,15 @@ export class CommandQueue<C extends Command = Command> {
     return true;
   }
 
+  /** Takes back the command that was taken last. Only those that `mayOvertake` come before it. */
+  putBack(command: WaitingCommand<C>, mayOvertake: (command: C) => boolean): void {
+    const waiting = Array.from({ length: this.size }, () => this.#waiting.shift() as WaitingCommand<C>);
+    const { before = [], after = [] } = Object.groupBy(waiting, (each) =>
+      mayOvertake(each.command) ? 'before' : 'after',
+    );
+    for (const each of [...before, command, ...after]) this.#waiting.push(each);
+  }
+
   peek(): WaitingCommand<C> | undefined {
     return this.#waiting.first;
   }

@@ -79,14 +79,21 @@ test('a transaction continues after its command times out, and the caller gets o
   expect(node.run({ kind: 'ListTopics' }).topics.map(({ name }) => name)).toEqual(['large']);
 });
 
+/** Such a transaction gives way to nothing. */
+function beginUnregistration(node: SingleNode): void {
+  node.run(create('large', 60_000));
+  node.submit({ kind: 'UnregisterBroker', brokerId: 101 });
+  node.settleWithoutDisk();
+  expect(node.driver.inspect().state.openTransactionOffset).not.toBeNull();
+}
+
 test('a heartbeat that times out behind a transaction fails on time and is not applied', () => {
   const node = nodeWithBroker(
     { maxBatchBytes: MAX_BATCH_BYTES, maxUncommittedBytes: 20_000 },
     { commandTimeoutMs: FLUSH_LIMIT_MS / 2 },
   );
   const unfence = node.registerBroker(102);
-  node.submit(create('large', 60_000));
-  node.settleWithoutDisk();
+  beginUnregistration(node);
   const heartbeat = node.submit(unfence);
   node.settleWithoutDisk();
   node.advanceWithoutDisk(FLUSH_LIMIT_MS / 2);
@@ -104,8 +111,7 @@ test('limits the heartbeats that wait behind a transaction like waiting commands
     maxWaitingCommands: 10,
   });
   const unfence = node.registerBroker(102);
-  node.submit(create('large', 60_000));
-  node.settleWithoutDisk();
+  beginUnregistration(node);
   const heartbeats = Array.from({ length: 40 }, () => {
     const results = node.submit(unfence);
     node.settleWithoutDisk();

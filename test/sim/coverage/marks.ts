@@ -68,6 +68,7 @@ export const RARE: ReadonlySet<string> = new Set([
   'controller: first heartbeat awaited beyond a session',
   'driver: follower is ahead and waits',
   'driver: heartbeat held by a transaction',
+  'driver: transaction gives way',
   'driver: leadership lost within a transaction',
   'driver: local result computed again after a roll back',
   'driver: snapshot dropped by a roll back',
