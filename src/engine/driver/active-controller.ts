@@ -34,8 +34,8 @@ import type { Measured } from './options.ts';
 import { type Done, failed, PendingReplies } from './pending-replies.ts';
 import { LongQueries } from './reads/long-queries.ts';
 import { RunningQuery, runShortQuery } from './reads/running-query.ts';
-import { Transactions } from './transactions.ts';
-import { UncommittedUnits } from './uncommitted-units.ts';
+import { Transactions } from './transactions/transactions.ts';
+import { UncommittedUnits } from './transactions/uncommitted-units.ts';
 
 export interface ActiveControllerDependencies
   extends Pick<

@@ -6,9 +6,9 @@
  * 1. Transactions do not overlap and are in log order.
  * 2. The stable offset is never inside a transaction.
  */
-import { assert } from '../../base/assert.ts';
-import { type Offset, offset } from '../../base/ids.ts';
-import type { TransactionMark } from '../../metadata/transaction-filter.ts';
+import { assert } from '../../../base/assert.ts';
+import { type Offset, offset } from '../../../base/ids.ts';
+import type { TransactionMark } from '../../../metadata/transaction-filter.ts';
 
 interface Span {
   readonly startOffset: Offset;

@@ -6,21 +6,22 @@
  * 2. Its caller gets one response.
  * 3. An administrator's transaction gives way to urgent work: it is aborted, and its command is decided again. It does
  *    so only in the first half of the command's time, so that it still ends in a cluster that never comes to rest.
+ * 4. No step writes or rolls back more than one batch.
  */
 
-import { sometimes } from '../../base/coverage.ts';
-import { type ErrorCode, type Failure, isFailure } from '../../base/error.ts';
-import type { Offset } from '../../base/ids.ts';
-import type { Steps, TransactionOutcome } from '../../controller/outcome.ts';
-import { mayGiveWay } from '../../controller/urgent-work.ts';
-import type { MetadataState } from '../../metadata/metadata-state.ts';
-import type { MetadataRecord } from '../../metadata/records.ts';
-import type { Raft } from '../../raft/raft.ts';
-import type { Reply } from '../../schema/commands/commands.ts';
-import type { CommandResult, LeaderAddress } from '../../schema/descriptions.ts';
-import type { WaitingCommand } from './command-queue.ts';
-import type { DriverContext } from './context.ts';
-import { failed, lost, type PendingReplies } from './pending-replies.ts';
+import { sometimes } from '../../../base/coverage.ts';
+import { type ErrorCode, type Failure, isFailure } from '../../../base/error.ts';
+import type { Offset } from '../../../base/ids.ts';
+import type { Steps, TransactionOutcome } from '../../../controller/outcome.ts';
+import { mayGiveWay } from '../../../controller/urgent-work.ts';
+import type { MetadataState } from '../../../metadata/metadata-state.ts';
+import type { MetadataRecord } from '../../../metadata/records.ts';
+import type { Raft } from '../../../raft/raft.ts';
+import type { Reply } from '../../../schema/commands/commands.ts';
+import type { CommandResult, LeaderAddress } from '../../../schema/descriptions.ts';
+import type { WaitingCommand } from '../command-queue.ts';
+import type { DriverContext } from '../context.ts';
+import { failed, lost, type PendingReplies } from '../pending-replies.ts';
 
 export interface TransactionDependencies extends Pick<DriverContext, 'now' | 'options'> {
   readonly raft: Pick<Raft, 'logEndOffset'>;
@@ -44,6 +45,8 @@ interface RunningTransaction {
   readonly name: string;
   readonly steps: Steps;
   readonly startOffset: Offset;
+  /** Where each of its batches begins, so that it can be rolled back in steps. */
+  readonly batchOffsets: Offset[];
   /** It changes no broker's registration, and its command may be decided again. */
   readonly isOfAdministrator: boolean;
   /** A batch that was refused because the uncommitted tail was full. It is retried when the tail has shrunk. */
@@ -76,7 +79,7 @@ export class Transactions {
     return this.#running !== null;
   }
 
-  /** The state is rolled back, but the abort is not in the log yet. */
+  /** The state is being rolled back, and the abort is not in the log yet. */
   get isAborting(): boolean {
     return (this.#running?.aborting ?? null) !== null;
   }
@@ -99,6 +102,7 @@ export class Transactions {
       name,
       steps,
       startOffset: raft.logEndOffset,
+      batchOffsets: [],
       isOfAdministrator: caller !== null && mayGiveWay(caller.waiting.command),
       blocked: null,
       aborting: null,
@@ -125,8 +129,12 @@ export class Transactions {
     }
     if (records.length === 0) return true;
     transaction.blocked = null;
+    const baseOffset = this.#context.raft.logEndOffset;
     const refusal = this.#context.write(records, true);
-    if (refusal === null) return true;
+    if (refusal === null) {
+      transaction.batchOffsets.push(baseOffset);
+      return true;
+    }
     if (refusal.code === 'UNCOMMITTED_TAIL_FULL') sometimes('driver: transaction waits for its tail to commit');
     if (WAITS.has(refusal.code)) {
       transaction.blocked = records;
@@ -175,15 +183,17 @@ export class Transactions {
   }
 
   /**
-   * Rolls the transaction back and writes the abort marker. Returns false if the marker must wait, like a batch. Then
-   * everything after it waits too.
+   * Rolls back one batch of the transaction. After the last one it writes the abort marker. Returns false if the marker
+   * must wait, like a batch. Then everything after it waits too.
    */
   #abort(transaction: RunningTransaction, why: Failure | typeof GIVES_WAY): boolean {
     const { state, write, resign, putBack } = this.#context;
     if (transaction.aborting === null)
       sometimes(why === GIVES_WAY ? 'driver: transaction gives way' : 'driver: own transaction aborted');
     transaction.aborting = why;
-    state.rollbackTo(transaction.startOffset);
+    const lastOffset = transaction.batchOffsets.pop();
+    state.rollbackTo(lastOffset ?? transaction.startOffset);
+    if (lastOffset !== undefined) return true;
     const refusal = write([{ kind: 'AbortTransaction', reason: why === GIVES_WAY ? why : why.message }], true);
     if (refusal?.code === 'UNCOMMITTED_TAIL_FULL') sometimes('driver: abort waits for the tail to commit');
     // A leader that hands over or stops does so once everything before is committed. The next leader then writes the
