@@ -17,6 +17,10 @@ const SET_FOR_RESOURCE: ReadonlySet<ConfigSource> = new Set([
   'CLIENT_METRICS_CONFIG',
 ]);
 
+export function isSetForResource({ source }: Pick<ConfigDescription, 'source'>): boolean {
+  return SET_FOR_RESOURCE.has(source);
+}
+
 /** Whether the value was set in the cluster, and so overrides the brokers' files. */
 export function isDynamic({ source }: Pick<ConfigDescription, 'source'>): boolean {
   return source !== 'STATIC_BROKER_CONFIG' && source !== 'DEFAULT_CONFIG';
@@ -70,7 +74,7 @@ function withTrueSource(reported: ConfigDescription, stored: ConfigDescription):
 /** Whether the broker has not applied the latest change of this setting yet. */
 function isOutdated(reported: ConfigDescription, stored: ConfigDescription): boolean {
   if (reported.source === stored.source) return isDynamic(stored) && reported.value !== stored.value;
-  if (SET_FOR_RESOURCE.has(stored.source) || SET_FOR_RESOURCE.has(reported.source)) return true;
+  if (isSetForResource(stored) || isSetForResource(reported)) return true;
   // For a topic, the controllers do not include what was set for a single broker.
   return reported.source !== 'DYNAMIC_BROKER_CONFIG' && (isDynamic(stored) || isDynamic(reported));
 }

@@ -4,6 +4,9 @@ import { EXIT_CODES } from './exit-codes.ts';
 import type { OutputFormat } from './options.ts';
 import { wrapLine } from './wrap-line.ts';
 
+/** Each write is a system call. */
+const CHARACTERS_AT_ONCE = 65_536;
+
 /** One line, or several. A line break within a line is escaped. */
 export type Lines = string | readonly string[];
 
@@ -20,7 +23,7 @@ export class CliContext {
   format: OutputFormat = 'text';
   /** The exit code of a command that does not throw. */
   exitCode: number = EXIT_CODES.ok;
-  #yamlText: (data: unknown) => string = String;
+  #yamlPieces: (data: unknown) => Iterable<string> = () => [];
 
   constructor(io: CliIo) {
     const err: CliIo['err'] = (text) => io.err(linesText(text.replace(/\n$/, '')));
@@ -32,7 +35,7 @@ export class CliContext {
   /** Call this before the command runs. The library for YAML takes long to load. */
   async useFormat(format: OutputFormat): Promise<void> {
     this.format = format;
-    if (format === 'yaml') this.#yamlText = (await import('./yaml-text.ts')).yamlText;
+    if (format === 'yaml') this.#yamlPieces = (await import('./yaml-text.ts')).yamlPieces;
   }
 
   readonly exitWith = (code: number): void => {
@@ -40,16 +43,49 @@ export class CliContext {
   };
 
   /** Prints the result of a command. `text` returns the lines for people; without lines, nothing is printed. */
-  readonly print = (data: unknown, text: () => readonly string[]): void => {
-    if (this.format === 'yaml') this.io.out(this.#yamlText(data));
+  readonly print = (data: unknown, text: () => Iterable<string>): void => {
+    if (this.format === 'yaml') this.#write(this.#yamlPieces(data));
     else if (this.format === 'json') this.io.out(linesText(JSON.stringify(data)));
-    else for (const line of this.#wrapped(text().map(visibleLine))) this.io.out(`${line}\n`);
+    else this.#write(this.#shown(text()));
+  };
+
+  /**
+   * Prints a result that is one long list, part by part as it arrives. The output is that of {@link print}. If a part
+   * fails, JSON lacks its closing bracket, so no program takes the rest for the whole.
+   */
+  readonly printList = async <T>(
+    parts: AsyncIterable<readonly T[]>,
+    dataOf: (item: T) => unknown,
+    linesOf: (item: T) => Iterable<string>,
+  ): Promise<void> => {
+    let isEmpty = true;
+    for await (const part of parts) {
+      if (part.length === 0) continue;
+      if (this.format === 'yaml') this.#write(this.#yamlPieces(part.map(dataOf)));
+      else if (this.format === 'text') this.#write(this.#shown(part.values().flatMap(linesOf)));
+      else this.io.out(`${isEmpty ? '[' : ','}${visibleLine(JSON.stringify(part.map(dataOf))).slice(1, -1)}`);
+      isEmpty = false;
+    }
+    if (isEmpty) this.print([], () => []);
+    else if (this.format === 'json') this.io.out(']\n');
   };
 
   /** Scripts get each line whole. */
-  #wrapped(lines: readonly string[]): readonly string[] {
+  *#shown(lines: Iterable<string>): Generator<string, void> {
     const columns = this.io.columns();
-    return columns === null ? lines : lines.flatMap((line) => wrapLine(line, columns));
+    for (const line of lines)
+      yield `${columns === null ? visibleLine(line) : wrapLine(visibleLine(line), columns).join('\n')}\n`;
+  }
+
+  #write(pieces: Iterable<string>): void {
+    let text = '';
+    for (const piece of pieces) {
+      text += piece;
+      if (text.length < CHARACTERS_AT_ONCE) continue;
+      this.io.out(text);
+      text = '';
+    }
+    if (text !== '') this.io.out(text);
   }
 
   /** Prints one item of a stream. */
@@ -59,7 +95,7 @@ export class CliContext {
 
   /** A line of JSON, a YAML document, or lines of text. */
   itemText(data: unknown, text: () => Lines): string {
-    if (this.format === 'yaml') return `---\n${this.#yamlText(data)}`;
+    if (this.format === 'yaml') return `---\n${[...this.#yamlPieces(data)].join('')}`;
     return linesText(this.format === 'json' ? JSON.stringify(data) : text());
   }
 }

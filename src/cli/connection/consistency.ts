@@ -34,6 +34,20 @@ export async function askOn<C extends ReadCommand>(
   return reply;
 }
 
+/** Passes on the pages of a long read, and says which controller has sent the first. */
+export async function* notingReadFrom<R extends QueryReply>(
+  io: CliIo,
+  options: ReadOptions,
+  pages: AsyncIterable<R>,
+): AsyncGenerator<R, void> {
+  let isFirst = true;
+  for await (const page of pages) {
+    if (isFirst) printReadFrom(io, options, page);
+    isFirst = false;
+    yield page;
+  }
+}
+
 /** For a local read, prints on standard error which controller answered and how old its state is. */
 export function printReadFrom(io: CliIo, { consistency }: ReadOptions, { readFrom }: QueryReply): void {
   if (consistency !== 'local') return;

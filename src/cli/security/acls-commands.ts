@@ -96,7 +96,8 @@ function aclLines(title: string, acls: readonly Acl[]): readonly string[] {
     const resource = `ResourcePattern(resourceType=${resourceType}, name=${resourceName}, patternType=${patternType})`;
     const entry = `(principal=${principal}, host=${host}, operation=${operation}, permissionType=${permissionType})`;
     const lines = byResource.get(resource) ?? [];
-    byResource.set(resource, [...lines, ` \t${entry} `]);
+    lines.push(` \t${entry} `);
+    byResource.set(resource, lines);
   }
   return [...byResource].flatMap(([resource, lines]) => [`${title} for resource \`${resource}\`: `, ...lines, '']);
 }

@@ -3,67 +3,99 @@
 import { differingConfigs } from '../../base/settings/differing-configs.ts';
 import { shownValue } from '../../base/settings/shown-value.ts';
 import type { ConfigReport } from '../../brokers/config-reader.ts';
-import { effectiveConfigs, isDynamic } from '../../brokers/effective-configs.ts';
-import type { Admin } from '../../client/admin.ts';
-import { type BrokerQueryOptions, kafkaBrokers, requestConfigs } from '../../client/broker-requests.ts';
+import { effectiveConfigs, isDynamic, isSetForResource } from '../../brokers/effective-configs.ts';
+import { type BrokerQueryOptions, type kafkaBrokers, requestConfigs } from '../../client/broker-requests.ts';
 import type { ConfigDescription, ConfigResource } from '../../schema/commands/commands.ts';
 import type { CliIo } from '../cli-io.ts';
 
-/** Number of resources in one request to the brokers. */
-const AT_ONCE = 100;
+/** `isAssumed`: no broker has confirmed the value, and a broker's own file may have another. */
+type ShownConfig = ConfigDescription & { readonly isAssumed?: true };
 
 export interface DescribedResource extends ConfigResource {
-  /** `isAssumed`: no broker has confirmed the value, and a broker's own file may have another. */
-  readonly configs: readonly (ConfigDescription & { readonly isAssumed?: true })[];
+  readonly configs: readonly ShownConfig[];
 }
 
-/** All resources have the same type. Prints a warning for values that are not known, or differ between brokers. */
-export async function withBrokerValues(
-  io: CliIo,
-  admin: Admin,
-  options: BrokerQueryOptions,
-  resources: readonly DescribedResource[],
-): Promise<readonly DescribedResource[]> {
-  const type = resources[0]?.resourceType;
-  if (type === undefined || type === 'CLIENT_METRICS') return resources;
-  const brokers = await kafkaBrokers(admin, options);
-  if (typeof brokers !== 'string' && brokers.length === 0) return resources;
-  const warnings = new Set<string>();
-  const completed: DescribedResource[] = [];
-  // Only a broker itself describes its settings.
-  const step = type === 'BROKER' ? 1 : AT_ONCE;
-  for (let from = 0; from < resources.length; from += step) {
-    const some = resources.slice(from, from + step);
-    const name = some[0]?.resourceName;
-    const requested =
-      type !== 'BROKER' || typeof brokers === 'string'
-        ? brokers
-        : brokers.filter(({ brokerId }) => `${brokerId}` === name);
-    const query = { resources: some.map(({ configs: _, ...resource }) => resource), names: null };
-    const response =
-      name === '' ? 'see those of one broker with --broker' : await requestConfigs(io, options, requested, query);
-    const reports = typeof response === 'string' ? [] : response;
-    for (const [index, resource] of some.entries()) {
-      const effective = effectiveConfigs(resource.configs, reports, index);
-      for (const { config, difference } of effective)
-        if (difference !== null) warnings.add(`the brokers differ in ${config.name}: ${difference}`);
-      if (effective.some(({ isKnown }) => !isKnown)) {
-        const why = typeof response === 'string' ? response : 'the brokers have not applied the latest change yet';
-        warnings.add(
-          `the brokers' own files may override the values from DEFAULT_CONFIG and STATIC_BROKER_CONFIG: ${why}`,
-        );
-      }
-      for (const warning of ignoredValues(resource, reports)) warnings.add(warning);
-      const listed = new Set(resource.configs.map((config) => config.name));
-      const others = (reports[0]?.resources[index] ?? []).filter((one) => !listed.has(one.name) && !isDynamic(one));
-      const configs = effective.map(({ config, isKnown }) =>
-        isKnown ? config : { ...config, isAssumed: true as const },
-      );
-      completed.push({ ...resource, configs: [...configs, ...others].sort((a, b) => (a.name < b.name ? -1 : 1)) });
-    }
+type Brokers = Awaited<ReturnType<typeof kafkaBrokers>>;
+
+/**
+ * Completes resources of one type. What a topic or a group inherits from a broker is the same for all of them. So the
+ * brokers are asked about one only if it has a config that no earlier one had from the same source.
+ */
+export class BrokerValues {
+  /** About values that are not known, or differ between brokers. */
+  readonly warnings: Set<string> = new Set();
+  readonly #io: CliIo;
+  readonly #options: BrokerQueryOptions;
+  readonly #brokers: Brokers;
+  /** What the brokers have reported for earlier resources, by {@link keyOf}. */
+  readonly #reported = new Map<string, ShownConfig>();
+  /** The configs that the brokers know, and the controllers do not. */
+  #others: readonly ConfigDescription[] = [];
+
+  constructor(io: CliIo, options: BrokerQueryOptions, brokers: Brokers) {
+    this.#io = io;
+    this.#options = options;
+    this.#brokers = brokers;
   }
-  for (const warning of warnings) io.err(`warning: ${warning}\n`);
-  return completed;
+
+  async complete(resource: DescribedResource): Promise<DescribedResource> {
+    if (resource.resourceType === 'CLIENT_METRICS' || this.#brokers.length === 0) return resource;
+    const configs = this.#likeEarlier(resource) ?? (await this.#ask(resource));
+    const listed = new Set(configs.map(({ name }) => name));
+    const others = this.#others.filter(({ name }) => !listed.has(name));
+    return { ...resource, configs: [...configs, ...others].sort((a, b) => (a.name < b.name ? -1 : 1)) };
+  }
+
+  /** Returns null if the brokers must be asked. */
+  #likeEarlier({ resourceType, configs }: DescribedResource): readonly ShownConfig[] | null {
+    if (resourceType === 'BROKER') return null;
+    const found: ShownConfig[] = [];
+    for (const config of configs) {
+      const earlier = this.#reported.get(keyOf(config));
+      if (earlier === undefined) return null;
+      const synonyms = (): ShownConfig['synonyms'] => [...config.synonyms.slice(0, 1), ...earlier.synonyms.slice(1)];
+      found.push(isSetForResource(config) ? { ...earlier, value: config.value, synonyms: synonyms() } : earlier);
+    }
+    return found;
+  }
+
+  async #ask(resource: DescribedResource): Promise<readonly ShownConfig[]> {
+    const response = await this.#request(resource);
+    const reports = typeof response === 'string' ? [] : response;
+    const effective = effectiveConfigs(resource.configs, reports, 0);
+    for (const { config, difference } of effective)
+      if (difference !== null) this.warnings.add(`the brokers differ in ${config.name}: ${difference}`);
+    const isComplete = effective.every(({ isKnown }) => isKnown);
+    if (!isComplete) {
+      const why = typeof response === 'string' ? response : 'the brokers have not applied the latest change yet';
+      this.warnings.add(
+        `the brokers' own files may override the values from DEFAULT_CONFIG and STATIC_BROKER_CONFIG: ${why}`,
+      );
+    }
+    for (const warning of ignoredValues(resource, reports)) this.warnings.add(warning);
+    const listed = new Set(resource.configs.map(({ name }) => name));
+    this.#others = (reports[0]?.resources[0] ?? []).filter((one) => !listed.has(one.name) && !isDynamic(one));
+    const shown = effective.map(({ config, isKnown }) => (isKnown ? config : { ...config, isAssumed: true as const }));
+    // Brokers that have not heard of this topic yet may know the next one.
+    if (!isComplete && typeof response !== 'string') this.#reported.clear();
+    else for (const [at, stored] of resource.configs.entries()) this.#reported.set(keyOf(stored), shown[at] ?? stored);
+    return shown;
+  }
+
+  /** A text says why there are no reports. */
+  async #request({ resourceType, resourceName }: ConfigResource): Promise<readonly ConfigReport[] | string> {
+    if (resourceName === '') return 'see those of one broker with --broker';
+    // Only a broker itself describes its settings.
+    const asked =
+      resourceType !== 'BROKER' || typeof this.#brokers === 'string'
+        ? this.#brokers
+        : this.#brokers.filter(({ brokerId }) => `${brokerId}` === resourceName);
+    return requestConfigs(this.#io, this.#options, asked, { resources: [{ resourceType, resourceName }], names: null });
+  }
+}
+
+function keyOf({ name, source, isSensitive }: ConfigDescription): string {
+  return `${source} ${isSensitive} ${name}`;
 }
 
 function ignoredValues({ resourceType, configs }: DescribedResource, [report]: readonly ConfigReport[]): string[] {

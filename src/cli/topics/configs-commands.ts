@@ -3,21 +3,24 @@
  */
 
 import { usageError } from '../../base/common-errors.ts';
-import { succeeded, throwFailure } from '../../base/error.ts';
+import { isFailure, succeeded, throwFailure } from '../../base/error.ts';
 import { isSecretValue } from '../../base/settings/shown-value.ts';
 import type { Admin } from '../../client/admin.ts';
+import { kafkaBrokers } from '../../client/broker-requests.ts';
+import { readAllTopics } from '../../client/partitions/read-topics.ts';
 import type { ConfigDescription, ConfigResource, DescribeConfigsReply } from '../../schema/commands/commands.ts';
 import type { Query } from '../../schema/commands/query.ts';
 import { queryOptionsOf } from '../../schema/commands/query.ts';
 import type { CliContext } from '../cli-context.ts';
+import type { CliIo } from '../cli-io.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { YES } from '../confirm.ts';
 import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
-import { CONSISTENCY, printReadFrom } from '../connection/consistency.ts';
+import { CONSISTENCY, notingReadFrom } from '../connection/consistency.ts';
 import { confirmLosses, printLosses } from '../losses.ts';
 import { DRY_RUN, gather, option } from '../options.ts';
-import { withBrokerValues } from './broker-values.ts';
+import { BrokerValues, type DescribedResource } from './broker-values.ts';
 import { readConfigs } from './config-list.ts';
 
 /** Entity types by the names that Kafka's tool uses. `source` is that of values that were set for one entity. */
@@ -125,42 +128,60 @@ async function alter({ io, print }: CliContext, options: OptionsOf<typeof ALTER>
   print({ ...resource, added: shown, deleted, dryRun }, () => [done]);
 }
 
-async function describe({ io, print }: CliContext, options: OptionsOf<typeof DESCRIBE>): Promise<void> {
+async function describe({ io, printList }: CliContext, options: OptionsOf<typeof DESCRIBE>): Promise<void> {
   const { type, name } = entityOf(options);
-  const documented = options.documentation === true ? ({ includeDocumentation: true } as const) : {};
-  const shown = await withAdmin(io, options, async (admin) => {
-    const names = name === null ? await namesOf(admin, type, queryOptionsOf(options)) : [name];
-    const found: DescribeConfigsReply['resources'][number][] = [];
-    for (let from = 0; from < Math.max(1, names.length); from += AT_ONCE) {
-      const resources = names
-        .slice(from, from + AT_ONCE)
-        .map((each) => ({ resourceType: ENTITY_TYPES[type].resourceType, resourceName: each, names: null }));
-      const reply = await admin.execute({
-        kind: 'DescribeConfigs',
-        resources,
-        ...documented,
-        ...queryOptionsOf(options),
-      });
-      if (from === 0) printReadFrom(io, options, reply);
-      found.push(...reply.resources);
-    }
-    const described = found.map(({ result, ...resource }) => ({ ...resource, configs: succeeded(result).configs }));
-    if (options.all === true) return withBrokerValues(io, admin, options, described);
-    return described.map(({ configs, ...resource }) => {
-      const own = resource.resourceName === '' ? 'DYNAMIC_DEFAULT_BROKER_CONFIG' : ENTITY_TYPES[type].source;
-      return { ...resource, configs: configs.filter(({ source }) => source === own) };
-    });
-  });
   const kind = options.all === true ? 'All' : 'Dynamic';
-  print(shown, () =>
-    shown.flatMap(({ configs, ...resource }) => [titleOf(kind, type, resource), ...configs.flatMap(configLines)]),
+  await withAdmin(io, options, (admin) =>
+    printList(
+      described(io, admin, options, type, name),
+      (resource) => resource,
+      ({ configs, ...resource }) => [titleOf(kind, type, resource), ...configs.flatMap(configLines)],
+    ),
   );
+}
+
+async function* described(
+  io: CliIo,
+  admin: Admin,
+  options: OptionsOf<typeof DESCRIBE>,
+  type: EntityType,
+  name: string | null,
+): AsyncGenerator<readonly DescribedResource[], void> {
+  const { resourceType, source } = ENTITY_TYPES[type];
+  const query = {
+    kind: 'DescribeConfigs',
+    ...(options.documentation === true && { includeDocumentation: true as const }),
+    ...(options.all !== true && { onlyOwn: true as const }),
+    ...queryOptionsOf(options),
+  } as const;
+  const names = name === null ? await namesOf(admin, type, queryOptionsOf(options)) : [name];
+  async function* replies(): AsyncGenerator<DescribeConfigsReply, void> {
+    for (let from = 0; from < Math.max(1, names.length); from += AT_ONCE) {
+      const some = names.slice(from, from + AT_ONCE);
+      const resources = some.map((resourceName) => ({ resourceType, resourceName, names: null }));
+      yield await admin.execute({ ...query, resources });
+    }
+  }
+  const brokerValues = options.all === true ? new BrokerValues(io, options, await kafkaBrokers(admin, options)) : null;
+  for await (const { resources } of notingReadFrom(io, options, replies())) {
+    const part: DescribedResource[] = [];
+    for (const { result, ...resource } of resources) {
+      // It was deleted after it was listed.
+      if (name === null && isFailure(result) && result.code === 'UNKNOWN_TOPIC_OR_PARTITION') continue;
+      const { configs } = succeeded(result);
+      const own = resource.resourceName === '' ? 'DYNAMIC_DEFAULT_BROKER_CONFIG' : source;
+      if (brokerValues !== null) part.push(await brokerValues.complete({ ...resource, configs }));
+      else part.push({ ...resource, configs: configs.filter((config) => config.source === own) });
+    }
+    yield part;
+  }
+  for (const warning of brokerValues?.warnings ?? []) io.err(`warning: ${warning}\n`);
 }
 
 /** The names of all entities of this type. */
 async function namesOf(admin: Admin, type: EntityType, requested: Query): Promise<readonly string[]> {
   if (type === 'topics')
-    return (await admin.execute({ kind: 'ListTopics', ...requested })).topics.map(({ name }) => name);
+    return (await readAllTopics(admin, { kind: 'ListTopics', ...requested })).topics.map(({ name }) => name);
   if (type === 'brokers') {
     const { brokers } = await admin.execute({ kind: 'DescribeBrokers', brokerIds: null, ...requested });
     return [...brokers.map(({ brokerId }) => String(brokerId)), ''];

@@ -4,10 +4,13 @@ import { usageError } from '../../base/common-errors.ts';
 import { QuorateError } from '../../base/error.ts';
 import { didYouMean } from '../../base/text/closest-name.ts';
 import type { Admin } from '../../client/admin.ts';
+import { readAllTopics } from '../../client/partitions/read-topics.ts';
 import { queryOptionsOf } from '../../schema/commands/query.ts';
 import type { ReadOptions } from '../connection/consistency.ts';
 
-const PLAIN_NAME = /^[\w.-]+$/;
+export function isPlainName(text: string): boolean {
+  return /^[\w.-]+$/.test(text);
+}
 
 /** A regular expression that must match whole names. Commas separate alternatives, as in Kafka's tool. */
 export function topicPattern(text: string): RegExp {
@@ -27,7 +30,7 @@ export async function matchingTopics(
   text: string,
   consistency: ReadOptions = {},
 ): Promise<readonly string[]> {
-  if (PLAIN_NAME.test(text)) return [text];
+  if (isPlainName(text)) return [text];
   const pattern = topicPattern(text);
   const names = (await visibleNames(admin, consistency)).filter((name) => pattern.test(name));
   if (names.length === 0) throw new QuorateError('UNKNOWN_TOPIC_OR_PARTITION', `no topic matches '${text}'`);
@@ -42,6 +45,6 @@ export async function suggestTopic(admin: Admin, typed: string, consistency: Rea
 }
 
 async function visibleNames(admin: Admin, consistency: ReadOptions): Promise<readonly string[]> {
-  const { topics } = await admin.execute({ kind: 'ListTopics', ...queryOptionsOf(consistency) });
+  const { topics } = await readAllTopics(admin, { kind: 'ListTopics', ...queryOptionsOf(consistency) });
   return topics.map(({ name }) => name);
 }

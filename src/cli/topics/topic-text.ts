@@ -2,39 +2,21 @@
 
 import { HIDDEN } from '../../base/secret-configs.ts';
 import { visibleText } from '../../base/text/visible-text.ts';
-import type { MinIsr } from '../../client/minimums/partition-minimums.ts';
 import { isMoving } from '../../client/partitions/described-partitions.ts';
+import type { PartitionFilter } from '../../metadata/partitions/partition-filters.ts';
 import type { PartitionDescription, TopicDescription } from '../../schema/commands/commands.ts';
 
-/** Whether a partition is shown, by the name of the option that selects the filter. */
-export const PARTITION_FILTERS = {
-  underReplicatedPartitions: (partition) => partition.isr.length < replicationFactor(partition),
-  unavailablePartitions: ({ leader }) => leader < 0,
-  underMinIsrPartitions: ({ leader, isr }, minIsr) => leader < 0 || isr.length < minIsr,
-  atMinIsrPartitions: ({ isr }, minIsr) => isr.length === minIsr,
-  topicsWithOverrides: () => false,
-} satisfies Record<string, (partition: PartitionDescription, minIsr: number) => boolean>;
-export type PartitionFilter = keyof typeof PARTITION_FILTERS;
-
-/** The partitions of a topic that pass the filter. */
-export function keptPartitions(
-  topic: TopicDescription,
-  filter: PartitionFilter | null,
-  minIsr: MinIsr,
-): readonly PartitionDescription[] {
-  return topic.partitions.filter(
-    (partition) => filter === null || PARTITION_FILTERS[filter](partition, minIsr(topic, partition.leader)),
-  );
+/** A header line, then one line for each partition. With a filter, it has either the header or the partitions. */
+export function* topicLines(topic: TopicDescription, filter: PartitionFilter | undefined): Generator<string, void> {
+  if (filter === undefined || filter === 'WITH_OVERRIDES') yield headerLine(topic);
+  for (const partition of shownPartitions(topic, filter)) yield partitionLine(topic.name, partition);
 }
 
-/** A header line, then one line for each partition. With a filter for partitions there is no header. */
-export function topicLines(
-  topic: TopicDescription,
-  partitions: readonly PartitionDescription[],
-  filter: PartitionFilter | null,
-): string[] {
-  const lines = partitions.map((partition) => partitionLine(topic.name, partition));
-  return filter === null || filter === 'topicsWithOverrides' ? [headerLine(topic), ...lines] : lines;
+function shownPartitions(
+  { partitions }: TopicDescription,
+  filter: PartitionFilter | undefined,
+): readonly PartitionDescription[] {
+  return filter === 'WITH_OVERRIDES' ? [] : partitions;
 }
 
 function headerLine(topic: TopicDescription): string {
@@ -77,12 +59,12 @@ function replicationFactor(partition: PartitionDescription): number {
 }
 
 /** The same information as data. */
-export function topicData(topic: TopicDescription, partitions: readonly PartitionDescription[]): unknown {
+export function topicData(topic: TopicDescription, filter: PartitionFilter | undefined): unknown {
   return {
     topic: topic.name,
     topicId: topic.topicId,
     configs: Object.fromEntries(topic.configs.map(({ name, value }) => [name, value])),
     ...(topic.areConfigsHidden && { areConfigsHidden: true }),
-    partitions,
+    partitions: shownPartitions(topic, filter),
   };
 }

@@ -4,22 +4,16 @@ import { usageError } from '../../base/common-errors.ts';
 import { errorOf, type Failure, isFailure, QuorateError, succeeded, throwFailure } from '../../base/error.ts';
 import { MAX_INT32 } from '../../base/ids.ts';
 import { wholeNumberOf } from '../../base/settings/config-values.ts';
-import { parseUuid, uuidProblem } from '../../base/uuid.ts';
 import type { Admin } from '../../client/admin.ts';
-import { defaultsRequests } from '../../client/broker-requests.ts';
-import { findMinIsr } from '../../client/minimums/partition-minimums.ts';
-import { HIDDEN_TOPICS } from '../../client/partitions/all-topics.ts';
+import { readAllTopics } from '../../client/partitions/read-topics.ts';
 import { previewAsDryRun, previewLosses } from '../../client/preview-losses.ts';
-import type { NewTopic, TopicDescription, TopicSelector } from '../../schema/commands/commands.ts';
+import type { NewTopic } from '../../schema/commands/commands.ts';
 import type { DeleteTopicsReply } from '../../schema/commands/topics.ts';
 import { possibleLosses } from '../../schema/loss-text.ts';
 import { type CliContext, errLines } from '../cli-context.ts';
-import type { CliIo } from '../cli-io.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
-import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
-import { ask, askOn, CONSISTENCY } from '../connection/consistency.ts';
 import { confirmLosses, lossLines, printLosses } from '../losses.ts';
 import { JOB_OPTIONS } from '../moves/job-options.ts';
 import { changeReplicationFactor } from '../moves/move-commands.ts';
@@ -27,10 +21,8 @@ import { DRY_RUN, gather, option, outputFormat, storedAs, wholeNumber } from '..
 import { checkUnit } from './config-list.ts';
 import { KEPT_COMMANDS, keptNotice } from './kept-commands.ts';
 import { parseReplicaLists } from './replica-lists.ts';
-import { matchingTopics, suggestTopic, topicPattern } from './topic-names.ts';
-import { keptPartitions, PARTITION_FILTERS, type PartitionFilter, topicData, topicLines } from './topic-text.ts';
-
-const INTERNAL_TOPICS: readonly string[] = ['__consumer_offsets', '__transaction_state', '__share_group_state'];
+import { SHOW_COMMANDS } from './show-topics.ts';
+import { matchingTopics } from './topic-names.ts';
 
 /**
  * In all commands, --config is the configuration file. Here, a value with '=' is a setting of the topic, as in Kafka's
@@ -60,24 +52,6 @@ const CREATE = [
 ] as const;
 type CreateOptions = OptionsOf<typeof CREATE>;
 
-const MATCHING = option('--topic <name>', 'only topics that match this name or regular expression');
-const EXCLUDE_INTERNAL = option('--exclude-internal', 'hide internal topics');
-const LIST = [CONSISTENCY, MATCHING, EXCLUDE_INTERNAL] as const;
-
-const DESCRIBE = [
-  CONSISTENCY,
-  MATCHING,
-  option('--topic-id <id>', 'only the topic with this id'),
-  option('--under-replicated-partitions', 'only partitions with replicas out of sync'),
-  option('--unavailable-partitions', 'only partitions without a leader, or with a fenced one'),
-  option('--under-min-isr-partitions', 'only partitions with fewer in-sync replicas than the minimum'),
-  option('--at-min-isr-partitions', 'only partitions with exactly the minimum of in-sync replicas'),
-  option('--topics-with-overrides', 'only topics that override a config'),
-  EXCLUDE_INTERNAL,
-  BROKER_COMMAND_CONFIG,
-] as const;
-type DescribeOptions = OptionsOf<typeof DESCRIBE>;
-
 const CHANGED = option('--topic <name>', 'the topics that match this name or regular expression').makeOptionMandatory();
 const IF_EXISTS = option('--if-exists', 'do nothing if the topic does not exist');
 const REMOVE = [
@@ -99,8 +73,7 @@ type AlterOptions = OptionsOf<typeof ALTER>;
 
 export const TOPICS_COMMANDS = group(
   command('create', 'create a topic', CREATE, create),
-  command('list', 'list the topics', LIST, list),
-  command('describe', 'describe topics and their partitions', DESCRIBE, describe),
+  ...SHOW_COMMANDS,
   command('delete', 'delete topics', REMOVE, remove),
   command('alter', 'add partitions to topics, or change their replication factor', ALTER, alter),
   ...KEPT_COMMANDS,
@@ -156,66 +129,6 @@ function newTopic(options: CreateOptions): NewTopic {
       return config;
     }),
   };
-}
-
-async function list({ io, print }: CliContext, options: OptionsOf<typeof LIST>): Promise<void> {
-  const { topics } = await ask(io, options, { kind: 'ListTopics' });
-  const pattern = options.topic === undefined ? /^/ : topicPattern(options.topic);
-  const kept = topics.filter(({ name }) => pattern.test(name) && !isHidden(name, options));
-  const data = kept.map(({ name, topicId, partitions }) => ({ topic: name, topicId, partitions }));
-  print(data, () => data.map(({ topic }) => topic));
-}
-
-async function describe({ io, print }: CliContext, options: DescribeOptions): Promise<void> {
-  if (options.topic !== undefined && options.topicId !== undefined) {
-    throw usageError('give --topic or --topic-id, not both');
-  }
-  const filter = partitionFilter(options);
-  await withAdmin(io, options, async (admin) => {
-    const topics = (await describedTopics(io, admin, options))
-      .filter(({ name }) => !isHidden(name, options))
-      .filter((topic) => filter !== 'topicsWithOverrides' || topic.configs.length > 0 || topic.areConfigsHidden);
-    const needsMinIsr = filter === 'underMinIsrPartitions' || filter === 'atMinIsrPartitions';
-    const { minIsr, warnings } = await findMinIsr(defaultsRequests(io, admin, options), needsMinIsr ? topics : []);
-    for (const warning of warnings) io.err(`warning: ${warning}\n`);
-    const kept = topics
-      .map((topic) => ({ topic, partitions: keptPartitions(topic, filter, minIsr) }))
-      .filter(({ partitions }) => partitions.length > 0 || filter === null || filter === 'topicsWithOverrides');
-    const data = kept.map(({ topic, partitions }) => topicData(topic, partitions));
-    print(data, () => kept.flatMap(({ topic, partitions }) => topicLines(topic, partitions, filter)));
-  });
-}
-
-function isHidden(name: string, { excludeInternal }: OptionsOf<typeof LIST>): boolean {
-  return excludeInternal === true && INTERNAL_TOPICS.includes(name);
-}
-
-function partitionFilter(options: DescribeOptions): PartitionFilter | null {
-  const given = (Object.keys(PARTITION_FILTERS) as PartitionFilter[]).filter((filter) => options[filter]);
-  if (given.length > 1) throw usageError('give only one filter option');
-  return given[0] ?? null;
-}
-
-async function describedTopics(io: CliIo, admin: Admin, options: DescribeOptions): Promise<TopicDescription[]> {
-  const selectors = await selectTopics(admin, options);
-  const { topics, hasHiddenTopics } = await askOn(io, admin, options, { kind: 'DescribeTopics', topics: selectors });
-  // With a filter, an empty output would read as "all is well".
-  if (hasHiddenTopics && partitionFilter(options) !== null)
-    io.err(`warning: ${HIDDEN_TOPICS}, so their partitions are left out\n`);
-  const failure = topics.find((topic) => isFailure(topic));
-  if (failure?.code === 'UNKNOWN_TOPIC_OR_PARTITION' && options.topic !== undefined)
-    throw errorOf({ ...failure, message: `${failure.message}${await suggestTopic(admin, options.topic, options)}` });
-  return topics.map(succeeded);
-}
-
-async function selectTopics(admin: Admin, options: DescribeOptions): Promise<readonly TopicSelector[] | null> {
-  if (options.topicId !== undefined) {
-    const topicId = parseUuid(options.topicId);
-    if (topicId === null) throw usageError(`--topic-id '${options.topicId}': ${uuidProblem(options.topicId)}`);
-    return [{ topicId }];
-  }
-  if (options.topic === undefined) return null;
-  return (await matchingTopics(admin, options.topic, options)).map((name) => ({ name }));
 }
 
 async function remove({ io, print }: CliContext, options: OptionsOf<typeof REMOVE>): Promise<void> {
@@ -277,7 +190,7 @@ function alter(context: CliContext, options: AlterOptions): Promise<void> {
 function alterFactor(context: CliContext, options: AlterOptions, factor: number): Promise<void> {
   return withAdmin(context.io, options, async (admin) => {
     const selectors = (await matchingOrNone(admin, options)).map((name) => ({ name }));
-    const { topics } = await admin.execute({ kind: 'DescribeTopics', topics: selectors });
+    const { topics } = await readAllTopics(admin, { kind: 'DescribeTopics', topics: selectors });
     const found = topics.filter(
       (topic) => !(options.ifExists === true && isFailure(topic) && topic.code === 'UNKNOWN_TOPIC_OR_PARTITION'),
     );
@@ -319,7 +232,7 @@ async function addPartitions({ io, print }: CliContext, options: AlterOptions, c
 }
 
 async function partitionCounts(admin: Admin): Promise<Map<string, number>> {
-  const { topics } = await admin.execute({ kind: 'ListTopics' });
+  const { topics } = await readAllTopics(admin, { kind: 'ListTopics' });
   return new Map(topics.map(({ name, partitions }) => [name, partitions]));
 }
 

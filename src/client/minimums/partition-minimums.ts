@@ -21,11 +21,14 @@ export async function findMinIsr(
   const plain = topics.find((topic) => ownMinIsr(topic) === null);
   const { defaults, warnings } = plain === undefined ? NOT_NEEDED : await findDefaults(plain.name);
   const hidden = topics.filter(({ areConfigsHidden }) => areConfigsHidden).map(({ name }) => name);
-  const assumed = `you lack the permission DescribeConfigs on ${firstNames(hidden, MAX_NAMED)}, so the default ${MIN_INSYNC_REPLICAS} is assumed`;
   return {
     minIsr: (topic, leader) => minIsrOf(ownMinIsr(topic), defaults, leader),
-    warnings: hidden.length === 0 ? warnings : [...warnings, assumed],
+    warnings: hidden.length === 0 ? warnings : [...warnings, hiddenMinimumsText(hidden)],
   };
+}
+
+export function hiddenMinimumsText(topics: readonly string[]): string {
+  return `you lack the permission DescribeConfigs on ${firstNames(topics, MAX_NAMED)}, so the default ${MIN_INSYNC_REPLICAS} is assumed`;
 }
 
 export function ownMinIsr({ configs }: Topic): number | null {

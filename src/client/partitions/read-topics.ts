@@ -35,6 +35,8 @@ export interface DescribeQuery
   extends Pick<DescribeTopicsCommand, 'kind' | 'consistency' | 'topics' | 'filter' | 'brokerId'> {
   /** For the filters about the minimum ISR. It is called at most once, for the first topic without its own value. */
   readonly findMinimums?: FindMinimums;
+  /** For the same filters. It gets each topic whose configs the client may not see, so that the default is assumed. */
+  readonly onHiddenMinimum?: (topic: string) => void;
 }
 
 /** Yields at least one reply. `hasHiddenTopics` of any reply counts. */
@@ -69,7 +71,7 @@ async function* listed(admin: Reader, query: ListQuery): AsyncGenerator<ListTopi
 }
 
 async function* described(admin: Reader, query: DescribeQuery): AsyncGenerator<DescribeTopicsReply, void> {
-  const { findMinimums, ...command } = query;
+  const { findMinimums, onHiddenMinimum, ...command } = query;
   const filter = new TopicFilter(query, needsMinIsr(query.filter) ? findMinimums : undefined);
   const place = new Place(query.topics);
   /** What applies to all further replies. */
@@ -94,6 +96,8 @@ async function* described(admin: Reader, query: DescribeQuery): AsyncGenerator<D
     const { nextCursor: _, ...rest } = page;
     // A topic of the list that is missing now was deleted since.
     const topics = place.advance(page).filter((topic) => query.topics !== null || !isFailure(topic));
+    if (needsMinIsr(query.filter))
+      for (const topic of topics) if (!isFailure(topic) && topic.areConfigsHidden) onHiddenMinimum?.(topic.name);
     yield { ...rest, ...listing, topics: await filter.kept(topics) };
   } while (!place.isAtEnd);
 }

@@ -62,8 +62,9 @@ function* describedResources(
 ): Items<DescribeConfigsReply['resources'][number]> {
   const budget = new ResponseSizeBudget(context.options.maxResponseBytes);
   const work = new StepWork(context.options);
-  for (const { resourceType, resourceName, names } of command.resources) {
+  for (const { resourceType, resourceName, names: asked } of command.resources) {
     const resource = { resourceType, resourceName };
+    const names = command.onlyOwn && resourceType === 'TOPIC' ? ownNames(context, resourceName, asked) : asked;
     const problem = resourceProblem(context, resource);
     const all = problem === null ? configsOf(context, resource, names) : [];
     const documented = command.includeDocumentation === true;
@@ -76,6 +77,10 @@ function* describedResources(
     if (work.spend(DESCRIBE * (1 + all.length))) yield null;
   }
   return null;
+}
+
+function ownNames({ state }: Context, topic: string, asked: Names): Names {
+  return [...state.configs.configsOf('TOPIC', topic).keys()].filter((name) => asked?.includes(name) ?? true);
 }
 
 /** Contains at least those of `names` that the resource has. */

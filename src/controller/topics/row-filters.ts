@@ -24,7 +24,8 @@ export function rowFilters(state: StateView, command: DescribeTopicsCommand): Fi
     const own = text === undefined ? null : wholeNumberOf(text);
     const topic: FilteredTopic = {
       hasOverrides: configs?.size !== 0,
-      minIsr: (leader) => (defaults === undefined ? own : minIsrOf(own, defaults, leader)),
+      // The client must hear of a topic whose minimum it may not know.
+      minIsr: (leader) => (defaults === undefined || configs === null ? own : minIsrOf(own, defaults, leader)),
     };
     return (row) =>
       (brokerId === undefined || partitions.isReplica(row, brokerId)) &&

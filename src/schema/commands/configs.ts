@@ -300,6 +300,8 @@ export interface DescribeConfigsCommand extends Query {
   })[];
   /** Also returns what each config does. */
   readonly includeDocumentation?: true;
+  /** Of a topic, only the configs that it overrides. Controllers before 0.10.0 ignore this field. */
+  readonly onlyOwn?: true;
 }
 
 /** The reply to {@link DescribeConfigsCommand}. */
@@ -316,6 +318,7 @@ export const describeConfigs = query<DescribeConfigsCommand, DescribeConfigsRepl
     resources: [1, repeated(ofResource({ names: [2, optional(wrappedList(string))] }))],
     includeDocumentation: [3, absentAs(undefined, onlyTrue)],
     consistency: [2, consistency],
+    onlyOwn: [4, absentAs(undefined, onlyTrue)],
   },
   reply: {
     resources: [1, repeated(ofResource({ result: inlineOutcome({ configs: [2, repeated(configDescription)] }, 3) }))],

@@ -85,6 +85,20 @@ describe('configs describe --all', () => {
     expect(err).toBe('');
   });
 
+  test('shows each of many topics as it shows it alone, and asks the brokers about only a few', async () => {
+    cluster.settingsOf = () => ({ 'retention.ms': '259200000', 'segment.ms': '600000' });
+    const names = Array.from({ length: 120 }, (_, at) => `t${at + 100}`);
+    for (const [at, resourceName] of names.entries()) {
+      createTopic(cluster.world, resourceName, [[1]]);
+      if (at % 3 > 0) changeSettings(cluster.world, { ...ORDERS, resourceName }, { 'retention.ms': `${at}000` });
+    }
+    const all = await cluster.run('configs describe --entity-type topics --all');
+    expect(cluster.logins).toHaveLength(2);
+    let alone = '';
+    for (const name of ['orders', ...names]) alone += (await cluster.run(`configs describe --topic ${name} --all`)).out;
+    expect(all).toMatchObject({ out: alone, err: '' });
+  });
+
   test('does not call a value from log.retention.hours a default, as Kafka does', async () => {
     cluster.settingsOf = () => ({ 'retention.ms': ['259200000', 'DEFAULT_CONFIG'] });
     const { out } = await cluster.run('configs describe --topic orders --all --json');
