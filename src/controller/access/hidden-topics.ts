@@ -26,6 +26,12 @@ function namedTopics<R extends { readonly topics: readonly object[] }>(reply: R,
   return { ...reply, topics: reply.topics.filter((topic) => !('name' in topic) || maySee(String(topic.name))) };
 }
 
+/** A client that needs all topics must learn that it has only some. The console relies on this for its plans. */
+function allTopics<R extends { readonly topics: readonly object[] }>(reply: R, sight: Sight): R {
+  const visible = namedTopics(reply, sight);
+  return visible.topics.length === reply.topics.length ? reply : { ...visible, hasHiddenTopics: true };
+}
+
 /** A topic may have been restored under a name that is hidden. */
 const keptTopics: Filter<'ListKeptTopics'> = (reply, sight) => ({
   ...reply,
@@ -36,9 +42,9 @@ const keptTopics: Filter<'ListKeptTopics'> = (reply, sight) => ({
 
 /** The replies that list topics which the client has not named, each with the way to leave hidden ones out. */
 const LISTINGS: { readonly [K in Reply['kind']]?: Filter<K> } = {
-  ListTopics: namedTopics,
+  ListTopics: allTopics,
   ListKeptTopics: keptTopics,
-  DescribeTopics: namedTopics,
+  DescribeTopics: allTopics,
   DescribeStopImpact: namedTopics,
   DescribeLeaderships: namedTopics,
   ListPartitionReassignments: namedTopics,
