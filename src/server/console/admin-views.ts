@@ -46,14 +46,19 @@ export async function moves(client: ConsoleReader, query: Query): Promise<Page<M
   const { topics } = await client.execute({ kind: 'ListPartitionReassignments', topics: null });
   const { state } = client.node.driver.inspect();
   const defaults = client.node.metrics.survey.minimums();
-  const moves = topics.flatMap(({ name, partitions }) => {
-    const topic = state.topics.byName(name);
-    // This controller may not know a new topic or partition yet.
-    if (topic === undefined) return [];
-    const known = partitions.filter(({ partition }) => partition < topic.partitionCount);
-    return known.map(({ partition }) => ({ topic: name, ...partitionRow(state, defaults, topic, partition) }));
-  });
-  return page(client, moves, query, 'partitions', 'reassign', 'list');
+  const { offset, limit } = query.page();
+  const items: Move[] = [];
+  let total = 0;
+  for (const { name, partitions } of topics) {
+    const shown = partitions.slice(Math.max(0, offset - total), Math.max(0, offset + limit - total));
+    total += partitions.length;
+    const topic = shown.length === 0 ? undefined : state.topics.byName(name);
+    // The topic may have been deleted since.
+    for (const { partition } of shown)
+      if (topic !== undefined && partition < topic.partitionCount)
+        items.push({ topic: name, ...partitionRow(state, defaults, topic, partition) });
+  }
+  return { total, items, ...withCommandLine(client.node, 'partitions', 'reassign', 'list') };
 }
 
 export async function features(client: ConsoleReader): Promise<FeatureList> {
@@ -92,14 +97,16 @@ export async function users(client: ConsoleReader, query: Query): Promise<Page<U
     return { name: user, mechanisms: isFailure(result) ? [] : result.credentials.map(({ mechanism }) => mechanism) };
   });
   rows.sort((a, b) => naturalOrder(a.name, b.name));
-  const found = rows.filter(({ name }) => fits(query, name));
+  const fits = searchOf(query);
+  const found = rows.filter(({ name }) => fits(name));
   return page(client, found, query, 'users', 'list');
 }
 
 /** Parameters `text`, `offset`, `limit`. */
 export async function acls(client: ConsoleReader, query: Query): Promise<Page<Acl>> {
   const { acls } = await client.execute({ kind: 'DescribeAcls', filter: EVERY_ACL });
-  const found = acls.filter(({ principal, resourceName }) => fits(query, `${principal} ${resourceName}`));
+  const fits = searchOf(query);
+  const found = acls.filter(({ principal, resourceName }) => fits(`${principal} ${resourceName}`));
   return page(client, found, query, 'acls', 'list');
 }
 
@@ -169,6 +176,7 @@ function page<T>(client: ConsoleReader, all: readonly T[], query: Query, ...comm
   return { total: all.length, items: all.slice(offset, offset + limit), ...withCommandLine(client.node, ...command) };
 }
 
-function fits(query: Query, text: string): boolean {
-  return text.toLowerCase().includes(query.text('text').toLowerCase());
+function searchOf(query: Query): (text: string) => boolean {
+  const wanted = query.text('text').toLowerCase();
+  return (text) => wanted === '' || text.toLowerCase().includes(wanted);
 }

@@ -8,7 +8,7 @@ import type { HealthAdmin } from '../../client/health/health-admin.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
 import { TRANSFER_LEADERSHIP } from '../../controller/access/authorize-request.ts';
 import type { AuditLogDescription, AuditQuery } from '../../schema/audit.ts';
-import type { Command, Replies } from '../../schema/commands/commands.ts';
+import { type Command, declarationOf, isRead, type Replies } from '../../schema/commands/commands.ts';
 import type {
   CommandResult,
   ControllerDescription,
@@ -64,10 +64,13 @@ export class ConsoleClient implements ConsoleReader {
     return this.client.addresses();
   }
 
-  /** Runs a command on the active controller, with the rights of `user`. Left out: with those of this controller. */
+  /** Runs a command with the rights of `user`, or else of this controller. The result is never out of date. */
   async execute<C extends Command>(command: C, user?: RequestUser): Promise<Replies[C['kind']]> {
     if (this.leads) return this.executeHere(command, user);
     this.#mustKnowLeader();
+    // This controller makes a long reply in steps, but would decode the leader's in one.
+    if (isRead(command) && declarationOf(command.kind).servedBy === 'any controller')
+      return this.executeHere<C>(command, user);
     const reply = await this.#forward(command, user);
     // A leader of release 0.5.0 or earlier records only this controller as the client.
     if (isAudited(command))

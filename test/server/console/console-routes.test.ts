@@ -365,6 +365,22 @@ describe('changes', () => {
     expect((await get<Page<Move>>('/api/moves')).total).toBe(0);
   });
 
+  test('shows the moves of several topics page by page', async () => {
+    const names = ['orders.us-0', 'orders.us-1', 'payments-0', 'payments-1'];
+    const moveAll = async (replicas: readonly number[] | null): Promise<void> => {
+      const partitions = [0, 1].map((partition) => ({ partition, replicas }));
+      const topics = ['orders.us', 'payments'].map((name) => ({ name, partitions }));
+      await shown.run({ kind: 'AlterPartitionReassignments', topics, allowReplicationFactorChange: true });
+    };
+    await moveAll([103]);
+    for (const offset of [0, 1, 2, 3, 4]) {
+      const { total, items } = await get<Page<Move>>(`/api/moves?offset=${offset}&limit=2`);
+      const found = items.map(({ topic, partition }) => `${topic}-${partition}`);
+      expect([total, found]).toEqual([4, names.slice(offset, offset + 2)]);
+    }
+    await moveAll(null);
+  });
+
   test('a dry run of a config or feature change alters nothing, and an invalid value is rejected', async () => {
     const setting = { kind: 'set-setting', resourceType: 'TOPIC', resourceName: 'orders.us', name: 'retention.ms' };
     const retention = async (): Promise<Setting | undefined> =>

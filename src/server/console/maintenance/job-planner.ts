@@ -29,8 +29,8 @@ import type { KafkaViews } from '../kafka/kafka-views.ts';
 import { asController } from '../rights/user-readers.ts';
 
 const KEPT_MS = 10 * 60_000;
-/** This controller makes their replies in steps, but would decode the leader's in one. */
-const LARGE_QUERIES: readonly Command['kind'][] = [
+/** A plan needs configs that it does not show, so these run with the rights of the controller. */
+const OWN_QUERIES: readonly Command['kind'][] = [
   'ListTopics',
   'DescribeTopics',
   'DescribeConfigs',
@@ -100,7 +100,7 @@ export class JobPlanner {
       const { client, execute, session } = context;
       const local = asController(client, session);
       const sources: JobSources = {
-        admin: { execute: (each) => (LARGE_QUERIES.includes(each.kind) ? local.executeHere(each) : execute(each)) },
+        admin: { execute: (each) => (OWN_QUERIES.includes(each.kind) ? local.execute(each) : execute(each)) },
         sizesOf: this.#kafka.sizesOf(session),
         disksOf: this.#kafka.disksOf(session),
         configsOf: async (_, { resources: [resource] }) =>
