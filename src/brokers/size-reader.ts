@@ -23,9 +23,9 @@ export async function replicaSizes(
   brokers: BrokerConnections,
   places: readonly ReplicaPlace[],
 ): Promise<readonly (number | null)[]> {
+  const byBroker = Map.groupBy(places, ({ brokerId }) => brokerId);
   const responses = await brokers.all(async (broker) => {
-    const own = places.filter(({ brokerId }) => brokerId === broker.brokerId);
-    const reported = await describeLogDirs(broker, own);
+    const reported = await describeLogDirs(broker, byBroker.get(broker.brokerId) ?? []);
     return [broker.brokerId, { current: replicasIn(reported), future: futuresIn(reported) }] as const;
   });
   const stored = new Map(responses);

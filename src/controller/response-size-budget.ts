@@ -18,6 +18,9 @@ const PART_BYTES = 2;
 const PARTITION_BYTES = PART_BYTES + PART_BYTES;
 /** The broker id and the directory of a replica. */
 const REPLICA_BYTES = 1 + UUID_BYTES;
+/** The error, number, leader and epoch of a partition in Kafka's protocol, with the lengths of its lists. */
+const KAFKA_PARTITION_BYTES = 18;
+const KAFKA_ID_BYTES = 4;
 const TOPIC_BYTES = PART_BYTES + UUID_BYTES + PART_BYTES;
 
 export class ResponseSizeBudget {
@@ -45,6 +48,11 @@ export class ResponseSizeBudget {
   /** Reserves space for a partition. Returns the failure if it does not fit, or null. */
   reservePartition(replicas: number): Failure | null {
     return this.#reserve(PARTITION_BYTES + replicas * REPLICA_BYTES);
+  }
+
+  /** The same in Kafka's protocol, which has no directories. A replica is also in the ISR, or offline. */
+  reserveKafkaPartition(replicas: number): Failure | null {
+    return this.#reserve(KAFKA_PARTITION_BYTES + 2 * replicas * KAFKA_ID_BYTES);
   }
 
   /** Reserves space for a partition with a reassignment. Returns the failure if it does not fit, or null. */

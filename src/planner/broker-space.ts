@@ -209,6 +209,14 @@ export function sizeIn(reports: Iterable<DiskReport | undefined>, name: string):
   return size;
 }
 
+/** {@link sizeIn} for all partitions, in one pass. */
+export function sizesIn(reports: readonly DiskReport[]): ReadonlyMap<string, number> {
+  const sizes = new Map<string, number>();
+  for (const { replicas } of reports)
+    for (const [name, { bytes }] of replicas) if (bytes > (sizes.get(name) ?? -1)) sizes.set(name, bytes);
+  return sizes;
+}
+
 /** Names the brokers, the missing bytes, and the ways out. */
 export function shortageText(shortages: readonly Shortage[], reservePercent: number): string {
   const named = shortages

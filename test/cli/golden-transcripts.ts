@@ -50,8 +50,9 @@ async function perform(
 
 /**
  * Formats a request on one line, or with a line for each list item if it is long. A request for everything is omitted.
+ * So is the size of a page.
  */
-function commandLines({ kind, ...fields }: { readonly kind: string }): string {
+function commandLines({ kind, limit: _, ...fields }: { readonly kind: string; readonly limit?: unknown }): string {
   const line = `? ${kind} ${words(fields)}`;
   if (line.endsWith(' ')) return '';
   return `${line.length <= 160 ? line : `? ${kind} ${words(fields, '\n?   ')}`}\n`;

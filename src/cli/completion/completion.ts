@@ -1,5 +1,6 @@
 import type { CommandUnknownOpts as Command, Option } from '@commander-js/extra-typings';
 import { QuorateError } from '../../base/error.ts';
+import { readAllTopics } from '../../client/partitions/read-topics.ts';
 import type { CliIo } from '../cli-io.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
 import { type GlobalOptions, HELP_TEXT } from '../options.ts';
@@ -107,7 +108,7 @@ function words(all: readonly Word[], typed: string, prefix = ''): string[] {
 async function topicNames(io: CliIo, options: GlobalOptions): Promise<readonly string[]> {
   try {
     const { topics } = await withAdmin(io, { ...options, timeout: TOPICS_TIMEOUT_SECONDS }, (admin) =>
-      admin.execute({ kind: 'ListTopics', consistency: 'local' }),
+      readAllTopics(admin, { kind: 'ListTopics', consistency: 'local' }),
     );
     return topics.map(({ name }) => name);
   } catch (thrown) {

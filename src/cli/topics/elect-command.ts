@@ -6,7 +6,13 @@
 import { usageError } from '../../base/common-errors.ts';
 import { orWhy } from '../../client/health/survey.ts';
 import { nameOf, type TopicPartition } from '../../client/partitions/described-partitions.ts';
-import { electForecast, type Forecast, forecastsOf, partitionsOf } from '../../client/partitions/elections.ts';
+import {
+  electForecast,
+  electLeaders,
+  type Forecast,
+  forecastsOf,
+  partitionsOf,
+} from '../../client/partitions/elections.ts';
 import type { ElectedPartition, ElectionType, ElectLeadersReply } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { OptionsOf } from '../command.ts';
@@ -58,7 +64,7 @@ export async function elect(context: CliContext, options: ElectOptions): Promise
       return;
     }
     const isUnclean = electionType === 'UNCLEAN';
-    // The election must stay possible if the list of all partitions is too large, or the user may not read it.
+    // The election must stay possible if the user may not read all partitions.
     const needsForecasts = isUnclean && (options.yes !== true || hasBrokerLogin(options));
     const forecasts = !needsForecasts ? [] : partitions === null ? await orWhy(forecast) : await forecast();
     if (isUnclean && options.yes !== true) await confirm(io, options, costOf(forecasts, partitions === null));
@@ -67,11 +73,7 @@ export async function elect(context: CliContext, options: ElectOptions): Promise
       return;
     }
     const requested = options.leader === undefined ? electionType : 'DESIGNATED';
-    printOutcome(
-      context,
-      electionType,
-      await admin.execute({ kind: 'ElectLeaders', electionType: requested, partitions }),
-    );
+    printOutcome(context, electionType, await electLeaders(admin, requested, partitions));
   });
 }
 

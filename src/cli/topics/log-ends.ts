@@ -1,7 +1,10 @@
 /** Asks Kafka's brokers for the log ends that the controller does not know, with the user's own login. */
+
 import { isFailure, QuorateError } from '../../base/error.ts';
+import type { Uuid } from '../../base/uuid.ts';
 import type { Admin } from '../../client/admin.ts';
-import { nameOf } from '../../client/partitions/described-partitions.ts';
+import { namedTopics } from '../../client/partitions/all-topics.ts';
+import { type NamedPartition, nameOf } from '../../client/partitions/described-partitions.ts';
 import { thisMachine } from '../../config/host-environment.ts';
 import { brokerKindOf } from '../../metadata/brokers.ts';
 import {
@@ -44,14 +47,11 @@ export async function withLogEnds(
   ]);
   const credentials = readKafkaClient(file, thisMachine.environment);
   const { brokers } = await admin.execute({ kind: 'DescribeBrokers', brokerIds: null });
-  const names = [...new Set(explained.map(({ topic }) => topic))].map((name) => ({ name }));
-  const { topics } = await admin.execute({ kind: 'DescribeTopics', topics: names });
-  const described = new Map(
-    topics
-      .flatMap((topic) => (isFailure(topic) ? [] : [topic]))
-      .flatMap(({ name: topic, topicId, partitions }) => partitions.map((one) => ({ ...one, topic, topicId })))
-      .map((partition) => [nameOf(partition), partition]),
-  );
+  const byTopic = Map.groupBy(explained, ({ topic }) => topic);
+  const described = new Map<string, NamedPartition & { readonly topicId: Uuid }>();
+  for await (const { name: topic, topicId, partitions } of namedTopics(admin, byTopic.keys(), true))
+    for (const one of (byTopic.get(topic) ?? []).flatMap(({ partition }) => partitions[partition] ?? []))
+      described.set(nameOf({ topic, partition: one.partition }), { ...one, topic, topicId });
   const found = new Map<string, ReportedLog>();
   const queries = await io.openBrokers();
   for (const broker of brokers) {

@@ -2,15 +2,15 @@
  * `quorate partitions reassign …`: moves partitions to other brokers, with the files, flags and text of Kafka's tool.
  */
 
+import { isDeepStrictEqual } from 'node:util';
 import { usageError } from '../../base/common-errors.ts';
 import { diskRequests } from '../../client/broker-requests.ts';
+import { type PartitionReplicas, without } from '../../client/partitions/described-partitions.ts';
 import {
-  comingReplicas,
-  type Difference,
-  describedPartitions,
-  differenceOf,
-} from '../../client/partitions/described-partitions.ts';
-import { generateReassignment } from '../../client/partitions/reassign-generate.ts';
+  type ComingPartition,
+  comingPartitions,
+  generateReassignment,
+} from '../../client/partitions/reassign-generate.ts';
 import { writeNewFile } from '../../directories/new-file.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, group, type OptionsOf } from '../command.ts';
@@ -22,7 +22,6 @@ import { EXECUTE, executeReassignment } from './reassign-execute.ts';
 import { LIST, listReassignments, VERIFY, verifyReassignment } from './reassign-progress.ts';
 import { printedNotices } from './reassign-text.ts';
 import {
-  byName,
   CURRENT_HEADING,
   PROPOSED_HEADING,
   readTopicsToMove,
@@ -60,22 +59,26 @@ async function generate({ io, print }: CliContext, options: GenerateOptions): Pr
     brokerIds: options.brokerList === undefined ? null : parseBrokerList(options.brokerList),
     ignoresRacks: options.disableRackAware === true,
   };
-  const { now, current, proposed } = await withAdmin(io, options, async (admin) => {
+  const { current, proposed } = await withAdmin(io, options, async (admin) => {
     const names = listed ?? (await matchingTopics(admin, topic ?? ''));
-    const partitions = [...(await describedPartitions(admin, names)).values()].sort(byName);
-    const coming = partitions.map((partition) => ({ ...partition, replicas: comingReplicas(partition) }));
+    const coming = await comingPartitions(admin, names);
     const sources = { admin, disksOf: diskRequests(io, admin, options), notices: printedNotices(io) };
-    return { now: partitions, current: coming, proposed: await generateReassignment(sources, coming, choice) };
+    return { current: coming, proposed: await generateReassignment(sources, coming, choice) };
   });
   if (options.save !== undefined) writeNewFile(options.save, `${reassignmentJson(proposed)}\n`);
   const data = { current: reassignmentData(current), proposed: reassignmentData(proposed) };
   print(data, () => [CURRENT_HEADING, reassignmentJson(current), '', PROPOSED_HEADING, reassignmentJson(proposed)]);
-  const differences = now.flatMap((partition, at) => differenceOf(partition, proposed[at]?.replicas ?? []) ?? []);
-  io.err(`${summary(differences, now.length)}\n`);
+  io.err(`${summary(current, proposed)}\n`);
 }
 
-function summary(differences: readonly Difference[], partitions: number): string {
-  const copies = differences.reduce((sum, { copiedTo }) => sum + copiedTo.length, 0);
-  const changed = `${differences.length} of ${partitions} partition(s) change`;
-  return `note: ${differences.length === 0 ? 'no partition changes' : `${changed}, ${copies} replica(s) will be copied`}`;
+function summary(current: readonly ComingPartition[], proposed: readonly PartitionReplicas[]): string {
+  let [changes, copies] = [0, 0];
+  for (const [at, { replicas, settled }] of current.entries()) {
+    const to = proposed[at]?.replicas ?? [];
+    if (isDeepStrictEqual(replicas, to)) continue;
+    changes++;
+    copies += without(to, settled).length;
+  }
+  const changed = `${changes} of ${current.length} partition(s) change`;
+  return `note: ${changes === 0 ? 'no partition changes' : `${changed}, ${copies} replica(s) will be copied`}`;
 }

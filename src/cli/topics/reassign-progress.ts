@@ -79,7 +79,7 @@ export async function verifyReassignment(context: CliContext, options: OptionsOf
   await withAdmin(context.io, options, async (admin) => {
     const sources = { admin, disksOf: diskRequests(context.io, admin, options) };
     const readLines = async (): Promise<readonly Line[]> => {
-      const verified = (await verifyPlan(admin, wanted)).map(verifiedLine);
+      const verified = await verifyPlan(admin, wanted, verifiedLine);
       const misplaced = await verifyPlacements(sources, placements);
       return verified.map((line) => withDirectory(line, misplaced.get(nameOf(line.data))));
     };

@@ -4,20 +4,14 @@
  */
 
 import { must } from '../../base/assert.ts';
-import { errorOf, isFailure } from '../../base/error.ts';
 import type { ReplicaPlace } from '../../brokers/readings.ts';
 import type { Steps } from '../../planner/draft.ts';
 import { Layout, type LayoutPartition } from '../../planner/layout.ts';
 import type { PartitionDescription, TopicDescription } from '../../schema/commands/commands.ts';
-import type { AdminClient } from '../admin-client.ts';
 import { inTurns } from './in-turns.ts';
 
-/** Few, so that their objects are gone before the next garbage collection. */
-const PARTITIONS_PER_REQUEST = 2_000;
-/** More, because each reading asks all brokers. */
+/** Many, because each reading asks all brokers. */
 const SIZES_PER_READING = 10_000;
-/** The controller describes the next topics while the last ones are decoded and added. */
-const MAX_OPEN_REQUESTS = 3;
 const PARTITIONS_PER_STEP = 1_000;
 
 /** The bytes of each replica, in order; null: not known. A text: why no size is known. */
@@ -37,7 +31,7 @@ interface SizeReading {
 export const NO_BROKER = -1;
 
 export class ClusterLayout {
-  readonly layout: Layout;
+  readonly layout: Layout = new Layout();
   /** In the order of their time. */
   readonly readings: SizeReading[] = [];
   /** The number of partitions whose size is not known. They count as empty. */
@@ -50,35 +44,21 @@ export class ClusterLayout {
   readonly #unread: ReplicaPlace[] = [];
   readonly #monotonicMs: () => number;
 
-  private constructor(partitions: number, monotonicMs: () => number) {
-    this.layout = new Layout(partitions);
+  private constructor(monotonicMs: () => number) {
     this.#monotonicMs = monotonicMs;
   }
 
-  /** A topic that is deleted meanwhile is left out. */
   static async read(
-    admin: Pick<AdminClient, 'execute'>,
-    topics: readonly { readonly name: string; readonly partitions: number }[],
+    topics: AsyncIterable<TopicDescription>,
     sizesOf: SizesOf,
     choose: Choose,
     monotonicMs: () => number = () => performance.now(),
   ): Promise<ClusterLayout> {
-    const count = topics.reduce((sum, { partitions }) => sum + partitions, 0);
-    const cluster = new ClusterLayout(count, monotonicMs);
-    // Nothing keeps topics that are added. Otherwise they would live long enough to need a full garbage collection.
-    const requested: Promise<readonly TopicDescription[]>[] = [];
-    const addNext = async (): Promise<void> => {
-      const described = await must(requested.shift(), 'no topics are requested');
-      await inTurns(cluster.#add(described, choose));
+    const cluster = new ClusterLayout(monotonicMs);
+    for await (const topic of topics) {
+      await inTurns(cluster.#add(topic, choose));
       while (cluster.#unread.length >= SIZES_PER_READING) await cluster.#readSizes(sizesOf);
-    };
-    for (const names of inRequests(topics)) {
-      const response = describe(admin, names);
-      // Its error is thrown in its turn, unless an earlier one has ended the reading.
-      response.catch(() => undefined);
-      if (requested.push(response) === MAX_OPEN_REQUESTS) await addNext();
     }
-    while (requested.length > 0) await addNext();
     if (cluster.#unread.length > 0) await cluster.#readSizes(sizesOf);
     return cluster;
   }
@@ -115,15 +95,12 @@ export class ClusterLayout {
     this.readings.push({ first, atMs: this.#monotonicMs(), brokerIds });
   }
 
-  *#add(topics: readonly TopicDescription[], choose: Choose): Steps {
-    const { layout } = this;
-    for (const { name: topic, partitions } of topics) {
-      this.#topics.push({ name: topic, first: layout.size });
-      this.unsized += partitions.length;
-      for (let start = 0; start < partitions.length; start += PARTITIONS_PER_STEP) {
-        this.#addPartitions(topic, partitions.slice(start, start + PARTITIONS_PER_STEP), choose);
-        yield null;
-      }
+  *#add({ name: topic, partitions }: TopicDescription, choose: Choose): Steps {
+    this.#topics.push({ name: topic, first: this.layout.size });
+    this.unsized += partitions.length;
+    for (let start = 0; start < partitions.length; start += PARTITIONS_PER_STEP) {
+      if (start > 0) yield null;
+      this.#addPartitions(topic, partitions.slice(start, start + PARTITIONS_PER_STEP), choose);
     }
   }
 
@@ -133,29 +110,4 @@ export class ClusterLayout {
       if (this.sizeProblem === null) this.#unread.push({ brokerId: each.leader, topic, partition: each.partition });
     }
   }
-}
-
-async function describe(
-  admin: Pick<AdminClient, 'execute'>,
-  names: readonly { readonly name: string }[],
-): Promise<readonly TopicDescription[]> {
-  const { topics } = await admin.execute({ kind: 'DescribeTopics', topics: names });
-  return topics.flatMap((topic) => {
-    if (isFailure(topic) && topic.code !== 'UNKNOWN_TOPIC_OR_PARTITION') throw errorOf(topic);
-    return isFailure(topic) ? [] : [topic];
-  });
-}
-
-function* inRequests(
-  topics: readonly { readonly name: string; readonly partitions: number }[],
-): Generator<readonly { readonly name: string }[]> {
-  let [names, count] = [[] as { name: string }[], 0];
-  for (const { name, partitions } of topics) {
-    names.push({ name });
-    count += partitions;
-    if (count < PARTITIONS_PER_REQUEST) continue;
-    yield names;
-    [names, count] = [[], 0];
-  }
-  if (names.length > 0) yield names;
 }

@@ -1,9 +1,11 @@
 /** Reads the free space of the brokers for a plan. What running reassignments have yet to copy counts as used. */
+
 import { DISK_RESERVE, reservePercentOf } from '../../base/disk-reserve.ts';
 import { isFailure, QuorateError } from '../../base/error.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
-import { BrokerSpace, type DiskReport, type Shortage, shortageText, sizeIn } from '../../planner/broker-space.ts';
+import { BrokerSpace, type DiskReport, type Shortage, shortageText, sizesIn } from '../../planner/broker-space.ts';
 import type { AdminClient } from '../admin-client.ts';
+import { movingPartitions, nameOf } from '../partitions/described-partitions.ts';
 
 type Admin = Pick<AdminClient, 'execute'>;
 
@@ -20,6 +22,7 @@ export type DisksOf = (
 export class ClusterSpace {
   readonly reports: readonly DiskReport[];
   readonly #spaces = new Map<number, BrokerSpace>();
+  #sizes: ReadonlyMap<string, number> | undefined;
   readonly reservePercent: number;
   /** Why a broker may have no report; null: none is expected. */
   readonly #problem: string | null;
@@ -33,9 +36,8 @@ export class ClusterSpace {
   ): Promise<ClusterSpace> {
     const reservePercent = await readReserve(admin);
     if (reservePercent === null) return new ClusterSpace([], 0, `${DISK_RESERVE} turns the check off`);
-    const { topics } = await admin.execute({ kind: 'ListPartitionReassignments', topics: null });
-    const running = topics
-      .flatMap(({ name, partitions }) => partitions.map((one) => ({ name: `${name}-${one.partition}`, ...one })))
+    const running = (await movingPartitions(admin))
+      .map((one) => ({ name: nameOf(one), addingReplicas: one.addingReplicas }))
       .filter(({ name }) => !replaced.has(name));
     const reports = await disksOf([...names, ...running.map(({ name }) => name)]);
     if (reports === null || typeof reports === 'string') return new ClusterSpace([], reservePercent, reports);
@@ -59,7 +61,8 @@ export class ClusterSpace {
 
   /** null: not known. */
   sizeOf(name: string): number | null {
-    return sizeIn(this.reports, name);
+    this.#sizes ??= sizesIn(this.reports);
+    return this.#sizes.get(name) ?? null;
   }
 
   /** Says which of these brokers, which get copies, were not checked. */

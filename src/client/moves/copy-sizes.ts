@@ -53,8 +53,7 @@ async function measureNewReplicas(
     return added.map((brokerId) => ({ topic, partition, brokerId, plannedBytes: bytes / added.length }));
   });
   if (copies.length === 0) return [];
-  const topics = copies.map(({ topic }) => topic);
-  const partitions = await describedPartitions(admin, topics, true);
+  const partitions = await describedPartitions(admin, copies, true);
   const places = copies.flatMap(({ topic, partition, brokerId }) => [
     { topic, partition, brokerId },
     { topic, partition, brokerId: partitions.get(nameOf({ topic, partition }))?.leader ?? -1 },

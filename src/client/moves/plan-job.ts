@@ -16,7 +16,7 @@ import type { PartitionDescription, PartitionMove } from '../../schema/commands/
 import { MAX_MOVES_PER_JOB } from '../../schema/commands/move-jobs.ts';
 import { sicknessText } from '../../schema/sickness-text.ts';
 import type { AdminClient } from '../admin-client.ts';
-import { allTopicsOf } from '../partitions/all-topics.ts';
+import { allTopics } from '../partitions/all-topics.ts';
 import { type BrokerChange, brokerChanges } from './broker-changes.ts';
 import { type Choose, ClusterLayout, type SizesOf } from './cluster-layout.ts';
 import { ClusterSpace, type DisksOf } from './cluster-space.ts';
@@ -74,10 +74,9 @@ export async function planJob(
     if (!isLeftOut) throw new QuorateError(code, `partition ${name} cannot move: ${reason}`);
     if (blocked.count++ === 0) blocked.first = `${name}: ${reason}`;
   });
-  const listed = await admin.execute({ kind: 'ListTopics' });
   const isAboutAll = request.type === 'DECOMMISSION' || request.type === 'REBALANCE';
-  const topics = isAboutAll ? allTopicsOf(listed) : listed.topics;
-  const cluster = await ClusterLayout.read(admin, topics, sizesOf, choose, meter.monotonicMs);
+  const topics = allTopics(admin, {}, !isAboutAll);
+  const cluster = await ClusterLayout.read(topics, sizesOf, choose, meter.monotonicMs);
   const { layout } = cluster;
   const unknown = leaving.find((id) => !brokers.has(id) && !layout.brokerIds.includes(id));
   if (unknown !== undefined)

@@ -1,6 +1,6 @@
 /** Forecasts the result of leader elections from the controller's explanations, and elects the forecast leaders. */
 
-import { isFailure, succeeded } from '../../base/error.ts';
+import { succeeded } from '../../base/error.ts';
 import { electionLoss } from '../../metadata/partitions/log-end.ts';
 import { TRANSACTIONS_TOPIC } from '../../metadata/partitions/transaction-log.ts';
 import type {
@@ -9,10 +9,13 @@ import type {
   ElectionType,
   ElectLeadersReply,
   PartitionExplanation,
+  TopicDescription,
 } from '../../schema/commands/commands.ts';
 import type { Admin } from '../admin.ts';
-import { allTopicsOf } from './all-topics.ts';
-import { describedPartitions, type TopicPartition } from './described-partitions.ts';
+import { orWhy } from '../health/survey.ts';
+import { allTopics, namedTopics } from './all-topics.ts';
+import type { TopicPartition } from './described-partitions.ts';
+import { inRequests, PARTITIONS_PER_REQUEST } from './in-requests.ts';
 
 export type Forecast = TopicPartition & ElectionForecast;
 
@@ -58,28 +61,47 @@ export async function electForecast(admin: Admin, forecasts: readonly Forecast[]
       leader === null ? [] : [{ topic, partition, leader }],
     );
     const others = group.flatMap(({ topic, partition, leader }) => (leader === null ? [{ topic, partition }] : []));
-    if (chosen.length > 0)
-      replies.push(await admin.execute({ kind: 'ElectLeaders', electionType: 'DESIGNATED', partitions: chosen }));
-    if (others.length > 0)
-      replies.push(await admin.execute({ kind: 'ElectLeaders', electionType: 'UNCLEAN', partitions: others }));
+    if (chosen.length > 0) replies.push(await electLeaders(admin, 'DESIGNATED', chosen));
+    if (others.length > 0) replies.push(await electLeaders(admin, 'UNCLEAN', others));
   }
   return { kind: 'ElectLeaders', partitions: replies.flatMap(({ partitions }) => partitions) };
 }
 
-export async function partitionsOf(admin: Admin, name: string): Promise<readonly ElectedPartition[]> {
-  const described = await describedPartitions(admin, [name]);
-  return [...described.values()].map(({ partition }) => ({ topic: name, partition }));
+/** `partitions` null: all that need this election. */
+export async function electLeaders(
+  admin: Admin,
+  electionType: ElectionType,
+  partitions: readonly ElectedPartition[] | null,
+): Promise<ElectLeadersReply> {
+  const kind = 'ElectLeaders';
+  const send = async (some: readonly ElectedPartition[] | null): Promise<ElectLeadersReply['partitions']> =>
+    (await admin.execute({ kind, electionType, partitions: some })).partitions;
+  if (partitions !== null) return { kind, partitions: await inRequests(partitions, send) };
+  // The controller finds them itself, also those that the user may not describe, but its response must fit.
+  const needed = await orWhy(() => partitionsInNeed(admin, electionType));
+  if (typeof needed === 'string' || needed.length <= PARTITIONS_PER_REQUEST)
+    return { kind, partitions: await send(null) };
+  const isOfTransactions = ({ topic }: ElectedPartition): number => Number(topic === TRANSACTIONS_TOPIC);
+  const results = await inRequests(
+    needed.toSorted((a, b) => isOfTransactions(a) - isOfTransactions(b)),
+    send,
+  );
+  return { kind, partitions: results.filter(({ failure }) => failure?.code !== 'ELECTION_NOT_NEEDED') };
 }
 
-async function partitionsInNeed(admin: Admin, type: ElectionType): Promise<readonly ElectedPartition[]> {
-  const topics = allTopicsOf(await admin.execute({ kind: 'DescribeTopics', topics: null }));
-  return topics.flatMap((topic) =>
-    isFailure(topic)
-      ? []
-      : topic.partitions
-          .filter(({ leader, replicas }) => (type === 'PREFERRED' ? leader !== replicas[0] : leader < 0))
-          .map(({ partition }) => ({ topic: topic.name, partition })),
-  );
+export function partitionsOf(admin: Admin, name: string): Promise<readonly ElectedPartition[]> {
+  return partitionsIn(namedTopics(admin, [name]));
+}
+
+function partitionsInNeed(admin: Admin, type: ElectionType): Promise<readonly ElectedPartition[]> {
+  return partitionsIn(allTopics(admin, { filter: type === 'PREFERRED' ? 'NOT_PREFERRED_LEADER' : 'UNAVAILABLE' }));
+}
+
+async function partitionsIn(topics: AsyncIterable<TopicDescription>): Promise<readonly ElectedPartition[]> {
+  const all: ElectedPartition[] = [];
+  for await (const { name: topic, partitions } of topics)
+    for (const { partition } of partitions) all.push({ topic, partition });
+  return all;
 }
 
 /** The forecast for an unclean election in which only this replica may become the leader. */

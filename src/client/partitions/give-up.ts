@@ -23,7 +23,7 @@ import { inTurns } from '../moves/in-turns.ts';
 import { leaderRacksIn, readLeaderPreference } from '../moves/leader-racks.ts';
 import { type MarkedBroker, markedBrokers } from '../moves/marked-brokers.ts';
 import { whyNoTarget } from '../moves/plan-job.ts';
-import { allTopicsOf } from './all-topics.ts';
+import { allTopics } from './all-topics.ts';
 import {
   comingReplicas,
   describedPartitions,
@@ -33,6 +33,7 @@ import {
   reassign,
   type TopicPartition,
 } from './described-partitions.ts';
+import { electLeaders } from './elections.ts';
 
 type Brokers = ReadonlyMap<number, MarkedBroker>;
 
@@ -62,10 +63,9 @@ export async function planGiveUp(admin: Admin, request: GiveUpRequest): Promise<
       : partition.replicas.includes(request.brokerId) && canGiveUp(brokers, partition);
 
   const chosen = new Map<string, NamedPartition>();
-  const listed = await admin.execute({ kind: 'ListTopics' });
-  const topics = 'partitions' in request ? listed.topics : allTopicsOf(listed);
+  const topics = allTopics(admin, {}, 'partitions' in request);
   const noSizes = async (): Promise<string> => 'the new replicas are empty';
-  const cluster = await ClusterLayout.read(admin, topics, noSizes, (topic, partition) => {
+  const cluster = await ClusterLayout.read(topics, noSizes, (topic, partition) => {
     const replicas = comingReplicas(partition);
     if (!isRequested(topic, partition)) return { replicas, fixed: true };
     chosen.set(`${topic}-${partition.partition}`, { ...partition, topic });
@@ -113,11 +113,9 @@ export async function giveUp(admin: Admin, plan: readonly GivenUpPartition[]): P
   const partitions = open().flatMap(({ topic, partition, losesMessages }) =>
     losesMessages ? { topic, partition } : [],
   );
-  if (partitions.length > 0)
-    note((await admin.execute({ kind: 'ElectLeaders', electionType: 'UNCLEAN', partitions })).partitions);
+  if (partitions.length > 0) note((await electLeaders(admin, 'UNCLEAN', partitions)).partitions);
   note(await reassign(admin, open(), false));
-  const topics = plan.map(({ topic }) => topic);
-  const described = await describedPartitions(admin, topics, true);
+  const described = await describedPartitions(admin, plan, true);
   return plan.map((partition) => {
     const leader = described.get(nameOf(partition))?.leader ?? -1;
     const noLeader = failure('ELIGIBLE_LEADERS_NOT_AVAILABLE', `partition ${nameOf(partition)} has no leader`);

@@ -63,8 +63,7 @@ export async function carryOutCancellation(
   if (job === null) return cancelMoves(admin, moves);
   if (await tryCancelJob(sources, job.jobId)) onJobCancelled(job);
   else sources.notices.note(`job ${job.jobId} has ended meanwhile`);
-  const topics = moves.map(({ topic }) => topic);
-  const now = await describedPartitions(admin, topics, true);
+  const now = await describedPartitions(admin, moves, true);
   const moving = (await reversals(admin)).filter(isWanted);
   const movingNames = new Set(moving.map(nameOf));
   const isUndone = (move: Difference): boolean =>

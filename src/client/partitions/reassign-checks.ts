@@ -12,14 +12,16 @@ import {
   fencedTargetText,
   moveProblem,
 } from '../../metadata/partitions/reassignment-checks.ts';
+import { NO_LEADER } from '../../metadata/records.ts';
 import type { Admin } from '../admin.ts';
 import type { FindDefaults } from '../minimums/find-minimums.ts';
 import { findMinIsr } from '../minimums/partition-minimums.ts';
 import { type MarkedBroker, markedBrokers } from '../moves/marked-brokers.ts';
+import { namedTopics } from './all-topics.ts';
 import {
   type Difference,
-  describedPartitions,
   differenceOf,
+  mapPartitions,
   movingPartitions,
   type NamedPartition,
   nameOf,
@@ -43,9 +45,13 @@ export interface ReassignOptions {
   readonly misplaced?: readonly Misplaced[];
 }
 
-interface PlannedMove {
-  readonly now: NamedPartition;
-  readonly to: readonly number[];
+/** What is kept of the partitions that a plan changes. */
+interface Findings {
+  readonly problems: Failure[];
+  /** The brokers that get replicas. */
+  readonly added: Set<number>;
+  /** The partitions that get fewer replicas. */
+  readonly shrinking: Difference[];
 }
 
 /** Returns what the plan would change. Throws if it cannot be carried out. */
@@ -60,18 +66,21 @@ export async function checkReassignment(
     const message = `partitions are already being moved, such as ${nameOf(moving)}: wait until 'partitions reassign list' is empty, or give --additional`;
     throw new QuorateError('INVALID_REQUEST', message);
   }
-  const topics = wanted.map(({ topic }) => topic);
-  const now = await describedPartitions(admin, topics);
-  const changes = wanted.flatMap(({ topic, partition, replicas }) => {
-    const its = now.get(nameOf({ topic, partition }));
-    if (its === undefined) {
+  const brokers = await registeredBrokers(admin);
+  const findings: Findings = { problems: [], added: new Set(), shrinking: [] };
+  const changes = await mapPartitions(admin, wanted, ({ topic, partition, replicas: to }, now) => {
+    if (now === undefined)
       throw new QuorateError('UNKNOWN_TOPIC_OR_PARTITION', `topic '${topic}' has no partition ${partition}`);
-    }
-    const difference = differenceOf(its, replicas);
-    return difference === null ? [] : [{ now: its, to: replicas, difference }];
+    const difference = differenceOf(now, to);
+    if (difference === null) return null;
+    const problem = moveProblem(nameOf(now), now, to, brokers, allowsOtherFactor);
+    if (problem !== null) findings.problems.push(problem);
+    for (const id of to) if (!now.replicas.includes(id)) findings.added.add(id);
+    if (to.length < now.replicas.length) findings.shrinking.push(difference);
+    return difference;
   });
-  await checkMoves(sources, changes, allowsOtherFactor);
-  const differences = changes.map(({ difference }) => difference);
+  await checkMoves(sources, brokers, findings);
+  const differences = changes.filter((difference) => difference !== null);
   await checkSpace(sources, differences, misplaced);
   return differences;
 }
@@ -79,32 +88,29 @@ export async function checkReassignment(
 /** Throws if the controller would reject one of the moves. Warns about those that it accepts. */
 async function checkMoves(
   { admin, findDefaults, notices }: CheckSources,
-  moves: readonly PlannedMove[],
-  allowsOtherFactor: boolean,
+  brokers: ReadonlyMap<number, MarkedBroker>,
+  { problems, added, shrinking }: Findings,
 ): Promise<void> {
-  const brokers = await registeredBrokers(admin);
-  const problems = moves.flatMap(({ now, to }) => moveProblem(nameOf(now), now, to, brokers, allowsOtherFactor) ?? []);
   const [first] = problems;
   if (first !== undefined) throw new QuorateError(first.code, problems.map(({ message }) => message).join('\n'));
 
-  const added = new Set(moves.flatMap(({ now, to }) => to.filter((id) => !now.replicas.includes(id))));
   const marked = [...added].find((id) => brokers.get(id)?.decommissioned);
   if (marked !== undefined) throw new QuorateError('INVALID_REPLICA_ASSIGNMENT', decommissionedText(marked));
   for (const id of [...added].filter((one) => brokers.get(one)?.fenced)) notices.warn(fencedTargetText(id));
 
-  const shrinking = moves.filter(({ now, to }) => to.length < now.replicas.length);
-  const names = [...new Set(shrinking.map(({ now }) => now.topic))].map((name) => ({ name }));
   const [broker] = brokers.values();
-  if (names.length === 0 || broker === undefined) return;
-  const topics = (await admin.execute({ kind: 'DescribeTopics', topics: names })).topics.map(succeeded);
+  if (shrinking.length === 0 || broker === undefined) return;
+  const names = shrinking.map(({ topic }) => topic);
+  const topics = await Array.fromAsync(namedTopics(admin, names), ({ partitions: _, ...topic }) => topic);
   const { minIsr: minIsrOf, warnings } = await findMinIsr(findDefaults, topics);
   for (const warning of warnings) notices.warn(warning);
   const byName = new Map(topics.map((topic) => [topic.name, topic]));
-  for (const { now, to } of shrinking) {
-    const topic = byName.get(now.topic);
-    const minIsr = topic === undefined ? 0 : minIsrOf(topic, to[0] ?? now.leader);
+  for (const move of shrinking) {
+    const { to } = move;
+    const topic = byName.get(move.topic);
+    const minIsr = topic === undefined ? 0 : minIsrOf(topic, to[0] ?? NO_LEADER);
     if (to.length < minIsr)
-      notices.warn(`partition ${nameOf(now)} gets ${belowMinIsrText(brokerKindOf(broker), to.length, minIsr)}`);
+      notices.warn(`partition ${nameOf(move)} gets ${belowMinIsrText(brokerKindOf(broker), to.length, minIsr)}`);
   }
 }
 
@@ -114,13 +120,18 @@ export async function checkCancellations(
   notices: Notices,
   moves: readonly TopicPartition[],
 ): Promise<ReadonlyMap<string, Failure>> {
-  const topics = moves.map(({ topic }) => topic);
-  const [described, brokers] = [await describedPartitions(admin, topics), await registeredBrokers(admin)];
+  const brokers = await registeredBrokers(admin);
   const problems = new Map<string, Failure>();
-  for (const partition of moves.flatMap((move) => described.get(nameOf(move)) ?? [])) {
+  const isDoubtful = (now: NamedPartition): boolean =>
+    cancelLosesRecords(now) || cancelProblem(nameOf(now), now, brokers, false) !== null;
+  const doubtful = await mapPartitions(admin, moves, (_, now) => (now && isDoubtful(now) ? now : null));
+  const uncleanByTopic = new Map<string, Promise<boolean>>();
+  for (const partition of doubtful.filter((now) => now !== null)) {
     const name = nameOf(partition);
     const losesRecords = cancelLosesRecords(partition);
-    const isAllowed = losesRecords && (await electsUncleanly(admin, partition.topic));
+    const isAllowed =
+      losesRecords &&
+      (await uncleanByTopic.getOrInsertComputed(partition.topic, (topic) => electsUncleanly(admin, topic)));
     const problem = cancelProblem(name, partition, brokers, isAllowed);
     if (problem !== null) problems.set(name, problem);
     else if (losesRecords) notices.warn(`partition ${name}: ${CANCEL_LOSES_RECORDS}`);

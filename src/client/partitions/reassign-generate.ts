@@ -10,7 +10,15 @@ import { sicknessText } from '../../schema/sickness-text.ts';
 import { ClusterSpace } from '../moves/cluster-space.ts';
 import { readLeaderPreference } from '../moves/leader-racks.ts';
 import { markedBrokers } from '../moves/marked-brokers.ts';
-import { nameOf, type PartitionReplicas } from './described-partitions.ts';
+import { namedTopics } from './all-topics.ts';
+import {
+  comingReplicas,
+  isMoving,
+  nameOf,
+  type PartitionReplicas,
+  settledReplicas,
+  without,
+} from './described-partitions.ts';
 import { type SpaceSources, shortagesOf, warnIfUnchecked } from './reassign-space.ts';
 
 const GOES_BY_SIZES =
@@ -20,6 +28,27 @@ export interface BrokerChoice {
   /** Replicas leave all other brokers. null: all active brokers that take replicas. */
   readonly brokerIds: readonly number[] | null;
   readonly ignoresRacks: boolean;
+}
+
+/** A partition with the replicas that it has after its reassignment, if one is running. */
+export interface ComingPartition extends PartitionReplicas {
+  /** Those that it has if the reassignment is cancelled. */
+  readonly settled: readonly number[];
+}
+
+/** The partitions of these topics, by name and number. */
+export async function comingPartitions(
+  admin: SpaceSources['admin'],
+  names: readonly string[],
+): Promise<readonly ComingPartition[]> {
+  const all: ComingPartition[] = [];
+  for await (const { name: topic, partitions } of namedTopics(admin, names.toSorted())) {
+    for (const now of partitions) {
+      const replicas = comingReplicas(now);
+      all.push({ topic, partition: now.partition, replicas, settled: isMoving(now) ? settledReplicas(now) : replicas });
+    }
+  }
+  return all;
 }
 
 /**
@@ -36,15 +65,15 @@ export async function generateReassignment(
   const { racks, notes } = await readLeaderPreference(admin, targets);
   for (const note of notes) notices.note(note);
   const byNumber = plan(current, targets, racks, null);
-  const copies = byNumber.map((one, at) => ({
-    ...one,
-    copiedTo: one.replicas.filter((id) => !current[at]?.replicas.includes(id)),
-  }));
-  if (copies.every(({ copiedTo }) => copiedTo.length === 0)) return byNumber;
-  const space = await ClusterSpace.read(admin, disksOf, current.map(nameOf));
+  const copies = byNumber.flatMap(({ topic, partition, replicas }, at) => {
+    const copiedTo = without(replicas, current[at]?.replicas ?? []);
+    return copiedTo.length === 0 ? [] : { topic, partition, copiedTo };
+  });
+  if (copies.length === 0) return byNumber;
+  const space = await ClusterSpace.read(admin, disksOf, copies.map(nameOf));
   warnIfUnchecked(notices, space, copies);
   if (shortagesOf(space, copies).length === 0) return byNumber;
-  const bySize = plan(current, targets, racks, space);
+  const bySize = plan(current, targets, racks, await ClusterSpace.read(admin, disksOf, current.map(nameOf)));
   notices.note(GOES_BY_SIZES);
   return bySize;
 }
@@ -73,7 +102,7 @@ function plan(
     leaderRacks.of((current[index] as PartitionReplicas).topic);
   const { shortages, replicasOf } = planAtOnce(layout, brokers, { balance: true, leaderRacksOf });
   space?.rejectIfShort(shortages);
-  return current.map(({ topic, partition }, at) => ({ topic, partition, replicas: replicasOf(at) }));
+  return current.map(({ topic, partition }, at) => ({ topic, partition, replicas: replicasOf(at).slice() }));
 }
 
 async function targetsOf(

@@ -5,6 +5,7 @@ import {
   comingReplicas,
   describedPartitions,
   isMoving,
+  mapPartitions,
   movingPartitions,
   type NamedPartition,
   nameOf,
@@ -20,14 +21,18 @@ export interface Verified {
   readonly state: ReassignmentState;
 }
 
-/** Compares each partition of a plan with the cluster. */
-export async function verifyPlan(admin: Admin, plan: readonly PartitionReplicas[]): Promise<readonly Verified[]> {
-  const topics = plan.map(({ topic }) => topic);
-  const described = await describedPartitions(admin, topics, true);
-  return plan.map((wanted) => {
-    const now = described.get(nameOf(wanted));
-    return { wanted, now, state: stateOf(wanted.replicas, now) };
-  });
+/** Compares each partition of a plan with the cluster, and keeps what `convert` makes of that. */
+export function verifyPlan<R>(
+  admin: Admin,
+  plan: readonly PartitionReplicas[],
+  convert: (verified: Verified) => R,
+): Promise<readonly R[]> {
+  return mapPartitions(
+    admin,
+    plan,
+    (wanted, now) => convert({ wanted, now, state: stateOf(wanted.replicas, now) }),
+    true,
+  );
 }
 
 /** A move also ends when it is cancelled, or its topic is deleted. */
@@ -41,8 +46,7 @@ export async function listMoves(
   admin: Admin,
   earlier: readonly NamedPartition[],
 ): Promise<{ readonly moving: readonly NamedPartition[]; readonly ended: readonly EndedMove[] }> {
-  const topics = [...(await movingPartitions(admin)), ...earlier].map(({ topic }) => topic);
-  const described = await describedPartitions(admin, topics, true);
+  const described = await describedPartitions(admin, [...(await movingPartitions(admin)), ...earlier], true);
   const ended = earlier.flatMap((before) => {
     const now = described.get(nameOf(before));
     return now !== undefined && isMoving(now) ? [] : [{ before, state: stateOf(comingReplicas(before), now) }];

@@ -2,7 +2,7 @@
 import type { Shortage } from '../../planner/broker-space.ts';
 import type { Admin } from '../admin.ts';
 import { ClusterSpace, type DisksOf } from '../moves/cluster-space.ts';
-import { type Difference, nameOf } from './described-partitions.ts';
+import { type Difference, nameOf, type TopicPartition } from './described-partitions.ts';
 import type { Notices } from './notices.ts';
 import type { Misplaced } from './reassign-directories.ts';
 
@@ -25,10 +25,13 @@ export async function checkSpace(
   const space = await ClusterSpace.read(admin, disksOf, names, new Set(names));
   space.rejectIfShort(bookPlacements(space, misplaced));
   const placed = new Set(misplaced.map((move) => `${nameOf(move)} ${move.toDirectory.brokerId}`));
-  const others = copies.map((copy) => ({
-    ...copy,
-    copiedTo: copy.copiedTo.filter((id) => !placed.has(`${nameOf(copy)} ${id}`)),
-  }));
+  const others =
+    placed.size === 0
+      ? copies
+      : copies.map((copy) => ({
+          ...copy,
+          copiedTo: copy.copiedTo.filter((id) => !placed.has(`${nameOf(copy)} ${id}`)),
+        }));
   space.rejectIfShort(shortagesOf(space, others));
   warnIfUnchecked(notices, space, copies);
 }
@@ -55,14 +58,17 @@ export function warnIfUnchecked(notices: Notices, space: ClusterSpace, copies: C
 
 /** Leaves no bookings behind. */
 export function shortagesOf(space: ClusterSpace, copies: Copies): readonly Shortage[] {
-  const receivers = [...new Set(copies.flatMap(({ copiedTo }) => copiedTo))].sort((a, b) => a - b);
-  return receivers.flatMap((brokerId) => {
-    const broker = space.of(brokerId);
-    if (broker === undefined) return [];
-    const names = copies.filter(({ copiedTo }) => copiedTo.includes(brokerId)).map(nameOf);
-    const bookings = names.map((name) => broker.book(space.sizeOf(name) ?? 0, name));
-    const shortages = broker.shortagesOf(bookings);
-    for (const booking of bookings) broker.release(booking);
-    return shortages;
-  });
+  const received = new Map<number, TopicPartition[]>();
+  for (const copy of copies) for (const id of copy.copiedTo) received.getOrInsertComputed(id, () => []).push(copy);
+  return [...received]
+    .sort(([a], [b]) => a - b)
+    .flatMap(([brokerId, own]) => {
+      const broker = space.of(brokerId);
+      if (broker === undefined) return [];
+      const names = own.map(nameOf);
+      const bookings = names.map((name) => broker.book(space.sizeOf(name) ?? 0, name));
+      const shortages = broker.shortagesOf(bookings);
+      for (const booking of bookings) broker.release(booking);
+      return shortages;
+    });
 }

@@ -12,6 +12,7 @@
 import { type Failure, failure } from '../../base/error.ts';
 import { type Command, type DescribeTopicsCommand, declarationOf, type Reply } from '../../schema/commands/commands.ts';
 import { type Need, onCluster, onTopics } from '../../schema/commands/needs.ts';
+import type { Sighted } from '../topics/topic-page.ts';
 import { type AllowedPart, allowedPart, codeOf, divided, wholeOf } from './allowed-part.ts';
 import { refusalOfForwarder } from './authorize-request.ts';
 import type { AccessState, Client } from './client.ts';
@@ -58,10 +59,9 @@ export function authorizeCommand(client: Client, state: AccessState, command: Co
     if ((maySee ?? maySeeConfigs) === null || (allowed.kind !== 'ListTopics' && allowed.kind !== 'DescribeTopics'))
       return part;
     // These handlers must know too, so that nothing hidden ends a page or decides a filter.
-    return {
-      ...part,
-      command: { ...allowed, sight: { ...(maySee && { maySee }), ...(maySeeConfigs && { maySeeConfigs }) } },
-    };
+    const sight = { ...(maySee && { maySee }), ...(maySeeConfigs && { maySeeConfigs }) };
+    const sighted: Sighted<typeof allowed> = { ...allowed, sight };
+    return { ...part, command: sighted };
   };
   if (parts === null) return rights.retry ?? hiding(wholeOf(command));
 

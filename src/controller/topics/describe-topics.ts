@@ -25,7 +25,7 @@ import type {
 import { findTopic } from '../lookups.ts';
 import { asContinuation, type Items, inParts, type QuerySteps, type ReadContext, StepWork } from '../query-steps.ts';
 import { rowFilters } from './row-filters.ts';
-import { TopicPage } from './topic-page.ts';
+import { type Sighted, TopicPage } from './topic-page.ts';
 
 /** The work to look up a topic, to describe and send a topic or a partition, and to count or filter a partition. */
 const LOOK_UP = 300;
@@ -83,7 +83,7 @@ export function* describeTopics(context: ReadContext, command: DescribeTopicsCom
 
 function* choose(
   { state }: ReadContext,
-  command: DescribeTopicsCommand,
+  command: Sighted<DescribeTopicsCommand>,
   page: TopicPage,
   work: StepWork,
 ): Generator<null, readonly (Chosen | Refused)[] | Failure, void> {

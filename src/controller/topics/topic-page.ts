@@ -7,23 +7,36 @@ import { ResponseSizeBudget } from '../response-size-budget.ts';
 
 /** A page ends at this share of the largest response, because the budget counts only the least that an item takes. */
 const PAGE_SHARE = 1 / 4;
+/** Kafka's Metadata has no pages, and its clients take 100 MB. That is this many times the default of the limit. */
+const KAFKA_FACTOR = 6;
 
-type Command = Pick<DescribeTopicsCommand, 'limit' | 'sight' | 'ignoresConfigs'>;
+/** A query with what its client may see. The verdict on the query adds that; what is left out is not restricted. */
+export type Sighted<Query> = Query & {
+  readonly sight?: {
+    readonly maySee?: (topic: string) => boolean;
+    readonly maySeeConfigs?: (topic: string) => boolean;
+  };
+};
+
+type Command = Sighted<Pick<DescribeTopicsCommand, 'limit' | 'ignoresConfigs'>>;
 
 export class TopicPage {
   readonly #budget: ResponseSizeBudget;
   readonly #maySee: ((topic: string) => boolean) | undefined;
+  readonly #isForKafka: boolean;
   readonly #limit: number;
   readonly #maxBytes: number;
   #count = 0;
   #next: TopicCursor | null = null;
   #hasHiddenTopics = false;
 
-  constructor({ maxResponseBytes }: ControllerOptions, { limit, sight }: Command) {
-    this.#budget = new ResponseSizeBudget(maxResponseBytes);
+  constructor({ maxResponseBytes }: ControllerOptions, { limit, sight, ignoresConfigs }: Command) {
+    this.#isForKafka = ignoresConfigs === true;
+    const maxBytes = maxResponseBytes * (this.#isForKafka ? KAFKA_FACTOR : 1);
+    this.#budget = new ResponseSizeBudget(maxBytes);
     this.#maySee = sight?.maySee;
     this.#limit = limit === undefined ? Number.POSITIVE_INFINITY : Math.max(1, limit);
-    this.#maxBytes = limit === undefined ? Number.POSITIVE_INFINITY : maxResponseBytes * PAGE_SHARE;
+    this.#maxBytes = limit === undefined ? Number.POSITIVE_INFINITY : maxBytes * PAGE_SHARE;
   }
 
   get hasEnded(): boolean {
@@ -52,7 +65,7 @@ export class TopicPage {
 
   addPartition(replicas: number): Failure | null {
     this.#count++;
-    return this.#budget.reservePartition(replicas);
+    return this.#isForKafka ? this.#budget.reserveKafkaPartition(replicas) : this.#budget.reservePartition(replicas);
   }
 
   addFailure({ message }: Failure): Failure | null {

@@ -1,10 +1,10 @@
 /** Reads what the metadata says about a broker's directories and replicas, in the node or at the controllers. */
 import { join } from 'node:path';
-import { isFailure, QuorateError, succeeded } from '../../base/error.ts';
+import { isFailure, QuorateError } from '../../base/error.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import type { Admin } from '../../client/admin.ts';
 import { type BrokerConfig, storedBrokerConfigs } from '../../client/disks/stored-configs.ts';
-import { allTopicsOf } from '../../client/partitions/all-topics.ts';
+import { allTopics } from '../../client/partitions/all-topics.ts';
 import type { KafkaBroker } from '../../config/kafka/kafka-broker.ts';
 import { FOLDER_BESIDE_BROKER } from '../../config/kafka/kafka-directories.ts';
 import { inDirectory, isFormatted } from '../../directories/format-node.ts';
@@ -98,13 +98,12 @@ export async function askPlacement(
   brokerId: number,
   registered: readonly Uuid[] | null,
 ): Promise<Placement> {
-  const topics = allTopicsOf(await admin.execute({ kind: 'DescribeTopics', topics: null })).map(succeeded);
-  const replicas = topics.flatMap(({ name, partitions }) =>
-    partitions.flatMap((one) => {
-      const at = one.replicas.indexOf(brokerId);
-      const directory = one.directories[at] ?? DIRECTORY_UNASSIGNED;
-      return at < 0 ? [] : [{ ...one, name: `${name}-${one.partition}`, directory }];
-    }),
-  );
+  const replicas: Placement['replicas'][number][] = [];
+  for await (const { name, partitions } of allTopics(admin, { brokerId })) {
+    for (const { partition, replicas: all, isr, elr, lastKnownElr, directories } of partitions) {
+      const directory = directories[all.indexOf(brokerId)] ?? DIRECTORY_UNASSIGNED;
+      replicas.push({ name: `${name}-${partition}`, replicas: all, isr, elr, lastKnownElr, directory });
+    }
+  }
   return { registered: registered ?? [], replicas };
 }

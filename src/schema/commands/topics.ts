@@ -252,12 +252,6 @@ const topicCursor = absentAs<TopicCursor, undefined>(
   message<TopicCursor>({ topic: [1, string], partition: [2, nonNegativeInt32] }),
 );
 
-/** What a client may see of the topics. Left out: everything. */
-export interface TopicSight {
-  readonly maySee?: (topic: string) => boolean;
-  readonly maySeeConfigs?: (topic: string) => boolean;
-}
-
 /**
  * The common fields of the queries that read topics page by page. Each page shows the state at its own time.
  * Controllers before 0.10.0 ignore the cursor and the limit.
@@ -270,8 +264,6 @@ export interface TopicsQuery extends Query {
    * Left out: the reply has everything, or the query fails with MESSAGE_TOO_LARGE.
    */
   readonly limit?: number;
-  /** The server adds it from the client's permissions. */
-  readonly sight?: TopicSight;
 }
 
 /** The common fields of the replies to a {@link TopicsQuery}. */
@@ -299,7 +291,7 @@ export interface ListTopicsReply extends TopicsReply {
 export const listTopics = query<ListTopicsCommand, ListTopicsReply>('ListTopics', {
   field: 7,
   servedBy: 'any controller',
-  request: { consistency: [2, consistency], cursor: [3, topicCursor], limit: [4, pageLimit], sight: localOnly },
+  request: { consistency: [2, consistency], cursor: [3, topicCursor], limit: [4, pageLimit] },
   reply: {
     topics: [1, repeatedMessage({ name: [1, string], topicId: [2, uuid], partitions: [3, int32] })],
     readFrom: [2, readFrom],
@@ -385,7 +377,6 @@ export const describeTopics = query<DescribeTopicsCommand, DescribeTopicsReply>(
     filter: [5, absentAs(undefined, partitionFilter)],
     brokerId: [6, absentAs(undefined, int32)],
     defaultMinIsr: [7, absentAs<DefaultMinIsr, undefined>(undefined, defaultMinIsr)],
-    sight: localOnly,
     ignoresConfigs: localOnly,
   },
   reply: {

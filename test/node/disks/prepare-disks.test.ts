@@ -110,7 +110,7 @@ async function openAdmin(): Promise<Admin> {
     DescribeBrokers: { brokers: [{ logDirs: [ID_A, ID_B, ID_C] }] },
     DescribeTopics: hidesTopics
       ? { topics: [], hasHiddenTopics: true }
-      : { topics: [{ name: 'orders', partitions: [orders(partition)] }] },
+      : { topics: [{ name: 'orders', partitions: [orders(partition)], configs: [] }] },
     DescribeConfigs: { resources: [{ resourceName: '1', result: { configs } }] },
   };
   return {

@@ -1,13 +1,13 @@
 /** Asks the controllers and the brokers for what `doctor --cluster` examines. It goes on if some of them fail. */
 
-import { isFailure, QuorateError, succeeded } from '../../../base/error.ts';
+import { QuorateError, succeeded } from '../../../base/error.ts';
 import { shownValue } from '../../../base/settings/shown-value.ts';
 import type { Admin } from '../../../client/admin.ts';
 import { explainAfterReading } from '../../../client/early-failover/explain-brokers.ts';
 import { findHealth, proposed } from '../../../client/health/find-health.ts';
 import type { ConfigsOf } from '../../../client/health/internal-topics.ts';
 import { orWhy, refusedCaller, type SurveyedController, surveyControllers } from '../../../client/health/survey.ts';
-import { allTopicsOf } from '../../../client/partitions/all-topics.ts';
+import { allTopics } from '../../../client/partitions/all-topics.ts';
 import { comingReplicas } from '../../../client/partitions/described-partitions.ts';
 import { brokerKindOf } from '../../../metadata/brokers.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../../metadata/configs.ts';
@@ -25,7 +25,6 @@ const BROKERS_AT_ONCE = 10;
 const EXPLAINED_AT_ONCE = 100;
 /** In a cluster of hundreds of brokers, the reports of all nodes take this long. */
 const MAX_READING_MS = 20_000;
-const PARTITIONS_AT_ONCE = 10_000;
 const MAX_DEGRADED_PER_TOPIC = 20;
 
 export interface FactSources {
@@ -143,23 +142,8 @@ function shownConfig({ name, value, source }: ConfigDescription): BrokerConfigs[
   return { name, value: value && shownValue(name, value), source };
 }
 
-async function summarizeTopics(admin: Admin, query: Query): Promise<readonly TopicSummary[]> {
-  const topics = allTopicsOf(await admin.execute({ kind: 'ListTopics', ...query }));
-  const summaries: TopicSummary[] = [];
-  let page: { readonly name: string }[] = [];
-  let size = 0;
-  for (const [index, { name, partitions }] of topics.entries()) {
-    page.push({ name });
-    size += partitions;
-    if (size < PARTITIONS_AT_ONCE && index < topics.length - 1) continue;
-    for (const topic of (await admin.execute({ kind: 'DescribeTopics', topics: page, ...query })).topics) {
-      const isDeleted = isFailure(topic) && topic.code === 'UNKNOWN_TOPIC_OR_PARTITION';
-      if (!isDeleted) summaries.push(summaryOf(succeeded(topic)));
-    }
-    page = [];
-    size = 0;
-  }
-  return summaries;
+function summarizeTopics(admin: Admin, query: Query): Promise<readonly TopicSummary[]> {
+  return Array.fromAsync(allTopics(admin, query), summaryOf);
 }
 
 /** Throws if the configs are hidden, because the checks would take them for defaults. */

@@ -7,11 +7,13 @@
  * 3. A sound copy stays, whatever its position. The active controller decides about it when the broker fetches.
  * 4. A copy that this process has found ahead of the leader also stays when the leader's log has grown past it.
  */
+
 import { join } from 'node:path';
 import { messageOf } from '../../../base/error.ts';
 import type { Log } from '../../../base/log.ts';
 import type { Admin } from '../../../client/admin.ts';
 import { orWhy } from '../../../client/health/survey.ts';
+import { readAllTopics } from '../../../client/partitions/read-topics.ts';
 import type { KafkaBroker } from '../../../config/kafka/kafka-broker.ts';
 import { brokerHolder } from '../../../directories/broker-directories.ts';
 import { exists, type FileTree, makeFolder, move } from '../../../directories/file-tree.ts';
@@ -76,7 +78,7 @@ async function findObstacle({ broker, dir, files, openAdmin, foundAhead }: Repla
   const found = await orWhy(async () => {
     const admin = await openAdmin();
     try {
-      const { topics } = await admin.execute({ kind: 'DescribeTopics', topics: null });
+      const { topics } = await readAllTopics(admin, { kind: 'DescribeTopics', topics: null, brokerId: broker.nodeId });
       return { topics, leader: await admin.describeQuorum() };
     } finally {
       await admin.close();

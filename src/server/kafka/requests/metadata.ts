@@ -7,7 +7,7 @@
  * running brokers there is only a controller.
  */
 
-import { ERROR_NUMBERS, isFailure } from '../../../base/error.ts';
+import { ERROR_NUMBERS, type Failure, isFailure } from '../../../base/error.ts';
 import { ZERO_UUID } from '../../../base/uuid.ts';
 import { isContinued } from '../../../controller/query-steps.ts';
 import type { SecurityProtocol } from '../../../metadata/records.ts';
@@ -47,14 +47,31 @@ export const metadata: Handler<'Metadata'> = (request, context, respond) => {
       () => new EncodedTopics(request),
       (topics, part) => topics.add(part.topics.map(convert), isContinued(part)),
       (topics, failure) => {
-        // A client that may describe no topic gets an empty list, as from a broker.
-        const seesNothing = isAll && failure?.code === 'CLUSTER_AUTHORIZATION_FAILED';
-        const errorCode = kafkaError(seesNothing ? null : failure);
+        const instead = failure === null ? [] : topicsAfterFailure(context, selectors, failure);
+        if (instead === null) return respond(null);
+        topics.add(instead.map(convert), false);
+        const errorCode = kafkaError(isAll ? null : failure);
         respond({ errorCode, brokers: nodes, clusterId, controllerId, topics: topics.end() });
       },
     );
   });
 };
+
+/**
+ * The topics of a response whose query has failed; null: the connection must end. Clients overlook an error that is
+ * not that of a topic, and would take an empty list for a cluster without topics.
+ */
+export function topicsAfterFailure(
+  context: Context,
+  selectors: readonly TopicSelector[] | null,
+  failure: Failure,
+): readonly Described[] | null {
+  if (selectors !== null) return selectors.map((topic) => ({ ...failure, topic }));
+  // A client that may describe no topic gets an empty list, as from a broker.
+  if (failure.code === 'CLUSTER_AUTHORIZATION_FAILED') return [];
+  context.refused(`cannot describe all topics: ${failure.message}`);
+  return null;
+}
 
 /** The topics of a response. The last one stays open, because the next part may have more of its partitions. */
 class EncodedTopics {
@@ -132,7 +149,7 @@ export function topicOf(topic: Described, up: ReadonlySet<number>): MetadataTopi
   };
 }
 
-function partitionOf(partition: PartitionDescription, up: ReadonlySet<number>) {
+export function partitionOf(partition: PartitionDescription, up: ReadonlySet<number>): Required<MetadataPartition> {
   const { leader, leaderEpoch, replicas, isr } = partition;
   return {
     errorCode: leader < 0 ? LEADER_NOT_AVAILABLE : ERROR_NUMBERS.NONE,
