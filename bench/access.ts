@@ -11,7 +11,6 @@ import type { Acl } from '../src/metadata/security/security-records.ts';
 import { Cluster } from '../test/e2e/cluster.ts';
 import { buildRelease, RELEASE_0_5_0 } from '../test/e2e/last-release.ts';
 import { QUORATE } from '../test/e2e/program.ts';
-import { manyAcls } from './acls.ts';
 import { BENCH_YAML, createTopic, firstResponse, inFlight, registerPaperBrokers } from './fixture.ts';
 import { positiveInteger } from './options.ts';
 import { ms, quantile } from './table.ts';
@@ -174,4 +173,18 @@ async function latencyOf(send: (n: number) => Promise<void>): Promise<number> {
     times.push(performance.now() - startedMs);
   }
   return quantile(times, 0.5);
+}
+
+/** 10,000 different ACLs for 500 users. */
+function manyAcls(): readonly Acl[] {
+  return Array.from({ length: 10_000 }, (_, n) => ({
+    resourceType: 'TOPIC',
+    // A tenth of the ACLs have prefixes, with four lengths.
+    resourceName: n % 10 === 0 ? `team-${n}` : `team-${n % 100}.topic-${n}`,
+    patternType: n % 10 === 0 ? 'PREFIXED' : 'LITERAL',
+    principal: `User:service-${n % 500}`,
+    host: n % 4 === 0 ? '10.0.0.1' : '*',
+    operation: n % 2 === 0 ? 'READ' : 'WRITE',
+    permissionType: n % 50 === 0 ? 'DENY' : 'ALLOW',
+  }));
 }

@@ -9,20 +9,10 @@ import type { AdminClient } from '../src/client/admin-client.ts';
 import type { Cluster } from '../test/e2e/cluster.ts';
 import { diagnose } from '../test/e2e/diagnostics.ts';
 import { access } from './access.ts';
-import { acls } from './acls.ts';
 import { attached } from './attached.ts';
 import { connections } from './connections.ts';
 import { deletions } from './deletions.ts';
-import {
-  BENCH_YAML,
-  createTopic,
-  firstResponse,
-  heartbeat,
-  inFlight,
-  registerPaperBrokers,
-  residentBytes,
-  startCluster,
-} from './fixture.ts';
+import { BENCH_YAML, createTopic, firstResponse, inFlight, registerPaperBrokers, startCluster } from './fixture.ts';
 import { connectionRate } from './flood/connection-rate.ts';
 import { flood } from './flood/flood.ts';
 import { idle } from './idle.ts';
@@ -30,24 +20,16 @@ import { kafka } from './kafka.ts';
 import { metrics } from './metrics.ts';
 import { largeMigration, migration } from './migration/migration.ts';
 import { nodeCost } from './node-cost.ts';
-import { plan } from './plan.ts';
 import { plugins } from './plugins.ts';
 import { probes } from './probes.ts';
-import { rebalance } from './rebalance.ts';
-import { sizes } from './sizes.ts';
+import { readOptions, type SizeOptions } from './sizes/options.ts';
+import { sizes } from './sizes/sizes.ts';
 import { SNAPSHOT_YAML, snapshots } from './snapshots.ts';
-import { type Figure, ms, perSecond, printTable, quantile, spread } from './table.ts';
-import { topics } from './topics.ts';
+import { type Figure, ms, printTable, quantile, spread } from './table.ts';
 
-/** The options of the twin runs that have replaced these benchmarks. */
-const REPLACED: Readonly<Record<string, string>> = {
-  failures: '--runs 5 --cases replica-port,cut-link,hung-disk,frozen-jvm,lost-machine,crash',
-  outage: '--runs 7 --cases crash,killed-node,restart,frozen-jvm',
-};
-
-const named = process.argv.slice(2);
-// `move` is the former name of that benchmark.
-const chosen = named.map((name) => (name === 'move' ? 'migration' : name));
+const args = process.argv.slice(2);
+const firstOption = args.findIndex((arg) => arg.startsWith('-'));
+const chosen = firstOption < 0 ? args : args.slice(0, firstOption);
 const figures: Figure[] = [];
 const note = (what: string, value: string, goal = ''): void => {
   figures.push({ what, value, goal });
@@ -56,7 +38,6 @@ const note = (what: string, value: string, goal = ''): void => {
 
 const BENCHMARKS: Readonly<Record<string, () => Promise<void>>> = {
   access: () => access(note),
-  acls: () => acls(note),
   attached: () => attached(note),
   startup,
   commands,
@@ -66,22 +47,18 @@ const BENCHMARKS: Readonly<Record<string, () => Promise<void>>> = {
   failover,
   flood: () => flood(note),
   idle: () => idle(note),
-  million,
   kafka: () => kafka(note),
   'large-migration': () => largeMigration(note),
   metrics: () => withCluster((cluster, admin) => metrics(cluster, admin, note)),
   migration: () => migration(note),
   node: () => nodeCost(note),
-  plan: () => plan(note),
   plugins: () => plugins(note),
   probes: () => probes(note),
-  rebalance: () => withCluster((cluster, admin) => rebalance(cluster, admin, note)),
-  sizes: () => sizes(withCluster, note),
+  sizes: () => sizes(sizeOptions()),
   snapshots: () => withCluster((cluster, admin) => snapshots(cluster, admin, note), SNAPSHOT_YAML),
-  topics: () => withCluster((cluster, admin) => topics(cluster, admin, note)),
 };
 /** These take from several minutes to more than an hour. They run only when they are named. */
-const ON_REQUEST = ['connection-rate', 'deletions', 'flood', 'large-migration', 'migration'];
+const ON_REQUEST = ['connection-rate', 'deletions', 'flood', 'large-migration', 'migration', 'sizes'];
 
 async function startup(): Promise<void> {
   const elapsed: number[] = [];
@@ -167,44 +144,14 @@ async function failover(): Promise<void> {
   });
 }
 
-async function million(): Promise<void> {
-  await withCluster(async (cluster, admin) => {
-    const brokers = await registerPaperBrokers(cluster, admin, 9);
-    await createTopic(admin, 'warm', 1000);
-    await sleep(1000);
-    const before = cluster.ids.map((id) => residentBytes(cluster.pid(id) ?? 0));
-    await diagnose(cluster);
-    const started = performance.now();
-    for (let i = 0; i < 10; i++) await createTopic(admin, `bulk-${i}`, 100_000);
-    note(
-      'create 10 topics of 100,000 partitions, one after the other',
-      `${perSecond(1_000_000, performance.now() - started)} partitions`,
-      '≥ 500,000/s',
-    );
-    await noteStalls(cluster, 'bulk create');
-    await sleep(3000);
-    const after = cluster.ids.map((id) => residentBytes(cluster.pid(id) ?? 0));
-    const slopes = after.map((bytes, index) => (bytes - (before[index] ?? 0)) / 1_000_000);
-    note(
-      'resident memory per partition (1,000,000), each controller',
-      slopes.map((b) => b.toFixed(0)).join(' / '),
-      '≤ 120 bytes',
-    );
-    const [victim] = brokers;
-    if (victim === undefined) throw new Error('no broker');
-    const leads = (await admin.execute({ kind: 'DescribeBrokers', brokerIds: [victim.id] })).brokers[0];
-    const fenced = performance.now();
-    await heartbeat(admin, victim, true);
-    const elapsed = performance.now() - fenced;
-    const count = leads !== undefined && 'isrCount' in leads ? leads.isrCount : Number.NaN;
-    note(`fence a broker in ${count.toLocaleString('en')} of 1,000,000 ISRs → committed`, ms(elapsed));
-    await noteStalls(cluster, 'fence');
-    await Promise.all(cluster.ids.map((id) => cluster.kill(id)));
-    const restarted = performance.now();
-    cluster.startAll();
-    await firstResponse(admin);
-    note('start with 1,000,000 partitions in the log → first answer', ms(performance.now() - restarted));
-  });
+function sizeOptions(): SizeOptions {
+  try {
+    return readOptions(args.slice(chosen.length));
+  } catch (thrown) {
+    if (!(thrown instanceof TypeError || thrown instanceof SyntaxError)) throw thrown;
+    console.error(`${thrown.message}; bench/sizes/README.md lists the options`);
+    process.exit(2);
+  }
 }
 
 async function withCluster(
@@ -237,9 +184,8 @@ async function noteStalls(cluster: Cluster, during: string): Promise<void> {
   );
 }
 
-const replaced = chosen.find((name) => name in REPLACED);
-if (replaced !== undefined) {
-  console.error(`the twin runs now measure this: npm test -- twins ${REPLACED[replaced]}`);
+if (firstOption >= 0 && chosen.join() !== 'sizes') {
+  console.error('only the benchmark sizes takes options: npm run bench -- sizes --shapes acls');
   process.exit(2);
 }
 const unknown = chosen.filter((name) => !(name in BENCHMARKS));

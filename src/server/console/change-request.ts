@@ -45,7 +45,7 @@ const JOB = {
   planId: filled.optional(),
 };
 
-const REQUEST = z.discriminatedUnion('kind', [
+export const REQUEST = z.discriminatedUnion('kind', [
   change('create-topic', {
     name: z.string(),
     partitions: count,
