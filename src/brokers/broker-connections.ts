@@ -2,6 +2,7 @@
 
 import { must } from '../base/assert.ts';
 import { QuorateError } from '../base/error.ts';
+import { PeerTimeout } from '../base/io/peer-timeout.ts';
 import { addressText } from '../config/address.ts';
 import { ChannelTls } from '../net/channel/channel-tls.ts';
 import { nameLookups } from '../net/channel/name-lookups.ts';
@@ -70,8 +71,9 @@ export class BrokerConnection {
   }
 
   #withTimeout<T>(work: Promise<T>): Promise<T> {
-    const timer = setTimeout(() => this.close(`${this.#address} did not respond within ${TIMEOUT_MS} ms`), TIMEOUT_MS);
-    return work.finally(() => clearTimeout(timer));
+    const late = `${this.#address} did not respond within ${TIMEOUT_MS} ms`;
+    const timer = new PeerTimeout(TIMEOUT_MS, () => this.close(late));
+    return work.finally(() => timer.cancel());
   }
 }
 

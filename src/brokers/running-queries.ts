@@ -1,5 +1,6 @@
 /** Limits the number and the time of the queries to Kafka's brokers that are in progress. */
 import { QuorateError } from '../base/error.ts';
+import { PeerTimeout } from '../base/io/peer-timeout.ts';
 
 const TIMEOUT_MS = 8_000;
 const MAX_QUERIES = 20;
@@ -16,12 +17,12 @@ export class RunningQueries {
       fail = reject;
     });
     const late = `the brokers did not respond within ${TIMEOUT_MS / 1_000} s: see the Brokers page`;
-    const timer = setTimeout(() => fail(new QuorateError('REQUEST_TIMED_OUT', late)), TIMEOUT_MS);
+    const timer = new PeerTimeout(TIMEOUT_MS, () => fail(new QuorateError('REQUEST_TIMED_OUT', late)));
     this.#running.add(fail);
     try {
       return await Promise.race([work(), failure]);
     } finally {
-      clearTimeout(timer);
+      timer.cancel();
       this.#running.delete(fail);
     }
   }

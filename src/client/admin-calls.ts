@@ -50,6 +50,7 @@ export class AdminCalls {
   readonly #loop = new CoreLoop<AdminEvent, AdminEffect>(
     () => this.#core,
     (effect) => this.#run(effect),
+    'without pauses',
   );
   readonly #connections = new Map<LinkNumber, AdminConnection>();
   readonly #waiting = new Map<number, Waiting>();

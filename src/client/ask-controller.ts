@@ -1,5 +1,6 @@
 /** A single request to one controller, over a gRPC connection of its own. */
 import { type Failure, failure } from '../base/error.ts';
+import { PeerTimeout } from '../base/io/peer-timeout.ts';
 import type { ChannelTls } from '../net/channel/channel-tls.ts';
 import { ControllerConnection } from './controller-connection.ts';
 import { readOrFailure } from './encoded.ts';
@@ -24,13 +25,13 @@ export function askController<T>(
       onResult: () => {},
     });
     const end = (result: T | Failure): void => {
-      clearTimeout(timer);
+      timer.cancel();
       closing.removeEventListener('abort', closed);
       connection.close();
       resolve(result);
     };
     const late = failure('UNREACHABLE', `no connection within ${timeoutMs} ms`);
-    const timer = setTimeout(() => end(late), timeoutMs);
+    const timer = new PeerTimeout(timeoutMs, () => end(late));
     const closed = (): void => end(failure('SHUTTING_DOWN', 'this client is closed'));
     if (closing.aborted) closed();
     else closing.addEventListener('abort', closed);

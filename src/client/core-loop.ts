@@ -1,13 +1,22 @@
 /** The decisions of a client, without clock and connections. */
 interface Core<Event, Effect> {
   step(event: Event | Tick, nowMs: number): readonly Effect[];
-  /** On the clock of `performance.now()`; Infinity: never. */
+  /** On the clock of the steps; Infinity: never. */
   readonly nextDeadlineMs: number;
 }
 
 interface Tick {
   readonly kind: 'tick';
 }
+
+/** A tick that is later by this much shows that this process has paused. */
+const PAUSE_MS = 100;
+
+/**
+ * `real`: that of `performance.now()`, which a lease needs. `without pauses`: it leaves out the pauses of this process,
+ * so that no timeout blames a controller for them.
+ */
+type CoreTime = 'real' | 'without pauses';
 
 /**
  * Gives a core its events one after another, runs the effects, and ticks at its deadlines. Until there is a core,
@@ -20,8 +29,12 @@ export class CoreLoop<Event, Effect> {
   #stepping = false;
   #timer: NodeJS.Timeout | undefined;
   #timerAtMs = Number.POSITIVE_INFINITY;
+  readonly #time: CoreTime;
+  #steppedMs = 0;
+  #skippedMs = 0;
 
-  constructor(core: () => Core<Event, Effect> | null, run: (effect: Effect) => void) {
+  constructor(core: () => Core<Event, Effect> | null, run: (effect: Effect) => void, time: CoreTime = 'real') {
+    this.#time = time;
     this.#core = core;
     this.#run = run;
   }
@@ -32,10 +45,25 @@ export class CoreLoop<Event, Effect> {
     if (core === null || this.#stepping) return;
     this.#stepping = true;
     for (let next = this.#events.shift(); next !== undefined; next = this.#events.shift()) {
-      for (const effect of core.step(next, performance.now())) this.#run(effect);
+      this.#steppedMs = this.#skipPause();
+      for (const effect of core.step(next, this.#steppedMs)) this.#run(effect);
     }
     this.#stepping = false;
     this.#tickAt(core.nextDeadlineMs);
+  }
+
+  /**
+   * Returns the core's time. Nobody knows when a pause has begun, so half of the wait for the tick counts. That way, a
+   * process that is always late still reaches its deadlines.
+   */
+  #skipPause(): number {
+    const nowMs = performance.now() - this.#skippedMs;
+    if (this.#time === 'real' || nowMs - this.#timerAtMs < PAUSE_MS) return nowMs;
+    const countedMs = this.#steppedMs + Math.max(PAUSE_MS, (this.#timerAtMs - this.#steppedMs) / 2);
+    const skippedMs = Math.max(0, nowMs - countedMs);
+    this.#skippedMs += skippedMs;
+    this.#tickAt(Number.POSITIVE_INFINITY);
+    return nowMs - skippedMs;
   }
 
   /** May tick early instead of setting the timer again at every step, because early ticks are harmless. */
@@ -45,8 +73,9 @@ export class CoreLoop<Event, Effect> {
     clearTimeout(this.#timer);
     this.#timerAtMs = atMs;
     if (isNever) return;
-    const waitMs = Math.min(Math.max(0, Math.ceil(atMs - performance.now())), 0x7fff_ffff);
+    const waitMs = Math.min(Math.max(0, Math.ceil(atMs + this.#skippedMs - performance.now())), 0x7fff_ffff);
     this.#timer = setTimeout(() => {
+      this.#steppedMs = this.#skipPause();
       this.#timerAtMs = Number.POSITIVE_INFINITY;
       this.post({ kind: 'tick' });
     }, waitMs);

@@ -1,5 +1,6 @@
 /** One plug-in in the JVM, through all runs of that JVM. It knows whether the plug-in works. */
 import { messageOf } from '../base/error.ts';
+import { PeerTimeout } from '../base/io/peer-timeout.ts';
 import type { Log } from '../base/log.ts';
 import { CallQueue, type QueuedCall } from './call-queue.ts';
 import type { CallOutcome, HostProcess } from './host-process.ts';
@@ -167,21 +168,21 @@ export class HostedService implements JavaService {
           reject(thrown);
           return false;
         } finally {
-          clearTimeout(timer);
+          timer.cancel();
         }
       };
       const drop = (): void => {
-        clearTimeout(timer);
+        timer.cancel();
         reject(this.#overloaded());
       };
       const name = `${owner} ${login?.claim ?? ''}`;
       const queued: QueuedCall | null =
         owner === undefined ? null : { user: owner, name, bytes: json.length, login, run, drop };
-      const timer = setTimeout(() => {
+      const timer = new PeerTimeout(timeoutMs, () => {
         const error = this.#unavailable(`it gave no response in ${timeoutMs / 1000} s`);
         if (queued === null || !queue.tryRemove(queued)) this.#reportCall(error);
         reject(error);
-      }, timeoutMs);
+      });
       if (queued === null) void run();
       else queue.add(queued);
     });

@@ -6,6 +6,7 @@
  * 3. After a failure, or when another program answers, no older connection to that address is used again.
  */
 import { messageOf, QuorateError, systemCodeOf } from '../base/error.ts';
+import { PeerTimeout } from '../base/io/peer-timeout.ts';
 import { isJavaLogin } from '../base/sasl.ts';
 import { type Address, addressText } from '../config/address.ts';
 import type { ChannelTls } from '../net/channel/channel-tls.ts';
@@ -122,7 +123,7 @@ export class KafkaConnections implements KafkaLink {
     const idle = takeIdle(pool);
     const abort = idle?.abort ?? new AbortController();
     const late = (): void => abort.abort(new QuorateError('UNREACHABLE', `no response within ${timeoutMs} ms`));
-    const timer = setTimeout(late, timeoutMs);
+    const timer = new PeerTimeout(timeoutMs, late);
     pool.busy.add(abort);
     try {
       const connection =
@@ -137,7 +138,7 @@ export class KafkaConnections implements KafkaLink {
       dropIdle(pool);
       return failureOf(address, thrown);
     } finally {
-      clearTimeout(timer);
+      timer.cancel();
       pool.busy.delete(abort);
     }
   }

@@ -9,7 +9,7 @@ test('rejects a query beyond the limit, and takes further ones when the others h
   const codes = Array.from({ length: 21 }, () =>
     running.run(() => new Promise(() => {})).catch(({ code }: { readonly code: string }) => code),
   );
-  vi.advanceTimersByTime(8_000);
+  vi.advanceTimersByTime(8_001);
   expect(await Promise.all(codes)).toEqual([...Array<string>(20).fill('REQUEST_TIMED_OUT'), 'OVERLOADED']);
   expect(await running.run(async () => 'done')).toBe('done');
   expect(vi.getTimerCount()).toBe(0);

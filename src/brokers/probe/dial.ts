@@ -1,6 +1,7 @@
 /** Opens a TCP connection, and says why that failed. Every probe of a port begins here. It sends no byte. */
 import { connect, type Socket } from 'node:net';
 import { systemCodeOf } from '../../base/error.ts';
+import { PeerTimeout } from '../../base/io/peer-timeout.ts';
 import type { Address } from '../../config/address.ts';
 import { lookUpForSocket } from '../../net/channel/name-lookups.ts';
 
@@ -18,14 +19,14 @@ export function dial({ host, port }: Address, timeoutMs: number, signal?: AbortS
   return new Promise((resolve) => {
     const socket = connect({ host, port, lookup: lookUpForSocket, autoSelectFamily: true });
     const finish = (result: DialResult): void => {
-      clearTimeout(timer);
+      timer.cancel();
       signal?.removeEventListener('abort', cancel);
       if (result.kind !== 'open') socket.destroy();
       resolve(result);
     };
     const cancel = (): void => finish({ kind: 'unreachable', reason: 'the attempt was cancelled' });
     const late = (): void => finish({ kind: 'unreachable', reason: `no response within ${timeoutMs} ms` });
-    const timer = setTimeout(late, timeoutMs);
+    const timer = new PeerTimeout(timeoutMs, late);
     signal?.addEventListener('abort', cancel);
     socket.on('error', (error) => finish(failureOf(error)));
     socket.once('connect', () => {

@@ -7,6 +7,7 @@ import { once } from 'node:events';
 import type { Socket } from 'node:net';
 import type { SecureContext, TLSSocket } from 'node:tls';
 import { messageOf, QuorateError, systemCodeOf } from '../../base/error.ts';
+import { PeerTimeout } from '../../base/io/peer-timeout.ts';
 import type { Address } from '../../config/address.ts';
 import type { BrokerListener } from '../../metadata/records.ts';
 import { OutgoingConnection, type PeerVersions, TlsExpectedError } from '../../net/kafka/outgoing-connection.ts';
@@ -46,12 +47,12 @@ export async function probePort(address: Address, { hasTls, timeoutMs }: ProbeOp
   const dialled = await dial(address, timeoutMs);
   if (dialled.kind !== 'open') return dialled;
   const socket = hasTls ? startTls(dialled.socket, address.host) : dialled.socket;
-  let timer: NodeJS.Timeout | undefined;
+  let timer: PeerTimeout | undefined;
   const silence = new Promise<PortFinding>((resolve) => {
-    timer = setTimeout(() => resolve({ kind: 'silent' }), Math.max(0, deadlineMs - performance.now()));
+    timer = new PeerTimeout(Math.max(0, deadlineMs - performance.now()), () => resolve({ kind: 'silent' }));
   });
   const finding = await Promise.race([hasTls ? identifyWithTls(socket) : identify(socket), silence]);
-  clearTimeout(timer);
+  timer?.cancel();
   socket.destroy();
   return finding;
 }

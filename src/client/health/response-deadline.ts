@@ -1,4 +1,6 @@
 /** Limits the wait for a silent machine, which refuses no connection and so costs a whole timeout. */
+
+import { PeerTimeout } from '../../base/io/peer-timeout.ts';
 import { SILENT_MS } from './voter-states.ts';
 
 const NO_RESPONSE = 'no response within';
@@ -12,7 +14,7 @@ export function hasPassedDeadline(reason: string): boolean {
 export class ResponseDeadline {
   readonly #passed: Promise<void>;
   #pass: () => void = () => {};
-  #timer: NodeJS.Timeout | undefined;
+  #timer: PeerTimeout | undefined;
 
   constructor() {
     this.#passed = new Promise((resolve) => {
@@ -22,12 +24,11 @@ export class ResponseDeadline {
 
   /** Only the first call counts. */
   start(): void {
-    // Responses that arrived while this process was paused are read first.
-    this.#timer ??= setTimeout(() => setImmediate(this.#pass), SILENT_MS);
+    this.#timer ??= new PeerTimeout(SILENT_MS, this.#pass);
   }
 
   cancel(): void {
-    clearTimeout(this.#timer);
+    this.#timer?.cancel();
   }
 
   /** The result of the request, or why there is none when the deadline passes. */

@@ -1,5 +1,6 @@
 /** Finds out at once whether a shadow was pointed at Kafka's controllers, and names the cause if it was not. */
 import { QuorateError } from '../../base/error.ts';
+import { PeerTimeout } from '../../base/io/peer-timeout.ts';
 import { type Address, addressText } from '../../config/address.ts';
 import type { ChannelTls } from '../../net/channel/channel-tls.ts';
 import { OutgoingConnection } from '../../net/kafka/outgoing-connection.ts';
@@ -33,7 +34,7 @@ export async function checkAddresses(
 async function problemAt(tls: ChannelTls, address: string, timeoutMs: number): Promise<QuorateError | null> {
   const abort = new AbortController();
   const late = new QuorateError('UNREACHABLE', `no response within ${timeoutMs} ms`);
-  const timer = setTimeout(() => abort.abort(late), timeoutMs);
+  const timer = new PeerTimeout(timeoutMs, () => abort.abort(late));
   try {
     const connection = await OutgoingConnection.open(tls, address, 'quorate-shadow', abort.signal);
     if (connection.versions.apiKeys.some(({ apiKey }) => apiKey === PRODUCE)) {
@@ -51,7 +52,7 @@ async function problemAt(tls: ChannelTls, address: string, timeoutMs: number): P
     const todo = failure === 'closed' ? "check the address, and that Kafka's controller runs" : CHECK_SECURITY;
     return new QuorateError(isLogin ? thrown.code : 'UNREACHABLE', `${message}; ${todo}`);
   } finally {
-    clearTimeout(timer);
+    timer.cancel();
     abort.abort();
   }
 }

@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import type { Socket } from 'node:net';
 import { NEEDS_CERTIFICATE_TOO, REJECTED_CLIENT } from '../../base/common-errors.ts';
 import { messageOf, QuorateError, systemCodeOf } from '../../base/error.ts';
+import { PeerTimeout } from '../../base/io/peer-timeout.ts';
 import type { SaslUser } from '../../base/sasl.ts';
 import { ChannelTls, hostOf } from '../channel/channel-tls.ts';
 import { authenticateOn } from '../sasl/authenticate-socket.ts';
@@ -62,7 +63,7 @@ async function onConnection<T>(trial: VoterTrial, use: (socket: Socket) => Promi
   const { address, certificates } = trial;
   const ending = new AbortController();
   const { signal } = ending;
-  const endAfter = (ms: number) => setTimeout(() => ending.abort(), ms);
+  const endAfter = (ms: number) => new PeerTimeout(ms, () => ending.abort());
   let timer = endAfter(CONNECT_TIMEOUT_MS);
   let isConnected = false;
   try {
@@ -70,14 +71,14 @@ async function onConnection<T>(trial: VoterTrial, use: (socket: Socket) => Promi
     const plain = await Promise.race([new ChannelTls(null).connect(address, signal, () => {}), once(signal, 'abort')]);
     if (Array.isArray(plain)) return null;
     isConnected = true;
-    clearTimeout(timer);
+    timer.cancel();
     timer = endAfter(RESPONSE_TIMEOUT_MS);
     return await use(await secureAsClient(plain, hostOf(address), certificates));
   } catch (thrown) {
     if (!isConnected) return null;
     throw signal.aborted ? new QuorateError('UNREACHABLE', `no response in ${RESPONSE_TIMEOUT_MS / 1000} s`) : thrown;
   } finally {
-    clearTimeout(timer);
+    timer.cancel();
     ending.abort();
   }
 }

@@ -4,6 +4,7 @@
  */
 import type { Socket } from 'node:net';
 import { ERROR_NUMBERS, type ErrorCode, type Failure, failure, messageOf } from '../../base/error.ts';
+import { PeerTimeout } from '../../base/io/peer-timeout.ts';
 import { type ChannelTls, connectFailureOf, type OpenedSocket } from '../channel/channel-tls.ts';
 import { type PeerOptions, PROGRESS_INTERVAL_MS } from '../channel/options.ts';
 import type { Greeting } from '../port/detect-protocol.ts';
@@ -57,7 +58,9 @@ export class FramedConnection {
   readonly #times: FramedTimes;
   readonly #opening = new AbortController();
   #frames: PeerFrames | null = null;
-  #timer: NodeJS.Timeout;
+  /** For the attempt, and later for a ping; null: nothing is awaited. */
+  #timeout: PeerTimeout | null = null;
+  #probeTimer: NodeJS.Timeout | undefined;
   #expiryTimer: NodeJS.Timeout | undefined;
   #heardMs = 0;
   /** When the incomplete frame began, or was last reported; null: there is none. */
@@ -77,14 +80,13 @@ export class FramedConnection {
     this.#greeting = greeting;
     this.#times = times;
     let lastError: string | null = null;
-    this.#timer = setTimeout(() => this.#end(lastError ?? NO_RESPONSE), timeoutMs);
+    this.#await(timeoutMs, () => this.#end(lastError ?? NO_RESPONSE));
     const waits = (why: string | null): void => {
       lastError = why;
     };
     const onLogin = (): void => {
       if (this.#closed || timeoutMs >= LOGIN_TIMEOUT_MS) return;
-      clearTimeout(this.#timer);
-      this.#timer = setTimeout(() => this.#end(LOGIN_TOO_SLOW), LOGIN_TIMEOUT_MS);
+      this.#await(LOGIN_TIMEOUT_MS, () => this.#end(LOGIN_TOO_SLOW));
     };
     tls.open(address, this.#opening.signal, waits, onLogin).then(
       (opened) => this.#greet(opened),
@@ -104,7 +106,8 @@ export class FramedConnection {
   close(): void {
     if (this.#closed) return;
     this.#closed = true;
-    clearTimeout(this.#timer);
+    this.#timeout?.cancel();
+    clearInterval(this.#probeTimer);
     clearTimeout(this.#expiryTimer);
     this.#opening.abort();
     this.#frames?.close();
@@ -133,10 +136,7 @@ export class FramedConnection {
     };
     this.#opening.signal.addEventListener('abort', () => socket.destroy());
     const { greetingTimeoutMs } = this.#times;
-    if (greetingTimeoutMs !== undefined) {
-      clearTimeout(this.#timer);
-      this.#timer = setTimeout(gone, greetingTimeoutMs);
-    }
+    if (greetingTimeoutMs !== undefined) this.#await(greetingTimeoutMs, gone);
     // An error is followed by `close`.
     socket.on('error', () => {});
     socket.on('readable', read).once('close', gone);
@@ -144,16 +144,14 @@ export class FramedConnection {
   }
 
   #begin(socket: Socket, lifetimeMs: number | null): void {
-    clearTimeout(this.#timer);
     this.#accepted = true;
-    this.#heardMs = performance.now();
+    this.#noteHeard();
     this.#frames = new PeerFrames(socket, {
       frame: (kind, bytes) => this.#receive(kind, bytes),
       incomplete: () => this.#noteProgress(),
       closed: (reason) => this.#end(reason, failureIn(reason)),
     });
-    this.#timer = setInterval(() => this.#probe(), this.#times.keepaliveIntervalMs);
-    this.#timer.unref();
+    this.#probeTimer = setInterval(() => this.#probe(), this.#times.keepaliveIntervalMs).unref();
     if (lifetimeMs !== null) {
       const useMs = Math.min(Math.max(lifetimeMs * USED_LIFETIME, MIN_USE_MS), MAX_USE_MS);
       this.#expiryTimer = setTimeout(() => this.#events.expiring?.(), useMs).unref();
@@ -163,7 +161,7 @@ export class FramedConnection {
 
   #receive(kind: FrameKind, bytes: Buffer): void {
     if (this.#closed) return;
-    this.#heardMs = performance.now();
+    this.#noteHeard();
     this.#progressMs = null;
     try {
       if (kind === 'refused') throw new Error(bytes.toString());
@@ -178,7 +176,7 @@ export class FramedConnection {
 
   /** Any bytes are a sign of life: over a slow link, one frame can take longer than all timeouts. */
   #noteProgress(): void {
-    this.#heardMs = performance.now();
+    this.#noteHeard();
     this.#progressMs ??= this.#heardMs;
     if (this.#events.arriving === undefined || this.#heardMs - this.#progressMs < PROGRESS_INTERVAL_MS) return;
     this.#progressMs = this.#heardMs;
@@ -186,12 +184,29 @@ export class FramedConnection {
     this.#events.arriving();
   }
 
-  /** A connection is silent while there are no requests. Then a ping checks whether the other side still answers. */
+  #noteHeard(): void {
+    this.#heardMs = performance.now();
+    this.#timeout?.cancel();
+    this.#timeout = null;
+  }
+
+  #await(timeoutMs: number, onTimeout: () => void): PeerTimeout {
+    this.#timeout?.cancel();
+    this.#timeout = new PeerTimeout(timeoutMs, onTimeout);
+    return this.#timeout;
+  }
+
+  /**
+   * A connection is silent while there are no requests, or while this process is busy. So only a ping that stays
+   * unanswered ends it. The ping gets at least an interval, and the silence lasts at least an interval and a timeout.
+   */
   #probe(): void {
     const { keepaliveIntervalMs, keepaliveTimeoutMs } = this.#times;
     const silentMs = performance.now() - this.#heardMs;
-    if (silentMs >= keepaliveIntervalMs + keepaliveTimeoutMs) this.#end('the peer does not respond to pings');
-    else if (silentMs >= keepaliveIntervalMs / 2) this.#frames?.send('ping', NOTHING);
+    if (silentMs < keepaliveIntervalMs / 2) return;
+    const timeoutMs = Math.max(keepaliveIntervalMs, keepaliveTimeoutMs + Math.max(0, keepaliveIntervalMs - silentMs));
+    if (this.#timeout === null) this.#await(timeoutMs, () => this.#end('the peer does not respond to pings')).unref();
+    this.#frames?.send('ping', NOTHING);
   }
 
   #end(reason: string, why: Failure = failure('UNREACHABLE', reason)): void {

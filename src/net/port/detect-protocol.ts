@@ -1,5 +1,6 @@
 /** Detects the protocol of a client by its first bytes. */
 import type { Socket } from 'node:net';
+import { PeerTimeout } from '../../base/io/peer-timeout.ts';
 
 /**
  * The first four bytes of a connection with frames instead of HTTP/2: for requests of another controller, or for a
@@ -56,17 +57,17 @@ export function firstBytesOf(socket: Socket, max: number): Uint8Array {
  * does not send enough in time, or disconnects.
  */
 export function detectProtocol(socket: Socket, timeoutMs: number, done: (protocol: Protocol) => void): void {
-  const timer = setTimeout(() => socket.destroy(), timeoutMs);
+  const timer = new PeerTimeout(timeoutMs, () => socket.destroy());
   const end = (): void => void socket.destroy();
   const look = (): void => {
     // Null until there are enough bytes; shorter only if the client has ended the connection.
     const first: Buffer | null = socket.read(ENOUGH);
     if (first === null || first.length < ENOUGH) return;
-    clearTimeout(timer);
+    timer.cancel();
     socket.off('readable', look).off('end', end).off('close', stop);
     socket.unshift(first);
     done(protocolOf(first));
   };
-  const stop = (): void => clearTimeout(timer);
+  const stop = (): void => timer.cancel();
   socket.on('readable', look).on('end', end).on('close', stop);
 }
