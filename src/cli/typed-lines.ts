@@ -1,5 +1,8 @@
 /** Reads lines from standard input: typed at a terminal, with completion and history, or sent by a program. */
 import { createInterface } from 'node:readline';
+import { usageError } from '../base/common-errors.ts';
+
+const MAX_LINE_MIB = 1;
 
 export interface LineOptions {
   readonly prompt: () => string;
@@ -21,6 +24,14 @@ export async function* typedLines({ prompt, complete }: LineOptions): AsyncGener
     lines.write(null, { ctrl: true, name: 'e' });
     lines.write(null, { ctrl: true, name: 'u' });
   });
+  let lineBytes = 0;
+  const limitLine = (bytes: Buffer): void => {
+    const end = Math.max(bytes.lastIndexOf('\n'), bytes.lastIndexOf('\r'));
+    lineBytes = end < 0 ? lineBytes + bytes.length : bytes.length - end - 1;
+    if (lineBytes <= MAX_LINE_MIB * 2 ** 20) return;
+    process.stdin.destroy(usageError(`a line of standard input is longer than the limit of ${MAX_LINE_MIB} MiB`));
+  };
+  process.stdin.on('data', limitLine);
   const iterator = lines[Symbol.asyncIterator]();
   try {
     for (;;) {
@@ -34,6 +45,7 @@ export async function* typedLines({ prompt, complete }: LineOptions): AsyncGener
     }
     if (isTyped) output.write('\n');
   } finally {
+    process.stdin.off('data', limitLine);
     lines.close();
   }
 }

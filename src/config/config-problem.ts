@@ -1,5 +1,6 @@
 /** Problems in a configuration file and their places: `file:line:column path: what is wrong; what is allowed`. */
 import { QuorateError } from '../base/error.ts';
+import { firstProblems, MAX_SHOWN_PROBLEMS } from '../base/text/sentences.ts';
 
 export type ConfigPath = readonly (string | number)[];
 
@@ -96,7 +97,8 @@ export function problemLines(source: ConfigSource, problems: readonly ConfigProb
   return [...new Set(placed.map(({ found }) => problemLine(source, found)))];
 }
 
-/** Combines all problems in one error. */
+/** Combines the problems in one error. */
 export function configError(source: ConfigSource, problems: readonly ConfigProblem[]): QuorateError {
-  return new QuorateError('INVALID_ARGUMENT', problemLines(source, problems).join('\n'));
+  const lines = problemLines(source, problems.slice(0, MAX_SHOWN_PROBLEMS));
+  return new QuorateError('INVALID_ARGUMENT', firstProblems(lines, problems.length).join('\n'));
 }

@@ -1,9 +1,10 @@
 /** Reads a configuration file into one checked, frozen {@link Config}. */
 
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { messageOf, QuorateError, systemCodeOf } from '../base/error.ts';
 import type { NodeId } from '../base/ids.ts';
+import { readUserFile } from '../base/io/user-file.ts';
 import { parseAddress } from './address.ts';
 import { configProblems } from './check-config.ts';
 import { controllerWarnings } from './check-controllers.ts';
@@ -102,7 +103,7 @@ export function readConfigFile(file: string): { readonly bytes: Uint8Array; read
     new QuorateError('INVALID_ARGUMENT', `cannot read the configuration ${file}: ${why}`);
   let bytes: Uint8Array;
   try {
-    bytes = readFileSync(file);
+    bytes = readUserFile(file, 'config');
   } catch (thrown) {
     const missing = systemCodeOf(thrown) === 'ENOENT';
     throw unreadable(missing ? 'there is no such file; name one with -c' : messageOf(thrown));

@@ -1,21 +1,11 @@
 /** Parses YAML, and remembers the place of every key and value. */
-import {
-  type Document,
-  isAlias,
-  isCollection,
-  isMap,
-  isNode,
-  isScalar,
-  isSeq,
-  LineCounter,
-  type Node,
-  parseDocument,
-  visit,
-} from 'yaml';
+import { type Document, isCollection, isMap, isNode, isScalar, isSeq, LineCounter, type Node, visit } from 'yaml';
 import { messageOf, QuorateError } from '../base/error.ts';
+import { firstProblems } from '../base/text/sentences.ts';
 import { SECRET_KEYS } from './config.ts';
 import { type ConfigPath, type ConfigSource, type Place, pathText } from './config-problem.ts';
 import { type Environment, fillIn, fromEnvironment } from './environment/placeholders.ts';
+import { parseYaml, type YamlProblem } from './limited-yaml.ts';
 import { valueAt } from './plain-data.ts';
 
 export interface YamlSource extends ConfigSource {
@@ -34,17 +24,19 @@ export function readYaml(file: string, written: string, environment: Environment
   // YAML allows a carriage return alone as a line end, but the parser does not.
   const text = written.replace(/\r(?!\n)/g, '\n');
   const lines = new LineCounter();
-  const document = parseDocument(text, { lineCounter: lines, prettyErrors: false, version: '1.2', merge: true });
+  const document = parseYaml(text, lines);
   const placeAt = (offset: number): Place => {
     const { line, col } = lines.linePos(offset);
     return { line, column: col };
   };
-  const syntax = syntaxProblems(document, text);
-  const problems = syntax.length > 0 ? syntax : fillScalars(document, environment);
-  if (problems.length > 0) {
-    const texts = problems.map(([offset, what]) => `${file}:${placeAt(offset).line}:${placeAt(offset).column} ${what}`);
-    throw new QuorateError('INVALID_ARGUMENT', texts.join('\n'));
-  }
+  const refusal = (problems: readonly YamlProblem[]): QuorateError => {
+    const textOf = ({ offset, what }: YamlProblem): string =>
+      `${file}:${placeAt(offset).line}:${placeAt(offset).column} ${what}`;
+    return new QuorateError('INVALID_ARGUMENT', firstProblems(problems.map(textOf)).join('\n'));
+  };
+  if ('what' in document) throw refusal([document.isSyntax ? syntaxProblem(document, text) : document]);
+  const problems = fillScalars(document, environment);
+  if (problems.length > 0) throw refusal(problems);
   const data = plainData(file, document);
   return {
     file,
@@ -56,15 +48,11 @@ export function readYaml(file: string, written: string, environment: Environment
   };
 }
 
-type Problem = readonly [offset: number, what: string];
-
-/** Only the first error, because the others often follow from it. */
-function syntaxProblems({ errors: [first] }: Document, text: string): readonly Problem[] {
-  if (first === undefined) return [];
+function syntaxProblem({ offset, what }: YamlProblem, text: string): YamlProblem {
   const odd = ODD_BLANK.exec(text);
-  if (odd === null) return [[first.pos[0], `not valid YAML: ${reword(first.message)}`]];
-  const what = 'this is not a normal space, but a special character, as in text copied from web pages';
-  return [[odd.index + odd[0].length - 1, `not valid YAML: ${what}; type it again`]];
+  if (odd === null) return { offset, what: `not valid YAML: ${reword(what)}` };
+  const why = 'this is not a normal space, but a special character, as in text copied from web pages';
+  return { offset: odd.index + odd[0].length - 1, what: `not valid YAML: ${why}; type it again` };
 }
 
 /** Removes the quoted part of the file at the end of some messages, because it may be a password. */
@@ -73,9 +61,11 @@ function reword(message: string): string {
 }
 
 /** Replaces the placeholders in the document. */
-function fillScalars(document: Document, environment: Environment): readonly Problem[] {
-  const problems: Problem[] = [];
-  const refuse = (node: Node, what: string): void => void problems.push([startOf(node) ?? 0, what]);
+function fillScalars(document: Document, environment: Environment): readonly YamlProblem[] {
+  const problems: YamlProblem[] = [];
+  const refuse = (node: Node, what: string): void => void problems.push({ offset: startOf(node) ?? 0, what });
+  // A node that has aliases is visited again, and a variable's value must not be taken for a placeholder.
+  const seen = new Set<Node>();
   visit(document, {
     Pair(_key, { key, value }) {
       const isText = isScalar(key) && TEXT_KEYS.includes(String(key.value));
@@ -83,12 +73,9 @@ function fillScalars(document: Document, environment: Environment): readonly Pro
       if (!isCollection(key)) return;
       refuse(key, 'not valid here: a map or a list in place of a key. Was a template such as {{ … }} not filled in?');
     },
-    Alias(_key, node) {
-      if (node.resolve(document) !== undefined) return;
-      refuse(node, 'not valid YAML: a value that begins with * must be quoted');
-    },
     Scalar(key, node) {
-      if (key === 'key' || typeof node.value !== 'string' || !node.value.includes('${')) return;
+      if (key === 'key' || typeof node.value !== 'string' || !node.value.includes('${') || seen.has(node)) return;
+      seen.add(node);
       const filled = fillIn(node.value, (inner) => fromEnvironment(inner, environment));
       if ('text' in filled) node.value = filled.text === '' ? null : filled.text;
       else refuse(node, filled.problem);
@@ -101,7 +88,7 @@ function plainData(file: string, document: Document): unknown {
   try {
     return document.toJS();
   } catch (thrown) {
-    // Unresolved aliases, and aliases that expand without limit, are found only here.
+    // A merge of something that is no map is found only here.
     const why = reword(messageOf(thrown));
     throw new QuorateError('INVALID_ARGUMENT', `${file}:1:1 not valid YAML: ${why}`);
   }
@@ -112,7 +99,6 @@ function offsetOf(document: Document, path: ConfigPath, atKey: boolean): number 
   let offset = startOf(node) ?? 0;
   for (const [index, part] of path.entries()) {
     const last = index === path.length - 1;
-    if (isAlias(node)) node = node.resolve(document);
     if (isMap(node)) {
       const pair = node.items.find(({ key }) => String(isScalar(key) ? key.value : key) === String(part));
       if (pair === undefined) return offset;

@@ -1,9 +1,11 @@
 /** A history as a file of JSON. docs/check-a-broker.md describes the format. */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { z } from 'zod';
 import { usageError } from '../../base/common-errors.ts';
 import { messageOf } from '../../base/error.ts';
+import { readUserFile } from '../../base/io/user-file.ts';
 import { fileText } from '../../config/file-text.ts';
+import { parseJson } from '../../config/json-source.ts';
 import { check, ONE_WRITE } from './checker.ts';
 import type { History } from './history.ts';
 import type { Violation } from './invariants.ts';
@@ -65,7 +67,7 @@ export function checkHistoryFile(file: string): readonly Violation[] {
   const reject = (why: string): Error => usageError(`${file} is not a history: ${why}; see docs/check-a-broker.md`);
   let data: unknown;
   try {
-    data = JSON.parse(fileText(readFileSync(file), 'latin1') ?? '');
+    data = parseJson(fileText(readUserFile(file, 'json'), 'latin1') ?? '');
   } catch (thrown) {
     throw reject(messageOf(thrown));
   }

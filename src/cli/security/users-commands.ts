@@ -3,9 +3,9 @@
  * are never printed.
  */
 
-import { readFileSync } from 'node:fs';
 import { usageError } from '../../base/common-errors.ts';
 import { isFailure, QuorateError, throwFailure } from '../../base/error.ts';
+import { readUserFile, STANDARD_INPUT } from '../../base/io/user-file.ts';
 import { textTable } from '../../base/text/text-table.ts';
 import { previewAsDryRun } from '../../client/preview-losses.ts';
 import { mechanismsOf, passwordRemoval, sendPassword, storedMechanisms } from '../../client/send-password.ts';
@@ -115,8 +115,9 @@ function resultOf(user: string, mechanisms: readonly ScramMechanism[]): object {
 function readPassword(path: string): string {
   let bytes: Uint8Array;
   try {
-    bytes = readFileSync(path === '-' ? 0 : path);
+    bytes = readUserFile(path === '-' ? STANDARD_INPUT : path, 'config');
   } catch (thrown) {
+    if (thrown instanceof QuorateError) throw thrown;
     throw new QuorateError('INVALID_ARGUMENT', `the password file ${path} cannot be read`, { cause: thrown });
   }
   const text = fileText(bytes, null);

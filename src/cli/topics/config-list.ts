@@ -1,7 +1,7 @@
 /** Reads settings from the command line: `--add-config k=v,k=[v1,v2]`, or a .properties file. */
-import { readFileSync } from 'node:fs';
 import { usageError } from '../../base/common-errors.ts';
 import { messageOf } from '../../base/error.ts';
+import { readUserFile } from '../../base/io/user-file.ts';
 import { isApplicationConfig } from '../../base/settings/application-prefix.ts';
 import { readProperties } from '../../config/kafka/properties-text.ts';
 import { plainNumber } from '../suggestions.ts';
@@ -19,7 +19,8 @@ export function readConfigs(texts: readonly string[], file?: string): readonly T
 
 function configsOfFile(file: string): readonly TypedConfig[] {
   try {
-    return readProperties(readFileSync(file, 'utf8')).map(({ key, value }) => ({ name: key, value }));
+    const text = readUserFile(file, 'config').toString();
+    return readProperties(text).map(({ key, value }) => ({ name: key, value }));
   } catch (error) {
     throw usageError(`--add-config-file '${file}' cannot be read: ${messageOf(error)}`);
   }

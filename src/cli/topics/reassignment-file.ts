@@ -8,7 +8,7 @@ import { MAX_INT32 } from '../../base/ids.ts';
 import { nameOf, type PartitionReplicas, type TopicPartition } from '../../client/partitions/described-partitions.ts';
 import type { Placement } from '../../client/partitions/reassign-directories.ts';
 import type { OptionsOf } from '../command.ts';
-import { readJsonFile } from '../json-file.ts';
+import { listOf, readJsonFile } from '../json-file.ts';
 import { option } from '../options.ts';
 
 export const PLAN_FILE = option(
@@ -20,19 +20,19 @@ export const IGNORE_LOG_DIRS = option('--ignore-log-dirs', 'use only the brokers
 const ID = z.int().min(0).max(MAX_INT32);
 const VERSION = z.literal(1, 'only version 1 is known').optional();
 
-const TOPICS = z.object({ version: VERSION, topics: z.array(z.object({ topic: z.string().min(1) })).min(1) });
+const TOPICS = z.object({ version: VERSION, topics: listOf(z.object({ topic: z.string().min(1) })) });
 const TOPICS_EXAMPLE = '{"version":1,"topics":[{"topic":"t"}]}';
 
-const PARTITIONS = z.object({ partitions: z.array(z.object({ topic: z.string(), partition: ID })).min(1) });
+const PARTITIONS = z.object({ partitions: listOf(z.object({ topic: z.string(), partition: ID })) });
 const PARTITIONS_EXAMPLE = '{"partitions": [{"topic": "t", "partition": 0}, …]}';
 
 const MOVE = z.object({
   topic: z.string().min(1),
   partition: ID,
-  replicas: z.array(ID).min(1),
-  log_dirs: z.array(z.string()).optional(),
+  replicas: listOf(ID),
+  log_dirs: listOf(z.string(), 0).optional(),
 });
-const REASSIGNMENT = z.object({ version: VERSION, partitions: z.array(MOVE).min(1) });
+const REASSIGNMENT = z.object({ version: VERSION, partitions: listOf(MOVE) });
 const REASSIGNMENT_EXAMPLE = '{"version":1,"partitions":[{"topic":"t","partition":0,"replicas":[1,2]}]}';
 
 /** The headings in the output of `generate` and `execute`, which are those of Kafka's tool. */
@@ -81,10 +81,10 @@ function placementsOf(file: string, { topic, partition, replicas, log_dirs = [] 
 
 /** The plan in the saved output of `generate` is the proposal. Any other text must be a plan as a whole. */
 function planIn(text: string): string {
-  const lines = text.split('\n').map((line) => line.trim());
-  const proposal = lines.indexOf(PROPOSED_HEADING);
-  if (proposal >= 0) return lines.slice(proposal + 1).join('\n');
-  if (!lines.includes(CURRENT_HEADING)) return text;
+  const lineOf = (heading: string): RegExpExecArray | null => new RegExp(`^[ \\t]*${heading}[ \\t]*$`, 'm').exec(text);
+  const proposal = lineOf(PROPOSED_HEADING);
+  if (proposal !== null) return text.slice(proposal.index + proposal[0].length).trimStart();
+  if (lineOf(CURRENT_HEADING) === null) return text;
   throw new Error(
     'it is saved output without a proposal. To go back to the replicas in it, keep only its line of JSON',
   );

@@ -2,6 +2,7 @@
 
 import { type Failure, QuorateError, succeeded } from '../../base/error.ts';
 import { isTrue } from '../../base/settings/config-values.ts';
+import { firstProblems } from '../../base/text/sentences.ts';
 import { brokerKindOf } from '../../metadata/brokers.ts';
 import { decommissionedText } from '../../metadata/moves/move-tables.ts';
 import {
@@ -92,7 +93,8 @@ async function checkMoves(
   { problems, added, shrinking }: Findings,
 ): Promise<void> {
   const [first] = problems;
-  if (first !== undefined) throw new QuorateError(first.code, problems.map(({ message }) => message).join('\n'));
+  if (first !== undefined)
+    throw new QuorateError(first.code, firstProblems(problems.map(({ message }) => message)).join('\n'));
 
   const marked = [...added].find((id) => brokers.get(id)?.decommissioned);
   if (marked !== undefined) throw new QuorateError('INVALID_REPLICA_ASSIGNMENT', decommissionedText(marked));

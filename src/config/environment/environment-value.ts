@@ -3,10 +3,10 @@
  * values stay strings.
  */
 
-import { parseDocument } from 'yaml';
 import { addressText, isLoopbackHost, parseAddress } from '../address.ts';
 import { QUORATE } from '../config.ts';
 import { shown } from '../config-problem.ts';
+import { parseYaml } from '../limited-yaml.ts';
 import { listItems } from '../plain-data.ts';
 import type { SettingKind } from '../schema.ts';
 
@@ -20,8 +20,9 @@ export function readVariable(key: string, kind: SettingKind, text: string): Read
   if (kind === 'value' || kind === 'section') return { value: text };
   if (key === 'controllers' && /^\s*\d+@/.test(text)) return controllersAt(listItems(text));
   if (kind === 'list' && !/^\s*(\[|- )/.test(text)) return { value: listItems(text) };
-  const document = parseDocument(text, { prettyErrors: false, version: '1.2' });
-  if (document.errors.length === 0) return { value: document.toJS() as unknown };
+  const document = parseYaml(text);
+  if (!('what' in document)) return { value: document.toJS() as unknown };
+  if (!document.isSyntax) return { problem: document.what };
   // Do not print the text: it may contain passwords of users.
   const what = key === 'security' ? 'is not valid YAML' : `is ${shown(text)}, which is not valid YAML`;
   return { problem: `${what}; allowed: as in cluster.yaml, or JSON` };

@@ -2,9 +2,10 @@
  * Reads the environment variables of Kafka's container images as the start script of Apache's image does:
  * `KAFKA_LOG_DIRS` for `log.dirs`. Bitnami's names, such as `KAFKA_CFG_LOG_DIRS`, work too.
  */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { messageOf } from '../../base/error.ts';
+import { readUserFile } from '../../base/io/user-file.ts';
 import { isLikeKey } from '../../base/settings/key-names.ts';
 import { type ConfigProblem, variableProblem } from '../config-problem.ts';
 import { ENVIRONMENT, hasControllers } from '../environment/environment-source.ts';
@@ -181,7 +182,7 @@ function addStores(read: ImageVariables, written: readonly VariableProperty[], h
 /** `value`: the path of the file. */
 function addSecret({ properties, problems }: ImageVariables, { name, key, value: path }: Variable): void {
   try {
-    const bytes = readFileSync(path);
+    const bytes = readUserFile(path, key.endsWith('location') ? 'store' : 'config');
     if (key.endsWith('location')) properties.push(setByVariable(name, key, path));
     else properties.push(...pasted({ name, key, value: (fileText(bytes, 'latin1') ?? '').replace(/\n+$/, '') }));
   } catch (thrown) {

@@ -3,8 +3,8 @@
  * Java's keys are missing, those of librdkafka count.
  */
 
-import { readFileSync } from 'node:fs';
 import { messageOf, QuorateError } from '../../base/error.ts';
+import { readUserFile } from '../../base/io/user-file.ts';
 import { type ClientLogin, isSaslMechanism, SASL_MECHANISMS } from '../../base/sasl.ts';
 import type { CertificateFiles } from '../config.ts';
 import { configError, shown } from '../config-problem.ts';
@@ -33,7 +33,7 @@ export interface KafkaClient {
 export function readKafkaClient(path: string, environment: Environment): KafkaClient {
   let bytes: Uint8Array;
   try {
-    bytes = readFileSync(path);
+    bytes = readUserFile(path, 'config');
   } catch (thrown) {
     throw new QuorateError('INVALID_ARGUMENT', `cannot read ${path}: ${messageOf(thrown)}`);
   }

@@ -2,8 +2,8 @@
  * Finds login modules where Kafka does: in a key `sasl.jaas.config`, or else in a section of the JAAS file that Java's
  * options name.
  */
-import { readFileSync } from 'node:fs';
 import { messageOf } from '../../base/error.ts';
+import { readUserFile } from '../../base/io/user-file.ts';
 import type { NamedPassword } from '../../base/sasl.ts';
 import { shown } from '../config-problem.ts';
 import { type LoginModule, readJaas, readJaasSections } from './jaas.ts';
@@ -93,7 +93,7 @@ function fromJaasFile(properties: ReadonlyMap<string, string>, wanted: readonly 
   const theFile = `is not given, and the JAAS file ${path}`;
   let text: string;
   try {
-    text = readFileSync(path, 'utf8');
+    text = readUserFile(path, 'config').toString();
   } catch (thrown) {
     return `${theFile} cannot be read: ${messageOf(thrown)}`;
   }

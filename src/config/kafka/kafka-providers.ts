@@ -6,9 +6,9 @@
  * Without a provider, a placeholder stays text, as in Kafka. But files written for Quorate may use the placeholders of
  * cluster.yaml, so these are replaced if their variable has a value.
  */
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { messageOf } from '../../base/error.ts';
+import { readUserFile } from '../../base/io/user-file.ts';
 import { type Environment, type Filled, fromEnvironment } from '../environment/placeholders.ts';
 import { fileText } from '../file-text.ts';
 import { fromJavaProvider, type ProviderSource } from './java-providers.ts';
@@ -108,7 +108,7 @@ function partsOf(inner: string, lookup: Lookup): Placeholder {
 function fromFile(path: string, find: (text: string) => string | null): Filled {
   let text: string | null;
   try {
-    text = find(fileText(readFileSync(path), 'latin1') ?? '');
+    text = find(fileText(readUserFile(path, 'config'), 'latin1') ?? '');
   } catch (thrown) {
     return { problem: `its value cannot be read: ${messageOf(thrown)}` };
   }

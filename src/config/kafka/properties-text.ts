@@ -27,12 +27,14 @@ export function readProperties(text: string): readonly Property[] {
     const indent = leadingBlanks(first);
     if (/^([#!]|\\?$)/.test(first.slice(indent))) continue;
     const line = index + 1;
-    let logical = first;
-    while (endsWithOpenBackslash(logical)) {
+    let [logical, last] = ['', first];
+    while (endsWithOpenBackslash(last)) {
+      logical += last.slice(0, -1);
       index++;
       const next = lines[index] ?? '';
-      logical = logical.slice(0, -1) + next.slice(leadingBlanks(next));
+      last = next.slice(leadingBlanks(next));
     }
+    logical += last;
     const [beforeValue = '', key = ''] = KEY.exec(logical) ?? [];
     properties.push({
       key: unescaped(key),
@@ -57,7 +59,7 @@ export function propertyLine(key: string, value: string): string {
 
 /** Trims like Java, which keeps no-break spaces. In Latin-1, one of them is the second half of UTF-8's `à`. */
 export function trimLikeJava(text: string): string {
-  return text.replace(/^[^!-\uffff]+|[^!-\uffff]+$/g, '');
+  return text.replace(/^[^!-\uffff]+|(?<=[!-\uffff])[^!-\uffff]+$/g, '');
 }
 
 function leadingBlanks(line: string): number {
@@ -65,7 +67,9 @@ function leadingBlanks(line: string): number {
 }
 
 function endsWithOpenBackslash(line: string): boolean {
-  return (/\\*$/.exec(line)?.[0].length ?? 0) % 2 === 1;
+  let start = line.length;
+  while (line[start - 1] === '\\') start--;
+  return (line.length - start) % 2 === 1;
 }
 
 function looksContinued(line: string): boolean {

@@ -3,8 +3,8 @@
  * a file as Latin-1, but earlier releases read it as UTF-8, and their clients and controllers still send that.
  */
 import { createPrivateKey } from 'node:crypto';
-import { readFileSync } from 'node:fs';
 import { readReference } from '../../base/file-reference.ts';
+import { readUserFile } from '../../base/io/user-file.ts';
 import { type CertificateFiles, type ListenerSecurity, QUORATE, type SecurityConfig } from '../config.ts';
 
 /** `security` is the result of reading the file as Kafka does, and `earlier` that of reading it as UTF-8. */
@@ -46,7 +46,7 @@ function withKeyPassword<T extends CertificateFiles>(files: T, earlier: Certific
   if (keyPassword === null || keyPassword === files.keyPassword || files.keyFile === null) return files;
   const { path, text } = readReference(files.keyFile);
   try {
-    createPrivateKey({ key: text ?? readFileSync(path ?? ''), passphrase: keyPassword });
+    createPrivateKey({ key: text ?? readUserFile(path ?? '', 'store'), passphrase: keyPassword });
     return { ...files, keyPassword };
   } catch {
     // The password is Kafka's. If that fails too, the start reports it.

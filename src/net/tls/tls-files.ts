@@ -3,9 +3,9 @@
  * that errors are reported at once and not in a later handshake.
  */
 import { constants, createPrivateKey, type KeyObject, type X509Certificate } from 'node:crypto';
-import { readFileSync } from 'node:fs';
 import { messageOf, QuorateError, systemCodeOf } from '../../base/error.ts';
 import { fileName, readReference } from '../../base/file-reference.ts';
+import { readUserFile } from '../../base/io/user-file.ts';
 import type { JavaTls } from '../../base/tls/java-tls.ts';
 import { allowsPurpose, fieldsOf } from './certificate-fields.ts';
 import { authoritiesAbove, type Expiry, earlierAuthority, expiryOf } from './chains.ts';
@@ -153,7 +153,7 @@ function readBytes(file: string, what: string): Buffer {
   const { path, text } = readReference(file);
   if (path === null) return Buffer.from(text ?? '');
   try {
-    return readFileSync(path);
+    return readUserFile(path, 'store');
   } catch (thrown) {
     const missing = systemCodeOf(thrown) === 'ENOENT';
     throw refused(`cannot read the ${what} file ${path}: ${missing ? 'there is no such file' : messageOf(thrown)}`);

@@ -1,6 +1,7 @@
 /** Lets `doctor` check a broker with the variables of its running node. A shell lacks those of the service. */
 import { readFile, readlink } from 'node:fs/promises';
 import { resolve } from 'node:path';
+import { readUserFile } from '../../base/io/user-file.ts';
 import type { Environment } from '../../config/environment/placeholders.ts';
 import type { NodeBroker } from '../configured-node.ts';
 import { supervisorPidOf } from '../supervisor/broker/broker-status.ts';
@@ -41,7 +42,9 @@ async function variablesOf(pid: number): Promise<Environment | null> {
     [...text.matchAll(/([^=\0]+)=([^\0]*)/g)].map(([, name, value]) => [name, value]),
   );
   const file = started.QUORATE_ENVIRONMENT_FILE;
-  const written = file ? await ifReadable(readFile(resolve(cwd, file), 'utf8')) : null;
+  const written = file
+    ? await ifReadable(Promise.try(() => readUserFile(resolve(cwd, file), 'config').toString()))
+    : null;
   const changed = changedEnvironment(started, '', written?.replace(/^\s*SERVER_ARGS\s*=.*$/gm, '') ?? '');
   const next = { ...(typeof changed === 'string' ? started : changed) };
   for (const name of DIRECTORIES) if (next[name]) next[name] = resolve(cwd, next[name]);

@@ -1,6 +1,6 @@
 /** Reads the system properties that Kafka's Java would get from its environment. */
-import { readFileSync } from 'node:fs';
-import { systemCodeOf } from '../../../base/error.ts';
+import { QuorateError, systemCodeOf } from '../../../base/error.ts';
+import { readUserFile } from '../../../base/io/user-file.ts';
 import { optionsIn } from '../../../jvm/java-options.ts';
 import type { Environment } from '../../environment/placeholders.ts';
 
@@ -36,10 +36,12 @@ export function propertiesIn(options: readonly string[]): ReadonlyMap<string, st
 function withArgumentFile(option: string): readonly string[] {
   if (!/^@[^@]/.test(option)) return [option];
   try {
-    const words = readFileSync(option.slice(1), 'utf8').match(/#.*|(?:"[^"\n]*"|'[^'\n]*'|[^\s#])+/g) ?? [];
+    const text = readUserFile(option.slice(1), 'config').toString();
+    const words = text.match(/#.*|(?:"[^"\n]*"|'[^'\n]*'|[^\s#])+/g) ?? [];
     return words.filter((word) => !word.startsWith('#')).map((word) => word.replace(/(["'])(.*?)\1/g, '$2'));
   } catch (thrown) {
-    if (systemCodeOf(thrown) === null) throw thrown;
+    // Java would obey a file that is too large for Quorate, so it must not be ignored.
+    if (thrown instanceof QuorateError || systemCodeOf(thrown) === null) throw thrown;
     return [];
   }
 }

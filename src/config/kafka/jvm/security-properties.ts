@@ -1,8 +1,9 @@
 /** Reads the security properties in the file that `-Djava.security.properties` names, and in those that it includes. */
-import { readFileSync, realpathSync } from 'node:fs';
+import { realpathSync } from 'node:fs';
 import { dirname, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { systemCodeOf } from '../../../base/error.ts';
+import { QuorateError, systemCodeOf } from '../../../base/error.ts';
+import { readUserFile } from '../../../base/io/user-file.ts';
 import { SECURITY_FILE_PROPERTY } from '../../../base/settings/kafka/java-table.ts';
 import type { Environment } from '../../environment/placeholders.ts';
 import { readProperties } from '../properties-text.ts';
@@ -49,9 +50,10 @@ export function securityProperties(system: ReadonlyMap<string, string>, environm
 function readFile(location: string): { readonly file: string; readonly text: string } | null {
   try {
     const file = realpathSync(location.startsWith('file:') ? fileURLToPath(location) : location);
-    return { file, text: readFileSync(file, 'latin1') };
+    return { file, text: readUserFile(file, 'config').toString('latin1') };
   } catch (thrown) {
-    if (systemCodeOf(thrown) === null) throw thrown;
+    // Java would obey a file that is too large for Quorate, so it must not be ignored.
+    if (thrown instanceof QuorateError || systemCodeOf(thrown) === null) throw thrown;
     return null;
   }
 }

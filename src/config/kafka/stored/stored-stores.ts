@@ -1,7 +1,7 @@
 /** Lays the key store and trust store that `kafka-configs` has stored for a listener over those of the node's file. */
-import { readFileSync } from 'node:fs';
 import { usageError } from '../../../base/common-errors.ts';
 import { readReference } from '../../../base/file-reference.ts';
+import { readUserFile } from '../../../base/io/user-file.ts';
 import type { ListenerSecurity, StoredListener } from '../../config.ts';
 import { withPaths } from '../../listeners.ts';
 import { prefixOf } from '../inter-broker-keys.ts';
@@ -108,7 +108,7 @@ function isPemFile(reference: string | null): boolean | null {
   const path = reference === null ? null : readReference(reference).path;
   if (path === null) return null;
   try {
-    return readFileSync(path, 'latin1').includes('-----BEGIN ');
+    return readUserFile(path, 'store').includes('-----BEGIN ');
   } catch {
     return null;
   }

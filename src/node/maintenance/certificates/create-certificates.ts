@@ -1,10 +1,11 @@
 /** Creates an authority, and certificates for a cluster with mtls. */
 
-import { mkdirSync, readFileSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { usageError } from '../../../base/common-errors.ts';
 import { messageOf, systemCodeOf } from '../../../base/error.ts';
 import type { Host } from '../../../base/host.ts';
+import { readUserFile } from '../../../base/io/user-file.ts';
 import { shellWord } from '../../../base/text/shell-word.ts';
 import type { Config } from '../../../config/config.ts';
 import { checkWritable } from '../../../directories/format-node.ts';
@@ -108,7 +109,7 @@ export async function openAuthority(io: Clock, dir: string, { caKey }: Certifica
 
 function read(file: string, todo: string): string {
   try {
-    return readFileSync(file, 'utf8');
+    return readUserFile(file, 'store').toString();
   } catch (thrown) {
     const isMissing = systemCodeOf(thrown) === 'ENOENT';
     throw usageError(`${isMissing ? `${file} is not there` : messageOf(thrown)}: ${todo}`);

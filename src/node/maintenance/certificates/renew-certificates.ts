@@ -1,10 +1,11 @@
 /** Replaces certificates by new ones with the same names and hosts, and with new keys. */
 import type { X509Certificate } from 'node:crypto';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { usageError } from '../../../base/common-errors.ts';
 import { messageOf } from '../../../base/error.ts';
 import type { Host } from '../../../base/host.ts';
+import { readUserFile } from '../../../base/io/user-file.ts';
 import { checkWritable } from '../../../directories/format-node.ts';
 import { hostsIn } from '../../../net/tls/alt-names.ts';
 import type { CertificateAndKey } from '../../../net/tls/authority.ts';
@@ -53,7 +54,7 @@ function readRenewable(dir: string, name: string, issuer: X509Certificate): Rene
   const file = join(dir, `${name}.crt`);
   let certificate: X509Certificate;
   try {
-    certificate = firstCertificateOf(readFileSync(file, 'utf8'));
+    certificate = firstCertificateOf(readUserFile(file, 'store').toString());
   } catch (thrown) {
     throw usageError(`cannot read ${file} (${messageOf(thrown)}): move it away, and use quorate certs issue`);
   }

@@ -2,6 +2,7 @@
 import { readdir, readFile, realpath, stat } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { systemCodeOf } from '../../../base/error.ts';
+import { FILE_LIMITS } from '../../../base/io/user-file.ts';
 import type { Environment } from '../../../config/environment/placeholders.ts';
 import { releaseAmong } from '../../../jvm/kafka-release.ts';
 
@@ -67,11 +68,16 @@ function releaseChange(name: string, started: Release | null, now: Release | nul
   return started.build === now.build ? [] : [`the installation of ${name} ${now.version} has changed`];
 }
 
-/** A pipe is not read again. Of a file that only root may read, the time of its last change stands for the text. */
+/**
+ * A pipe is not read again. Of a file that is too large, or that only root may read, the time of its last change stands
+ * for the text.
+ */
 async function readText(path: string): Promise<string> {
   const found = await stat(path);
   if (!found.isFile()) return '';
-  return (await ifReadable(path, (file) => readFile(file, 'utf8'))) ?? `unreadable since ${found.mtimeMs}`;
+  const text =
+    found.size > FILE_LIMITS.config.maxBytes ? null : await ifReadable(path, (file) => readFile(file, 'utf8'));
+  return text ?? `unreadable since ${found.mtimeMs}`;
 }
 
 async function readQuorate(program: string): Promise<Release> {

@@ -1,9 +1,10 @@
 /** Reads the setup of a node from its files. What only Java can read is left out. */
-import { readdirSync, readFileSync, realpathSync } from 'node:fs';
+import { readdirSync, realpathSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { rootCertificates } from 'node:tls';
 import { caught, QuorateError, systemCodeOf } from '../../../../base/error.ts';
 import { readReference } from '../../../../base/file-reference.ts';
+import { readUserFile } from '../../../../base/io/user-file.ts';
 import { type Address, addressText, parseAddress } from '../../../../config/address.ts';
 import { asksForCertificate, type CertificateFiles, type NodeConfig, QUORATE } from '../../../../config/config.ts';
 import { ENVIRONMENT } from '../../../../config/environment/environment-source.ts';
@@ -191,7 +192,7 @@ function mistypedStores(files: CertificateFiles, valueOfKey: (key: string) => st
   return Object.entries({ 'ssl.keystore.type': files.certificateFile, 'ssl.truststore.type': files.caFile }).flatMap(
     ([key, file]) => {
       const path = file && readReference(file).path;
-      const text = path === null ? null : ifPresent(() => readFileSync(path, 'latin1'));
+      const text = path === null ? null : ifPresent(() => readUserFile(path, 'store').toString('latin1'));
       return text === null || text.includes('-----BEGIN ') === (valueOfKey(key) === 'PEM') ? [] : [key];
     },
   );
