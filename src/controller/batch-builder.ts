@@ -23,6 +23,12 @@ export const NO_RECOVERY_CHANGE = 255;
 /** Becomes RECOVERING. */
 export const BECOMES_RECOVERING = 1;
 
+/**
+ * A batch is applied in one step, on every controller. A record of its own takes several times as long as a row of a
+ * bulk record, so fewer of them fit into a step than into a batch.
+ */
+const MAX_RECORDS = 1_000;
+
 /** The limits of a batch. */
 export interface BatchLimits {
   readonly maxBatchOffsets: number;
@@ -39,6 +45,8 @@ export class BatchBuilder {
   #single: PartitionChangeRecord[] = [];
   #offsets = 0;
   #bytes = 0;
+  /** The work to apply the batch, in records. */
+  #work = 0;
   #elected = 0;
 
   constructor(limits: BatchLimits) {
@@ -55,7 +63,8 @@ export class BatchBuilder {
   }
 
   get isFull(): boolean {
-    return this.#offsets >= this.#limits.maxBatchOffsets || this.#bytes >= this.#limits.maxBatchBytes;
+    const { maxBatchOffsets, maxBatchBytes } = this.#limits;
+    return this.#offsets >= maxBatchOffsets || this.#bytes >= maxBatchBytes || this.#work >= MAX_RECORDS;
   }
 
   /** How many more records of `bytesEach` bytes fit. */
@@ -64,7 +73,9 @@ export class BatchBuilder {
     return Math.max(0, Math.min(this.#limits.maxBatchOffsets - this.#offsets, byBytes));
   }
 
-  add(record: MetadataRecord): void {
+  /** `work`: as how many ordinary records it counts when it is applied. */
+  add(record: MetadataRecord, work = 1): void {
+    this.#work += work;
     this.#closeChanges();
     this.#records.push(record);
     this.#count(offsetSpan(record), kafkaBytes(record));
@@ -75,6 +86,7 @@ export class BatchBuilder {
     if ((change.leader ?? NO_LEADER_CHANGE) >= 0) this.#elected++;
     if (!fitsColumns(change)) {
       this.#single.push(change);
+      this.#work++;
       this.#count(1, kafkaBytes(change));
       return;
     }
@@ -114,6 +126,7 @@ export class BatchBuilder {
     this.#records = [];
     this.#offsets = 0;
     this.#bytes = 0;
+    this.#work = 0;
     return records;
   }
 

@@ -2,6 +2,9 @@
  * The result of a decision. The records of a unit are atomic: they are one batch, or a metadata transaction if they do
  * not fit into one batch or finding them takes longer than one step.
  */
+
+import { assert } from '../base/assert.ts';
+import type { Pausing } from '../base/collections/steps.ts';
 import { type Failure, isFailure } from '../base/error.ts';
 import type { MetadataRecord } from '../metadata/records.ts';
 import type { Reply } from '../schema/commands/commands.ts';
@@ -77,12 +80,46 @@ export function unit<R>(name: string, steps: Steps, reply: () => R): RecordsOutc
   return { kind: 'transaction', name, steps: goOn(batches, steps), reply };
 }
 
-/** A unit that needs several steps to find out whether it fails as a whole. If it does, it must have no records. */
-export function checkedUnit(name: string, steps: Steps, result: () => Reply | Failure): Outcome {
-  const outcome = unit(name, steps, result);
+/** Like {@link Steps}, with the result of a command in the end. If that is a failure, there must be no records. */
+export type Deciding = Generator<readonly MetadataRecord[], Reply | Failure, void>;
+
+/** A unit that needs several steps to find out whether it fails as a whole, or to put its reply together. */
+export function checkedUnit(name: string, deciding: Deciding): Outcome {
+  let result: Reply | Failure;
+  function* steps(): Steps {
+    result = yield* deciding;
+  }
+  const outcome = unit(name, steps(), () => result);
   if (outcome.kind === 'transaction') return outcome;
   const { records, reply } = outcome;
   return isFailure(reply) ? failed(reply) : { kind: 'records', records, reply };
+}
+
+/**
+ * Decides once some work that only reads is done. If that takes more than one step, all becomes a transaction, so the
+ * state does not change in between. The outcome of `decide` must then have nothing `before`.
+ */
+export function prepared<T>(name: string, work: Pausing<T>, decide: (result: T) => Outcome): Outcome {
+  const first = work.next();
+  if (first.done === true) return decide(first.value);
+  let result: Reply | Failure;
+  function* steps(): Steps {
+    const outcome = decide(yield* work);
+    assert(outcome.kind !== 'transaction' || outcome.before === undefined, 'the transaction has begun already');
+    result = yield* stepsOf(outcome);
+  }
+  return { kind: 'transaction', name, steps: steps(), reply: () => result };
+}
+
+/** The batches and the result of an outcome, as a part of another unit. */
+export function* stepsOf(outcome: Outcome): Deciding {
+  if (outcome.kind === 'failed') return outcome.failure;
+  if (outcome.kind === 'transaction') {
+    yield* outcome.steps;
+    return outcome.reply();
+  }
+  if (outcome.records.length > 0) yield outcome.records;
+  return outcome.reply;
 }
 
 function* goOn(begun: readonly (readonly MetadataRecord[])[], rest: Steps): Steps {

@@ -32,7 +32,7 @@ export class StepWork {
   readonly #perStep: number;
   #done = 0;
 
-  constructor({ maxScanRowsPerStep }: ControllerOptions) {
+  constructor({ maxScanRowsPerStep }: Pick<ControllerOptions, 'maxScanRowsPerStep'>) {
     this.#perStep = maxScanRowsPerStep;
   }
 

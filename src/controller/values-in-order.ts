@@ -1,5 +1,7 @@
 /** Sorts and lists values of the state in steps. */
-import { type Failure, isFailure } from '../base/error.ts';
+
+import { LIGHT_ITEMS_PER_STEP, PAUSE, type Pausing } from '../base/collections/steps.ts';
+import { type Failure, isFailure, succeeded } from '../base/error.ts';
 import { RunMerge } from '../metadata/run-merge.ts';
 import { type Items, type ReadContext, StepWork } from './query-steps.ts';
 import { ResponseSizeBudget } from './response-size-budget.ts';
@@ -43,6 +45,16 @@ export function* valuesInOrder<V>(
     if (work.spend(PLACE)) yield null;
   }
   return inOrder;
+}
+
+/** The same for a command that writes. No two values may have the same key. */
+export function* sortedInSteps<V>(values: Iterable<V>, keyOf: (value: V) => string): Pausing<readonly V[]> {
+  const work = new StepWork({ maxScanRowsPerStep: LIGHT_ITEMS_PER_STEP * PLACE });
+  const sorting = valuesInOrder(values, keyOf, () => true, work);
+  for (let step = sorting.next(); ; step = sorting.next()) {
+    if (step.done === true) return succeeded(step.value);
+    yield PAUSE;
+  }
 }
 
 /** A response that consists of the wanted values of a table. */

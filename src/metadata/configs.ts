@@ -53,8 +53,20 @@ export class ConfigsView {
   }
 }
 
+interface MapChange {
+  readonly before: ReadonlyMap<string, string>;
+  readonly name: string;
+  readonly value: string | null;
+  readonly after: ReadonlyMap<string, string>;
+}
+
+const RECENT_CHANGES = 32;
+
 export class ConfigTable extends ConfigsView {
   readonly #resources: CowMap<ResourceConfigs>;
+  /** The last changes. The topics of one request mostly get the same configs, and then share one map. */
+  readonly #recent: MapChange[] = [];
+  #oldestRecent = 0;
 
   constructor() {
     const resources = new CowMap<ResourceConfigs>();
@@ -64,7 +76,16 @@ export class ConfigTable extends ConfigsView {
 
   /** Sets one key; null deletes it. */
   set(resourceType: ConfigResourceType, resourceName: string, name: string, value: string | null): void {
-    this.replace(resourceType, resourceName, withValue(this.configsOf(resourceType, resourceName), name, value));
+    this.replace(resourceType, resourceName, this.#changed(this.configsOf(resourceType, resourceName), name, value));
+  }
+
+  #changed(before: ReadonlyMap<string, string>, name: string, value: string | null): ReadonlyMap<string, string> {
+    for (const change of this.#recent)
+      if (change.before === before && change.name === name && change.value === value) return change.after;
+    const after = withValue(before, name, value);
+    this.#recent[this.#oldestRecent] = { before, name, value, after };
+    this.#oldestRecent = (this.#oldestRecent + 1) % RECENT_CHANGES;
+    return after;
   }
 
   /** Sets all keys of a resource at once; an empty map removes the resource. */
@@ -80,8 +101,9 @@ export class ConfigTable extends ConfigsView {
   }
 }
 
-function resourceKey(resourceType: ConfigResourceType, resourceName: string): string {
-  return `${resourceType}/${resourceName}`;
+/** Different for each resource. That of a topic is its name, so that a lookup need not build and hash a new text. */
+export function resourceKey(resourceType: ConfigResourceType, resourceName: string): string {
+  return resourceType === 'TOPIC' && !resourceName.includes('/') ? resourceName : `${resourceType}/${resourceName}`;
 }
 
 /** The config of a Kafka broker that lists the log directories which get no new replicas. */

@@ -114,8 +114,20 @@ export class CowMap<V> extends Shards<V> {
   }
 }
 
-/** FNV-1a, with the high bits mixed into the low ones. */
+/** One record looks up the same name several times, also in different maps. */
+let lastKey = '';
+let lastShard = hashOf(lastKey);
+
 function shardOf(key: string): number {
+  if (key !== lastKey) {
+    lastKey = key;
+    lastShard = hashOf(key);
+  }
+  return lastShard;
+}
+
+/** FNV-1a, with the high bits mixed into the low ones. */
+function hashOf(key: string): number {
   let hash = 0x811c9dc5;
   for (let i = 0; i < key.length; i++) hash = Math.imul(hash ^ key.charCodeAt(i), 0x01000193);
   return (hash ^ (hash >>> SHARD_BITS) ^ (hash >>> (2 * SHARD_BITS))) & (SHARDS - 1);

@@ -15,6 +15,9 @@ import { type MetadataRecord, offsetSpan } from './records.ts';
 import { StateParts } from './state-parts.ts';
 import type { FrozenState, StateView } from './state-view.ts';
 
+/** How many removed topics one step frees. */
+const MAX_FREED_TOPICS = 2_000;
+
 export class MetadataState extends StateParts implements StateView {
   #appliedEndOffset = 0;
   #changes = 0;
@@ -84,14 +87,15 @@ export class MetadataState extends StateParts implements StateView {
 
   /**
    * Everything below `stableOffset` is final: drops its undo entries, and frees the rows of topics that were removed
-   * there. An open transaction is not stable, whatever the caller passes.
+   * there. After a large deletion, later calls free the rest. An open transaction is not stable, whatever the caller
+   * passes.
    */
   releaseStable(stableOffset: number): void {
     const stable = Math.min(stableOffset, this.openTransactionOffset ?? stableOffset);
     this.undo.forget(stable);
     let freed = 0;
     for (const { offset, topic } of this.pendingRemovals) {
-      if (offset >= stable) break;
+      if (offset >= stable || freed === MAX_FREED_TOPICS) break;
       for (const extent of topic.extents) this.partitions.release(extent.firstRow, extent.count);
       this.topics.releaseNumber(topic.number);
       freed++;

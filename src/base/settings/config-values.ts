@@ -46,11 +46,12 @@ export function parseBoolean(text: string): boolean | null {
 }
 
 export function isTrue(text: string | null | undefined): boolean {
-  return parseBoolean(text?.trim() ?? '') === true;
+  return text !== null && text !== undefined && text !== 'false' && parseBoolean(text.trim()) === true;
 }
 
 /** null: it is no whole number, or does not fit 64 bits. */
 export function parseLong(text: string): bigint | null {
+  if (/^\d{1,18}$/.test(text)) return BigInt(text);
   const ascii = trimmed(text).replace(/[^ -~]/g, asciiDigit);
   if (!/^[+-]?\d+$/.test(ascii)) return null;
   const number = BigInt(ascii);

@@ -1,3 +1,4 @@
+import { HEAVY_ITEMS_PER_STEP, PAUSE } from '../../base/collections/steps.ts';
 import { type Failure, failure, isFailure } from '../../base/error.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
@@ -12,12 +13,10 @@ import { AcceptableReplicas } from '../partitions/acceptable-replicas.ts';
 import { epochRenewal } from '../partitions/epoch-renewal.ts';
 import { buildPartitionChange, goalOf } from '../partitions/partition-change.ts';
 import { lastBatch } from '../partitions/row-scan.ts';
+import { NamedPartitions } from '../repeated.ts';
 
 type AssignedDirectory = AssignReplicasToDirsReply['directories'][number];
 type AssignedPartition = AssignedDirectory['topics'][number]['partitions'][number];
-
-/** How many partitions one step processes. */
-const PARTITIONS_PER_STEP = 2000;
 
 /** Decides changes of directories. */
 export function assignReplicasToDirs(decision: Decision, command: AssignReplicasToDirsCommand): Outcome {
@@ -53,13 +52,11 @@ function* assignments(
   const renewsEpoch = epochRenewal(decision);
   const builder = new BatchBuilder(options);
   const { accepts } = new AcceptableReplicas(state, null);
-  const done = new Set<string>();
+  const named = new NamedPartitions();
 
   const assign = (topicId: Uuid, index: number, directory: Uuid): Failure | null => {
-    const key = `${topicId}/${index}`;
-    if (done.has(key))
+    if (!named.tryAdd(topicId, index))
       return failure('INVALID_REQUEST', `the request names partition ${index} of topic ${topicId} twice`);
-    done.add(key);
     const topic = findTopic(state, { topicId });
     if (isFailure(topic)) return topic;
     const partition = findPartition(state, topic, index);
@@ -91,7 +88,7 @@ function* assignments(
       const results: AssignedPartition[] = [];
       assigned.push({ topicId, partitions: results });
       for (const partition of partitions) {
-        if (++worked % PARTITIONS_PER_STEP === 0) yield [];
+        if (++worked % HEAVY_ITEMS_PER_STEP === 0) yield PAUSE;
         if (builder.isFull) yield builder.take();
         results.push({ partition, failure: assign(topicId, partition, directoryId) });
       }

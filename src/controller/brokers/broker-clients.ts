@@ -15,6 +15,8 @@ export class BrokerClients {
   readonly #byBroker = new Map<number, Client>();
   /** The process that each of these clients has spoken for. */
   readonly #processes = new Map<number, Process>();
+  /** All that a broker has ever logged in as. A request for thousands of other users need not look at each broker. */
+  readonly #users = new Set<string>();
 
   constructor(state: Pick<ReadonlyState, 'brokers'>) {
     this.#state = state;
@@ -23,6 +25,7 @@ export class BrokerClients {
   /** `client` null: everybody may do everything on its listener. */
   note(broker: Process, client: Client | null): void {
     this.#processes.set(broker.brokerId, broker);
+    if (client?.password) this.#users.add(client.password.user);
     if (client === null) this.#byBroker.delete(broker.brokerId);
     else this.#byBroker.set(broker.brokerId, client);
   }
@@ -42,6 +45,12 @@ export class BrokerClients {
     return [...this.#byBroker].filter(([brokerId]) => this.#state.brokers.get(brokerId) !== undefined);
   }
 
+  /** The passwords with which registered brokers have logged in as this user, by broker id. */
+  passwordsOf(user: string): readonly (readonly [brokerId: number, password: StoredPassword])[] {
+    if (!this.#users.has(user)) return [];
+    return this.known().flatMap(([brokerId, { password }]) => (password?.user === user ? [[brokerId, password]] : []));
+  }
+
   /** The password that a broker has logged in with, if its user no longer has it; otherwise null. */
   oldPasswordOf(brokerId: number): StoredPassword | null {
     const password = this.#byBroker.get(brokerId)?.password;
@@ -50,10 +59,7 @@ export class BrokerClients {
 
   /** Whether a registered broker has logged in as this user before the password changed. */
   needsOldPassword(user: string, mechanism: string): boolean {
-    return this.known().some(([brokerId]) => {
-      const old = this.oldPasswordOf(brokerId);
-      return old?.user === user && old.mechanism === mechanism;
-    });
+    return this.passwordsOf(user).some(([, password]) => password.mechanism === mechanism && password.isOld());
   }
 }
 

@@ -13,10 +13,11 @@
  */
 
 import { assertNever } from '../../base/assert.ts';
+import { HEAVY_ITEMS_PER_STEP, PAUSE } from '../../base/collections/steps.ts';
 import { type Failure, failure, isFailure } from '../../base/error.ts';
 import { filledItemsOf } from '../../base/settings/config-values.ts';
 import { LEADER_RACKS } from '../../base/settings/leader-racks.ts';
-import { CORDONED_LOG_DIRS, type ConfigsView, DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
+import { CORDONED_LOG_DIRS, type ConfigsView, DEFAULT_BROKER_RESOURCE, resourceKey } from '../../metadata/configs.ts';
 import { CORDONED_DIRECTORIES } from '../../metadata/features.ts';
 import { MIN_INSYNC_REPLICAS, MINIMUM_FROM_FILE } from '../../metadata/min-isr.ts';
 import type { ConfigRecord } from '../../metadata/records.ts';
@@ -35,7 +36,7 @@ import { valueSizeProblem } from '../kafka-size.ts';
 import { type Outcome, type Steps, unit } from '../outcome.ts';
 import { clearFilledElrs } from '../partitions/filled-elrs.ts';
 import { lastBatch } from '../partitions/row-scan.ts';
-import { repeatedIn } from '../repeated.ts';
+import { repeatedIn, repeatedKeys } from '../repeated.ts';
 import { configPolicy } from '../topics/policies.ts';
 import { isReservation } from '../topics/reserved-names.ts';
 import { droppedProtection, TopicProtection } from '../topics/topic-protection.ts';
@@ -52,9 +53,6 @@ import { topicConfigConflict } from './topic-conflicts.ts';
 
 type Alteration = AlterConfigsCommand | IncrementalAlterConfigsCommand;
 type AlteredResource = (AlterConfigsReply | IncrementalAlterConfigsReply)['resources'][number];
-
-/** How many resources one step processes. */
-const RESOURCES_PER_STEP = 500;
 
 /** Decides changes of configs. */
 export function alterConfigs(decision: Decision, command: Alteration): Outcome {
@@ -80,8 +78,8 @@ class ConfigAlteration {
   readonly #decision: Decision;
   readonly #command: Alteration;
   readonly #builder: BatchBuilder;
-  /** The new values by {@link configKey}, because the records of the unit are not applied yet. */
-  readonly #written = new Map<string, string | null>();
+  /** By the key of their resource, because the records of the unit may not be applied yet. */
+  readonly #written = new Map<string, readonly ConfigRecord[]>();
   readonly #topicDefinitions: ConfigDefinitions;
   readonly #protection: TopicProtection;
   #changesMinIsr = false;
@@ -104,9 +102,9 @@ class ConfigAlteration {
   }
 
   *change({ resources }: IncrementalAlterConfigsCommand): Steps {
-    yield* this.#each(resources, ({ configs, ...resource }) => {
+    yield* this.#each(resources, (resource) => {
       const wanted: Wanted[] = [];
-      for (const change of configs) {
+      for (const change of resource.configs) {
         const value = this.#changed(resource, change);
         if (value !== null && typeof value === 'object') return value;
         wanted.push({ name: change.name, value, isLeftOut: value === null && change.operation !== 'SET' });
@@ -120,11 +118,11 @@ class ConfigAlteration {
     resources: readonly R[],
     wantedOf: (resource: R) => readonly Wanted[] | Failure,
   ): Steps {
-    const keyOf = ({ resourceType, resourceName }: ConfigResource): string => `${resourceType}/${resourceName}`;
-    const repeated = repeatedIn(resources.map(keyOf));
+    const keyOf = ({ resourceType, resourceName }: ConfigResource): string => resourceKey(resourceType, resourceName);
+    const repeated = yield* repeatedKeys(resources, keyOf);
     let worked = 0;
     for (const resource of resources) {
-      if (++worked % RESOURCES_PER_STEP === 0) yield [];
+      if (++worked % HEAVY_ITEMS_PER_STEP === 0) yield PAUSE;
       const { resourceType, resourceName } = resource;
       const problem = repeated.has(keyOf(resource))
         ? failure('INVALID_REQUEST', `the request names ${resourceType} '${resourceName}' twice`)
@@ -135,10 +133,10 @@ class ConfigAlteration {
       const result = { resourceType, resourceName, failure: isFailure(records) ? records : null };
       this.results.push(warning === undefined ? result : { ...result, warning });
       if (isFailure(records) || this.#command.validateOnly) continue;
+      this.#written.set(keyOf(resource), records);
       for (const record of records) {
         if (this.#builder.isFull) yield this.#builder.take();
         this.#builder.add(record);
-        this.#written.set(configKey(resourceType, resourceName, record.name), record.value);
         if (record.name === MIN_INSYNC_REPLICAS) this.#changesMinIsr = true;
       }
     }
@@ -148,9 +146,9 @@ class ConfigAlteration {
     yield* lastBatch(this.#builder);
   }
 
-  readonly #valueAfter: ConfigsView['valueOf'] = (...definition) => {
-    const written = this.#written.get(configKey(...definition));
-    return written === undefined ? this.#decision.state.configs.valueOf(...definition) : written;
+  readonly #valueAfter: ConfigsView['valueOf'] = (type, resourceName, name) => {
+    const written = this.#written.get(resourceKey(type, resourceName))?.find((record) => record.name === name);
+    return written === undefined ? this.#decision.state.configs.valueOf(type, resourceName, name) : written.value;
   };
 
   #configsOf({ resourceType, resourceName }: ConfigResource): ReadonlyMap<string, string> {
@@ -158,6 +156,7 @@ class ConfigAlteration {
   }
 
   #trialOf({ resourceType, resourceName }: ConfigResource): AlteredResource | undefined {
+    if (resourceType !== 'BROKER') return undefined;
     return this.#command.trials?.find((one) => one.resourceType === resourceType && one.resourceName === resourceName);
   }
 
@@ -294,11 +293,8 @@ class ConfigAlteration {
   }
 }
 
-function configKey(resourceType: string, resourceName: string, name: string): string {
-  return `${resourceType}/${resourceName}/${name}`;
-}
-
 function twice(configs: readonly { readonly name: string }[]): Failure | null {
+  if (configs.length < 2) return null;
   const [name] = repeatedIn(configs.map((config) => config.name));
   return name === undefined ? null : failure('INVALID_REQUEST', `the config '${name}' is given twice`);
 }

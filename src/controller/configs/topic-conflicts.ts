@@ -46,10 +46,12 @@ export function topicConfigConflict(
   before: ReadonlyMap<string, string>,
   changes: readonly Pick<ConfigRecord, 'name' | 'value'>[],
 ): Failure | null {
-  const own = new Map<string, string | null>(before);
-  for (const { name, value } of changes) own.set(name, value);
+  const ownOf = (name: string): string | null | undefined => {
+    const change = changes.findLast((each) => each.name === name);
+    return change === undefined ? before.get(name) : change.value;
+  };
   const conflictAt = (broker: KnownBroker | null): Failure | null =>
-    conflictOf(context, before, (name) => own.get(name) ?? defaultOf(context, broker, name));
+    conflictOf(context, before, (name) => ownOf(name) ?? defaultOf(context, broker, name));
   const { fileDefaults, options, state } = context;
   // Without tiered storage only the controller's own file counts, as on Kafka.
   if (fileDefaults === null || !options.remoteStorageEnable || state.brokers.clusterKind() !== 'kafka')

@@ -12,6 +12,7 @@ import { ZERO_UUID } from '../../base/uuid.ts';
 import { AclIndex } from '../../metadata/security/acl-index.ts';
 import {
   type Acl,
+  ALL_USERS,
   SCRAM_MECHANISMS,
   type ScramCredential,
   type ScramMechanism,
@@ -34,21 +35,19 @@ interface Dependent {
 /** As `kafka-acls` spells them. */
 const OPERATION_NAMES = { CLUSTER_ACTION: 'ClusterAction', ALTER: 'Alter' } as const;
 
-/** No other ACL can lock out. */
-export function isOnCluster({ resourceType }: Acl): boolean {
-  return resourceType === 'CLUSTER';
-}
-
 /** Why the ACLs on the cluster must not become `after`, or null. */
 export function accessLossByAcls(context: Context, after: readonly Acl[]): Failure | null {
   const { state, author, brokerClients } = context;
   if (isAccepted(state, 'lock-out')) return null;
-  const index = new AclIndex();
-  for (const acl of after) index.add({ ...acl, id: ZERO_UUID });
   const dependents: Dependent[] = brokerClients
     .known()
     .map(([brokerId, client]) => ({ who: `broker ${brokerId}`, client, operation: 'CLUSTER_ACTION' }));
   if (author !== null) dependents.push({ who: 'you', client: author, operation: 'ALTER' });
+  const principals = new Set([ALL_USERS, ...dependents.map(({ client }) => client.principal.name)]);
+  const index = new AclIndex();
+  // Of the ACLs for other principals, it only matters whether there is one.
+  for (const [at, acl] of after.entries())
+    if (at === 0 || principals.has(acl.principal)) index.add({ ...acl, id: ZERO_UUID });
   const losing = dependents.filter(({ client, operation }) => {
     const { rules } = client;
     if (rules.kind !== 'acls') return false;
@@ -83,8 +82,7 @@ export function accessLossByPassword(
     return before?.length !== storedKey.length || before.some((byte, at) => byte !== storedKey[at]);
   };
   const replaced = added.filter(changesKey).map(({ mechanism }) => mechanism);
-  for (const [brokerId, { password }] of brokerClients.known()) {
-    if (password?.user !== user) continue;
+  for (const [brokerId, password] of brokerClients.passwordsOf(user)) {
     const isAmong = (mechanisms: readonly string[]): boolean => mechanisms.includes(password.mechanism);
     // A broker whose password is old already may get it back by this request (invariant 1).
     if (!isAmong(removed) && (!isAmong(replaced) || password.isOld())) continue;

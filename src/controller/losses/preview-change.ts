@@ -8,8 +8,10 @@
  *    client's rights.
  */
 import { assertNever } from '../../base/assert.ts';
+import { eachInSteps, mapInSteps, PAUSE, type Pausing } from '../../base/collections/steps.ts';
 import { type Failure, isFailure } from '../../base/error.ts';
-import type { ConfigRecord, MetadataRecord } from '../../metadata/records.ts';
+import type { MetadataRecord } from '../../metadata/records.ts';
+import { type Acl, aclKey } from '../../metadata/security/security-records.ts';
 import type { Replies, Reply, WriteCommand } from '../../schema/commands/commands.ts';
 import type {
   DestructiveCommand,
@@ -19,26 +21,17 @@ import type {
 } from '../../schema/commands/previews.ts';
 import { addedPartitions, deletedTopics, lossOf, removedAcls, removedPassword } from '../../schema/loss-text.ts';
 import type { Decision } from '../context.ts';
-import { checkedUnit, type Outcome, type Steps } from '../outcome.ts';
+import { checkedUnit, type Outcome, stepsOf } from '../outcome.ts';
 import { featureLosses } from './feature-losses.ts';
 import { keepingLoss } from './keeping-loss.ts';
-import { concernsRetention, RetentionChanges } from './retention-changes.ts';
+import { RetentionChanges } from './retention-changes.ts';
 import { retentionLosses } from './retention-losses.ts';
 import { endsTiering, tieringLoss } from './tiering-loss.ts';
 
 type Decide = (command: WriteCommand) => Outcome;
-/** Yields to pause. */
-type Pausing<T> = Generator<void, T, void>;
 
 export function previewChange(decision: Decision, { change }: PreviewChangeCommand, decide: Decide): Outcome {
-  let result: PreviewChangeReply | Failure;
-  function* steps(): Steps {
-    const preview = previewOf(decision, change, decide);
-    let next = preview.next();
-    for (; next.done !== true; next = preview.next()) yield []; // invariant 1
-    result = next.value;
-  }
-  return checkedUnit('preview', steps(), () => result);
+  return checkedUnit('preview', previewOf(decision, change, decide));
 }
 
 function* previewOf(
@@ -47,28 +40,31 @@ function* previewOf(
   decide: Decide,
 ): Pausing<PreviewChangeReply | Failure> {
   const { state } = decision;
-  const writes: ConfigRecord[] = [];
+  const retention = new RetentionChanges(decision);
   const ofSingleConfigs: Loss[] = [];
   // Only a change of configs is read from its records.
   const validateOnly = command.kind !== 'AlterConfigs' && command.kind !== 'IncrementalAlterConfigs';
   const outcome = decide('validateOnly' in command ? { ...command, validateOnly } : command);
   const reply = yield* replyOf(outcome, (record) => {
     if (record.kind !== 'Config') return;
-    if (concernsRetention(record)) writes.push(record);
-    const { resourceType, resourceName, name } = record;
-    const before = state.configs.valueOf(resourceType, resourceName, name);
-    if (endsTiering({ ...record, before })) ofSingleConfigs.push(lossOf(tieringLoss(resourceName)));
-    const ofKeeping = keepingLoss({ ...record, before });
+    retention.add(record);
+    const { resourceType, resourceName, name, value } = record;
+    const write = {
+      resourceType,
+      resourceName,
+      name,
+      value,
+      before: state.configs.valueOf(resourceType, resourceName, name),
+    };
+    if (endsTiering(write)) ofSingleConfigs.push(lossOf(tieringLoss(resourceName)));
+    const ofKeeping = keepingLoss(write);
     if (ofKeeping !== null) ofSingleConfigs.push(lossOf(ofKeeping));
   });
   if (isFailure(reply)) return reply;
   switch (command.kind) {
     case 'AlterConfigs':
     case 'IncrementalAlterConfigs':
-      return previewWith([
-        ...ofSingleConfigs,
-        ...(yield* retentionLosses(new RetentionChanges(decision, writes), state.topics)),
-      ]);
+      return previewWith([...ofSingleConfigs, ...(yield* retentionLosses(retention, state.topics))]);
     case 'AlterUserScramCredentials': {
       const { results } = reply as Replies[typeof command.kind];
       const changed = new Set(results.flatMap(({ user, failure }) => (failure === null ? user : [])));
@@ -84,12 +80,14 @@ function* previewOf(
       const { topics } = reply as Replies[typeof command.kind];
       const grown = command.topics.filter((_, at) => topics[at]?.failure === null);
       const countOf = (name: string): number | null => state.topics.byName(name)?.partitionCount ?? null;
-      return previewWith(grown.map(({ name, count }) => addedPartitions(name, countOf(name), count)));
+      return previewWith(yield* mapInSteps(grown, ({ name, count }) => addedPartitions(name, countOf(name), count)));
     }
     case 'DeleteAcls': {
       const matched = (reply as Replies[typeof command.kind]).results.flatMap(({ acls }) => acls);
       // Several filters may match the same ACL.
-      return previewWith(removedAcls([...new Map(matched.map((acl) => [JSON.stringify(acl), acl])).values()]));
+      const distinct = new Map<string, Acl>();
+      yield* eachInSteps(matched, (acl) => distinct.set(aclKey(acl), acl));
+      return previewWith(removedAcls([...distinct.values()]));
     }
     case 'DeleteTopics': {
       const { topics, notKept = [] } = reply as Replies[typeof command.kind];
@@ -107,16 +105,12 @@ function* previewOf(
 
 /** Takes all steps of an outcome without writing them. */
 function* replyOf(outcome: Outcome, onRecord: (record: MetadataRecord) => void): Pausing<Reply | Failure> {
-  if (outcome.kind === 'failed') return outcome.failure;
-  if (outcome.kind === 'records') {
-    outcome.records.forEach(onRecord);
-    return outcome.reply;
+  const steps = stepsOf(outcome);
+  for (let step = steps.next(); ; step = steps.next()) {
+    if (step.done === true) return step.value;
+    step.value.forEach(onRecord);
+    if (outcome.kind === 'transaction') yield PAUSE; // invariant 1
   }
-  for (const batch of outcome.steps) {
-    batch.forEach(onRecord);
-    yield;
-  }
-  return outcome.reply();
 }
 
 function previewWith(

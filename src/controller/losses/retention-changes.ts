@@ -10,7 +10,7 @@
  * 3. A topic that the change does not name is looked at only if a default changes.
  */
 import { itemsOf } from '../../base/settings/config-values.ts';
-import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
+import { DEFAULT_BROKER_RESOURCE, resourceKey } from '../../metadata/configs.ts';
 import type { ConfigRecord } from '../../metadata/records.ts';
 import type { StateView } from '../../metadata/state-view.ts';
 import { isRetentionConfig } from '../../schema/loss-text.ts';
@@ -77,20 +77,24 @@ export class RetentionChanges {
   /** The topics whose own retention or cleanup policy is written. */
   readonly namedTopics = new Set<string>();
   readonly #context: RetentionContext;
-  readonly #writes = new Map<string, ConfigWrite>();
+  /** By the name of the config, and then by the key of the resource. */
+  readonly #writes = new Map<string, Map<string, ConfigWrite>>();
   /** A broker that is not registered now may come back. */
   readonly #namedBrokers = new Set<number>();
   readonly #defaults = new Map<RetentionConfig, readonly Defaults[]>();
 
-  constructor(context: RetentionContext, writes: Iterable<ConfigWrite>) {
+  constructor(context: RetentionContext, writes: Iterable<ConfigWrite> = []) {
     this.#context = context;
-    for (const write of writes) {
-      if (!concernsRetention(write)) continue;
-      const { resourceType, resourceName, name } = write;
-      this.#writes.set(`${resourceType}/${resourceName}/${name}`, write);
-      if (resourceType === 'TOPIC') this.namedTopics.add(resourceName);
-      else if (resourceName !== DEFAULT_BROKER_RESOURCE) this.#namedBrokers.add(Number(resourceName));
-    }
+    for (const write of writes) this.add(write);
+  }
+
+  /** Only before the first query. */
+  add(write: ConfigWrite): void {
+    if (!concernsRetention(write)) return;
+    const { resourceType, resourceName, name } = write;
+    this.#writes.getOrInsertComputed(name, () => new Map()).set(resourceKey(resourceType, resourceName), write);
+    if (resourceType === 'TOPIC') this.namedTopics.add(resourceName);
+    else if (resourceName !== DEFAULT_BROKER_RESOURCE) this.#namedBrokers.add(Number(resourceName));
   }
 
   /** The topics that may change (invariant 3). */
@@ -107,8 +111,13 @@ export class RetentionChanges {
 
   /** At most one change for each config. */
   ofTopic(topic: string): readonly RetentionChange[] {
-    if (this.#writes.size === 0) return [];
-    return RETENTION_CONFIGS.flatMap((config) => this.#changeOf(topic, config) ?? []);
+    const changes: RetentionChange[] = [];
+    for (const config of RETENTION_CONFIGS) {
+      const isWritten = this.#writes.has(config) || this.#writes.has(brokerConfigOf(config));
+      const change = isWritten ? this.#changeOf(topic, config) : null;
+      if (change !== null) changes.push(change);
+    }
+    return changes;
   }
 
   /** Whether the topic has its own value afterwards, or had one before. */
@@ -143,7 +152,7 @@ export class RetentionChanges {
   }
 
   #stored(side: Side, resourceType: 'TOPIC' | 'BROKER', resourceName: string, name: string): string | null {
-    const write = this.#writes.get(`${resourceType}/${resourceName}/${name}`);
+    const write = this.#writes.get(name)?.get(resourceKey(resourceType, resourceName));
     const written = side === 'after' ? write?.value : write?.before;
     return written === undefined ? this.#context.state.configs.valueOf(resourceType, resourceName, name) : written;
   }

@@ -1,4 +1,6 @@
 /** Which changes of a retention or a cleanup policy can delete messages, and the words for them. */
+
+import { HEAVY_ITEMS_PER_STEP, PAUSE, type Pausing } from '../../base/collections/steps.ts';
 import { bytesText, timeSpanText } from '../../base/text/amount-text.ts';
 import type { TopicsView } from '../../metadata/topics.ts';
 import type { Loss } from '../../schema/commands/previews.ts';
@@ -6,8 +8,6 @@ import { lossOf } from '../../schema/loss-text.ts';
 import { type RetentionChange, type RetentionChanges, type RetentionConfig, UNLIMITED } from './retention-changes.ts';
 
 const MAX_TOPICS = 1_000;
-/** How many topics are looked at between two pauses. */
-const TOPICS_PER_STEP = 1_000;
 
 const TITLES: Readonly<Record<RetentionConfig, string>> = {
   'retention.ms': 'retention',
@@ -17,21 +17,18 @@ const TITLES: Readonly<Record<RetentionConfig, string>> = {
   'cleanup.policy': 'cleanup policy',
 };
 
-/** The losses of all topics. It yields to pause. */
-export function* retentionLosses(
-  changes: RetentionChanges,
-  topics: TopicsView,
-): Generator<void, readonly Loss[], void> {
+/** The losses of all topics. */
+export function* retentionLosses(changes: RetentionChanges, topics: TopicsView): Pausing<readonly Loss[]> {
   const losses: Loss[] = [];
   let seen = 0;
   for (const topic of changes.namedTopics) {
-    if (++seen % TOPICS_PER_STEP === 0) yield;
+    if (++seen % HEAVY_ITEMS_PER_STEP === 0) yield PAUSE;
     losses.push(...ownLosses(changes, topic).map(lossOf));
   }
   for (const change of changes.ofDefaults().filter(mayDelete)) {
     const reached: string[] = [];
     for (const { name } of topics.all()) {
-      if (++seen % TOPICS_PER_STEP === 0) yield;
+      if (++seen % HEAVY_ITEMS_PER_STEP === 0) yield PAUSE;
       if (!changes.hasOwn(name, change.config) && changes.applies(name, change.config)) reached.push(name);
       if (reached.length > MAX_TOPICS) break;
     }

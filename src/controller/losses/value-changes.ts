@@ -5,13 +5,16 @@
  * Invariants:
  * 1. No secret leaves this file.
  * 2. The work is proportional to the command and its records. No other topic is looked at.
+ * 3. A command that is decided again, after its transaction was rolled back, has only the values of that decision.
  */
+
+import { eachInSteps, HEAVY_ITEMS_PER_STEP } from '../../base/collections/steps.ts';
 import { shownStoredValue } from '../../base/settings/shown-value.ts';
 import { entityKey } from '../../metadata/entity-tables.ts';
-import type { MetadataRecord } from '../../metadata/records.ts';
-import type { Acl, QuotaEntity } from '../../metadata/security/security-records.ts';
+import type { ConfigRecord, MetadataRecord } from '../../metadata/records.ts';
+import { type Acl, aclKey, type QuotaEntity } from '../../metadata/security/security-records.ts';
 import type { ValueChange } from '../../schema/audit.ts';
-import type { Command, ConfigResource } from '../../schema/commands/commands.ts';
+import type { Command, ConfigResource, UpdateFeaturesCommand } from '../../schema/commands/commands.ts';
 import type { Decision } from '../context.ts';
 import type { Outcome, Steps } from '../outcome.ts';
 import { featureLosses } from './feature-losses.ts';
@@ -51,8 +54,13 @@ export function isWatched(command: Command): command is WatchedCommand {
 /** Complete once the command has its reply. */
 export class ValueChanges {
   readonly #byResource = new Map<string, { readonly values: ValueChange[]; readonly losses: string[] }>();
-  readonly #retentionWrites: ConfigWrite[] = [];
   readonly #newAcls = new Set<string>();
+  readonly #maxResources: number;
+
+  /** `maxResources`: the values of further topics, ACLs and quotas are not needed. Those of brokers always are. */
+  constructor(maxResources: number = Number.POSITIVE_INFINITY) {
+    this.#maxResources = maxResources;
+  }
 
   ofConfigs({ resourceType, resourceName }: ConfigResource): ResourceChange | undefined {
     return this.#byResource.get(`${resourceType}/${resourceName}`);
@@ -83,64 +91,77 @@ export class ValueChanges {
 
   /** Returns the same outcome. None of its records may be applied yet. */
   watch(decision: Decision, command: Command, outcome: Outcome): Outcome {
-    // A command that has given way is decided again.
-    this.#byResource.clear();
-    this.#retentionWrites.length = 0;
+    this.#byResource.clear(); // invariant 3
     this.#newAcls.clear();
     if (outcome.kind === 'failed') return outcome;
-    this.#noteCommand(decision, command);
+    if (command.kind === 'UpdateFeatures') this.#noteFeatures(decision, command);
     if (outcome.kind === 'transaction') return { ...outcome, steps: this.#watched(decision, outcome.steps) };
-    for (const record of outcome.records) this.#noteRecord(decision, record);
-    this.#noteRetention(decision);
+    for (const _ of this.#watched(decision, [outcome.records]));
     return outcome;
   }
 
-  *#watched(decision: Decision, steps: Steps): Steps {
-    for (const batch of steps) {
-      for (const record of batch) this.#noteRecord(decision, record);
+  *#watched(decision: Decision, batches: Iterable<readonly MetadataRecord[]>): Steps {
+    const retention = new RetentionChanges(decision);
+    let firstBroker: string | undefined;
+    for (const batch of batches) {
+      for (const record of batch) {
+        const write = record.kind === 'Config' ? this.#noteConfig(decision, record) : null;
+        if (write === null) this.#noteOther(decision, record);
+        else if (concernsRetention(write)) {
+          retention.add(write);
+          if (write.resourceType === 'BROKER') firstBroker ??= write.resourceName;
+        }
+      }
       yield batch;
     }
-    this.#noteRetention(decision);
+    const noteLosses = (topic: string): number =>
+      this.#of(`TOPIC/${topic}`).losses.push(...ownLosses(retention, topic));
+    yield* eachInSteps(retention.namedTopics, noteLosses, HEAVY_ITEMS_PER_STEP);
+    // The defaults of all brokers in the request act together, so the first one gets the losses.
+    if (firstBroker !== undefined) this.#of(`BROKER/${firstBroker}`).losses.push(...defaultLosses(retention));
   }
 
-  #noteCommand({ state }: Decision, command: Command): void {
-    if (command.kind === 'CreatePartitions') {
-      for (const { name, count } of command.topics)
-        this.#add(`partitions/${name}`, 'partitions', state.topics.byName(name)?.partitionCount ?? null, count);
-    } else if (command.kind === 'UpdateFeatures') {
-      for (const update of command.updates)
-        this.#of(`feature/${update.feature}`).losses.push(
-          ...featureLosses(state.features, update).map(({ text }) => text),
-        );
-    }
+  #noteFeatures({ state }: Decision, { updates }: UpdateFeaturesCommand): void {
+    for (const update of updates)
+      this.#of(`feature/${update.feature}`).losses.push(
+        ...featureLosses(state.features, update).map(({ text }) => text),
+      );
   }
 
-  #noteRecord({ state }: Decision, record: MetadataRecord): void {
-    if (record.kind === 'Config') {
-      const { resourceType, resourceName, name, value } = record;
-      const before = state.configs.valueOf(resourceType, resourceName, name);
-      if (before === value) return;
-      this.#add(`${resourceType}/${resourceName}`, name, shown(state, record, before), shown(state, record, value));
-      const write = { resourceType, resourceName, name, value, before };
-      if (concernsRetention(write)) this.#retentionWrites.push(write);
-      if (endsTiering(write)) this.#of(`TOPIC/${resourceName}`).losses.push(tieringLoss(resourceName));
-      const ofKeeping = keepingLoss(write);
-      if (ofKeeping !== null) this.#of(`BROKER/${resourceName}`).losses.push(ofKeeping);
+  /** Returns the write with its old value; null: it changes nothing, or is not needed. */
+  #noteConfig({ state }: Decision, record: ConfigRecord): ConfigWrite | null {
+    const { resourceType, resourceName, name, value } = record;
+    const key = `${resourceType}/${resourceName}`;
+    if (resourceType !== 'BROKER' && !this.#hasSpaceFor(key)) return null;
+    const before = state.configs.valueOf(resourceType, resourceName, name);
+    if (before === value) return null;
+    this.#add(key, name, shown(state, record, before), shown(state, record, value));
+    const write = { resourceType, resourceName, name, value, before };
+    const loss = endsTiering(write) ? tieringLoss(resourceName) : keepingLoss(write);
+    if (loss !== null) this.#of(key).losses.push(loss);
+    return write;
+  }
+
+  #noteOther({ state }: Decision, record: MetadataRecord): void {
+    if (record.kind === 'Partitions') {
+      const key = `partitions/${state.topics.byId(record.topicId)?.name}`;
+      if (!this.#hasSpaceFor(key)) return;
+      // The new partitions of one topic may be in several records.
+      const before = this.#of(key).values.pop()?.before ?? record.firstPartition;
+      this.#add(key, 'partitions', before, record.firstPartition + record.count);
     } else if (record.kind === 'ClientQuota') {
       const { entity, key, value } = record;
-      this.#add(quotaKey(entity), key, state.clientQuotas.valuesOf(entity).get(key) ?? null, value);
+      const resource = quotaKey(entity);
+      if (this.#hasSpaceFor(resource))
+        this.#add(resource, key, state.clientQuotas.valuesOf(entity).get(key) ?? null, value);
     } else if (record.kind === 'FeatureLevel') {
       this.#add(`feature/${record.name}`, record.name, state.features.levelOf(record.name), record.level);
-    } else if (record.kind === 'AccessControlEntry') this.#newAcls.add(aclKey(record));
+    } else if (record.kind === 'AccessControlEntry' && this.#newAcls.size < this.#maxResources)
+      this.#newAcls.add(aclKey(record));
   }
 
-  #noteRetention(decision: Decision): void {
-    if (this.#retentionWrites.length === 0) return;
-    const changes = new RetentionChanges(decision, this.#retentionWrites);
-    for (const topic of changes.namedTopics) this.#of(`TOPIC/${topic}`).losses.push(...ownLosses(changes, topic));
-    // The defaults of all brokers in the request act together, so the first one gets the losses.
-    const broker = this.#retentionWrites.find(({ resourceType }) => resourceType === 'BROKER');
-    if (broker !== undefined) this.#of(`BROKER/${broker.resourceName}`).losses.push(...defaultLosses(changes));
+  #hasSpaceFor(key: string): boolean {
+    return this.#byResource.size < this.#maxResources || this.#byResource.has(key);
   }
 
   #add(key: string, name: string, before: string | number | null, after: string | number | null): void {
@@ -148,9 +169,7 @@ export class ValueChanges {
   }
 
   #of(key: string): { readonly values: ValueChange[]; readonly losses: string[] } {
-    const change = this.#byResource.get(key) ?? { values: [], losses: [] };
-    this.#byResource.set(key, change);
-    return change;
+    return this.#byResource.getOrInsertComputed(key, () => ({ values: [], losses: [] }));
   }
 }
 
@@ -166,8 +185,4 @@ function shown(
 /** A request may name the parts of an entity in any order. */
 function quotaKey(entity: QuotaEntity): string {
   return `quotas/${entityKey([...entity].sort((a, b) => (a.type < b.type ? -1 : 1)))}`;
-}
-
-function aclKey({ resourceType, resourceName, patternType, principal, host, operation, permissionType }: Acl): string {
-  return JSON.stringify([resourceType, resourceName, patternType, principal, host, operation, permissionType]);
 }

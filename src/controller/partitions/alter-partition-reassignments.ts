@@ -5,6 +5,8 @@
  * unfinished reassignment was adding still counts as being added. So cancelling restores the replicas from before all
  * of them.
  */
+
+import { HEAVY_ITEMS_PER_STEP, PAUSE } from '../../base/collections/steps.ts';
 import { type Failure, failure, isFailure } from '../../base/error.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import {
@@ -25,16 +27,14 @@ import { electsUncleanly, rulesFor } from '../configs/replication-rules.ts';
 import type { Decision } from '../context.ts';
 import { findPartition, findTopic } from '../lookups.ts';
 import { type Outcome, type Steps, unit } from '../outcome.ts';
+import { NamedPartitions } from '../repeated.ts';
 import { FileBudget } from '../topics/file-budget.ts';
 import { NewReplicas } from '../topics/new-partitions.ts';
 import { AcceptableReplicas } from './acceptable-replicas.ts';
-import { buildPartitionChange, goalOf, type PartitionGoal } from './partition-change.ts';
+import { buildPartitionChange, type ElectionRules, goalOf, type PartitionGoal } from './partition-change.ts';
 import { lastBatch } from './row-scan.ts';
 
 type Reassigned = AlterPartitionReassignmentsReply['topics'][number];
-
-/** How many partitions one step processes. */
-const PARTITIONS_PER_STEP = 2000;
 
 /** Decides reassignments. */
 export function alterPartitionReassignments(decision: Decision, command: AlterPartitionReassignmentsCommand): Outcome {
@@ -64,29 +64,29 @@ class Reassignment {
   }
 
   *steps({ topics }: AlterPartitionReassignmentsCommand): Steps {
-    const done = new Set<string>();
+    const named = new NamedPartitions();
     let worked = 0;
     for (const { name, partitions } of topics) {
+      if (partitions.length === 0 && ++worked % HEAVY_ITEMS_PER_STEP === 0) yield PAUSE;
       const topic = findTopic(this.#decision.state, { name });
+      const rules = rulesFor(this.#decision, name, this.#acceptable.accepts);
       const results: Reassigned['partitions'][number][] = [];
       this.results.push({ name, partitions: results });
       for (const { partition, replicas } of partitions) {
-        if (++worked % PARTITIONS_PER_STEP === 0) yield [];
+        if (++worked % HEAVY_ITEMS_PER_STEP === 0) yield PAUSE;
         if (this.#builder.isFull) yield this.#builder.take();
-        const key = `${name}/${partition}`;
-        const problem = done.has(key)
+        const problem = !named.tryAdd(name, partition)
           ? failure('INVALID_REQUEST', `the request names partition ${name}-${partition} twice`)
           : isFailure(topic)
             ? topic
-            : this.#reassign(topic, partition, replicas);
-        done.add(key);
+            : this.#reassign(topic, partition, replicas, rules);
         results.push({ partition, failure: problem });
       }
     }
     yield* lastBatch(this.#builder);
   }
 
-  #reassign(topic: Topic, index: number, replicas: readonly number[] | null): Failure | null {
+  #reassign(topic: Topic, index: number, replicas: readonly number[] | null, rules: ElectionRules): Failure | null {
     const partition = findPartition(this.#decision.state, topic, index);
     if (isFailure(partition)) return partition;
     const name = `${topic.name}-${index}`;
@@ -99,11 +99,7 @@ class Reassignment {
           this.#files.takeForReassignment(partition.replicas, replicas));
     if (problem !== null) return problem;
     const goal = replicas === null ? cancelledGoal(partition) : reassignedGoal(partition, replicas, this.#newReplicas);
-    const change = buildPartitionChange(
-      partition,
-      goal,
-      rulesFor(this.#decision, topic.name, this.#acceptable.accepts),
-    );
+    const change = buildPartitionChange(partition, goal, rules);
     if (change !== null) this.#builder.addChange(change);
     const { otherMovers, state, now } = this.#decision;
     if (change !== null && replicas !== null) otherMovers.noteRequest(state, partition, replicas, now.monotonicMs);

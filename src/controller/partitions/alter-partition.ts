@@ -3,6 +3,7 @@
  * know the newest leader and partition epochs. The checks and their order are KRaft's.
  */
 
+import { HEAVY_ITEMS_PER_STEP, PAUSE } from '../../base/collections/steps.ts';
 import { sometimes } from '../../base/coverage.ts';
 import { type Failure, failure, isFailure } from '../../base/error.ts';
 import { changedPartition } from '../../metadata/partitions/changed-partition.ts';
@@ -14,15 +15,13 @@ import { electionFor, rulesFor } from '../configs/replication-rules.ts';
 import type { ControllerContext, Decision } from '../context.ts';
 import { findPartition, findSender, findTopic } from '../lookups.ts';
 import { failed, type Outcome, type Steps, unit } from '../outcome.ts';
+import { NamedPartitions } from '../repeated.ts';
 import { AcceptableReplicas } from './acceptable-replicas.ts';
 import { buildPartitionChange, goalOf } from './partition-change.ts';
 import { lastBatch } from './row-scan.ts';
 
 type WantedPartition = AlterPartitionCommand['topics'][number]['partitions'][number];
 type AlteredTopic = AlterPartitionReply['topics'][number];
-
-/** How many partitions one step processes. */
-const PARTITIONS_PER_STEP = 2000;
 
 /**
  * Partition epochs are 32-bit integers, as in Kafka, where they wrap around to negative numbers. Here, the last 1/128
@@ -44,22 +43,20 @@ export function alterPartition(decision: Decision, command: AlterPartitionComman
 function* steps(decision: Decision, command: AlterPartitionCommand, results: AlteredTopic[]): Steps {
   const builder = new BatchBuilder(decision.options);
   const acceptable = new AcceptableReplicas(decision.state, null);
-  const done = new Set<string>();
+  const named = new NamedPartitions();
   let worked = 0;
   for (const { topicId, partitions } of command.topics) {
     const topic = findTopic(decision.state, { topicId });
     const altered: { partition: number; result: AlteredPartition | Failure }[] = [];
     results.push({ topicId, partitions: altered });
     for (const wanted of partitions.toSorted((a, b) => a.partition - b.partition)) {
-      if (++worked % PARTITIONS_PER_STEP === 0) yield [];
+      if (++worked % HEAVY_ITEMS_PER_STEP === 0) yield PAUSE;
       if (builder.isFull) yield builder.take();
-      const key = `${topicId}/${wanted.partition}`;
-      const result = done.has(key)
+      const result = !named.tryAdd(topicId, wanted.partition)
         ? failure('INVALID_REQUEST', `the request names partition ${wanted.partition} of topic ${topicId} twice`)
         : isFailure(topic)
           ? topic
           : alterOne(decision, command.brokerId, topic, wanted, acceptable, builder);
-      done.add(key);
       altered.push({ partition: wanted.partition, result });
     }
   }

@@ -1,7 +1,7 @@
 /** ElectLeaders: elects the preferred leaders, or any available leader at the risk of losing records. */
 
+import { eachInSteps, HEAVY_ITEMS_PER_STEP, PAUSE } from '../../base/collections/steps.ts';
 import { type Failure, failure } from '../../base/error.ts';
-import { compareText } from '../../base/text/text-order.ts';
 import { fencedLeaderIds, servingLeaderAt } from '../../metadata/partitions/offline-partitions.ts';
 import { REASON_TEXTS, whyOffline } from '../../metadata/partitions/replica-availability.ts';
 import { isRestored } from '../../metadata/partitions/restored-partitions.ts';
@@ -18,10 +18,9 @@ import { designateLeader, replicaLogs, uncleanLeader, undeferredElection } from 
 import { RowElections } from './row-elections.ts';
 import { lastBatch, leaderlessOrLedBy, ledByOthers, visitRows } from './row-scan.ts';
 
+type NamedElection = NonNullable<ElectLeadersCommand['partitions']>[number];
 type Election = ElectLeadersReply['partitions'][number];
 
-/** How many partitions one step processes. */
-const PARTITIONS_PER_STEP = 2500;
 /** The cost of an election and its line in the reply, in units of rows scanned. */
 const VISIT_COST = 400;
 
@@ -54,24 +53,29 @@ class LeaderElections {
     this.#acceptable = new AcceptableReplicas(decision.state, null, decision.sickness.sidelinedIds);
   }
 
-  *named(partitions: NonNullable<ElectLeadersCommand['partitions']>): Steps {
-    const seen = new Set<string>();
+  *named(partitions: readonly NamedElection[]): Steps {
+    // The changes fit into one bulk record if those of a topic are together, and ascending.
+    const byTopic = new Map<string, number[]>();
+    yield* eachInSteps(partitions, ({ topic }, at) => byTopic.getOrInsert(topic, []).push(at));
+    const requestAt = (at: number): NamedElection => partitions[at] as NamedElection;
+    const problems = new Array<Failure | null>(partitions.length).fill(null);
     let worked = 0;
-    const inOrder = [...partitions.entries()].sort(
-      ([, a], [, b]) => compareText(a.topic, b.topic) || a.partition - b.partition,
-    );
-    const outcomes = new Array<Election | undefined>(partitions.length);
-    for (const [index, { topic, partition, leader }] of inOrder) {
-      if (++worked % PARTITIONS_PER_STEP === 0) yield [];
-      if (this.#builder.isFull) yield this.#builder.take();
-      const key = `${topic}/${partition}`;
-      const problem = seen.has(key)
-        ? failure('INVALID_REQUEST', `the request names partition ${topic}-${partition} twice`)
-        : this.#electNamed(topic, partition, leader);
-      seen.add(key);
-      outcomes[index] = { topic, partition, failure: problem };
+    for (const places of byTopic.values()) {
+      let previous: number | null = null;
+      for (const at of places.sort((a, b) => requestAt(a).partition - requestAt(b).partition)) {
+        if (++worked % HEAVY_ITEMS_PER_STEP === 0) yield PAUSE;
+        if (this.#builder.isFull) yield this.#builder.take();
+        const { topic, partition, leader } = requestAt(at);
+        problems[at] =
+          partition === previous
+            ? failure('INVALID_REQUEST', `the request names partition ${topic}-${partition} twice`)
+            : this.#electNamed(topic, partition, leader);
+        previous = partition;
+      }
     }
-    for (const outcome of outcomes) if (outcome !== undefined) this.results.push(outcome);
+    yield* eachInSteps(partitions, ({ topic, partition }, at) =>
+      this.results.push({ topic, partition, failure: problems[at] ?? null }),
+    );
     yield* lastBatch(this.#builder);
   }
 

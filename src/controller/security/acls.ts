@@ -1,17 +1,13 @@
 /** Creates, deletes and describes ACLs, by Kafka's rules. */
+
+import { eachInSteps, PAUSE } from '../../base/collections/steps.ts';
 import { type Failure, failure } from '../../base/error.ts';
-import { sortedByKey } from '../../base/text/text-order.ts';
 import { randomUuid, type Uuid } from '../../base/uuid.ts';
 import { ADDRESS_RANGES } from '../../metadata/features.ts';
+import type { StoredAcl } from '../../metadata/security/acls.ts';
 import { canonicalHost, rangeProblem } from '../../metadata/security/host-pattern.ts';
-import {
-  ACL_RESOURCE_TYPES,
-  ACL_WILDCARD,
-  type Acl,
-  CLUSTER_RESOURCE,
-} from '../../metadata/security/security-records.ts';
+import { ACL_RESOURCE_TYPES, type Acl, aclKey, CLUSTER_RESOURCE } from '../../metadata/security/security-records.ts';
 import type {
-  AclFilter,
   CreateAclsCommand,
   CreateAclsReply,
   DeleteAclsCommand,
@@ -19,17 +15,17 @@ import type {
   DescribeAclsCommand,
 } from '../../schema/commands/commands.ts';
 import type { Decision } from '../context.ts';
-import { accessLossByAcls, isOnCluster } from '../losses/access-losses.ts';
-import { checkedUnit, failed, inBatches, type Outcome, type Records, unit } from '../outcome.ts';
-import { inParts, type QuerySteps, type ReadContext } from '../query-steps.ts';
-import { listed } from '../values-in-order.ts';
+import { accessLossByAcls } from '../losses/access-losses.ts';
+import { checkedUnit, type Deciding, inBatches, type Outcome } from '../outcome.ts';
+import { inParts, type QuerySteps, type ReadContext, StepWork } from '../query-steps.ts';
+import { listed, sortedInSteps } from '../values-in-order.ts';
+import { AclCandidates, matchesFilter } from './acl-filters.ts';
 
-/** How many ACLs one step processes. */
-const ACLS_PER_STEP = 1_000;
 /** Texts in Kafka's records have at most 32,767 bytes, and a character takes up to three. */
 const MAX_LETTERS = 10_000;
-/** How many comparisons with a filter one step makes. */
-const COMPARISONS_PER_STEP = 50_000;
+/** How many comparisons with a filter one step makes. A filter, and an ACL that it matches, count as several. */
+const COMPARISONS_PER_STEP = 20_000;
+const COMPARISONS_PER_RESULT = 20;
 /** As in Kafka. A filter that matches more is probably wider than it was meant to be. */
 const MAX_REMOVED = 10_000;
 const TOO_MANY_REMOVED = failure(
@@ -38,35 +34,45 @@ const TOO_MANY_REMOVED = failure(
 );
 
 /** One record for each new ACL. An error in one does not affect the others, but a loss of access fails them all. */
-export function createAcls(decision: Decision, { acls, validateOnly }: CreateAclsCommand): Outcome {
+export function createAcls(decision: Decision, command: CreateAclsCommand): Outcome {
+  return checkedUnit('new ACLs', creation(decision, command));
+}
+
+function* creation(decision: Decision, { acls, validateOnly }: CreateAclsCommand): Deciding {
   const { state, options, random } = decision;
-  const onCluster = acls
-    .filter(isOnCluster)
-    .map((acl) => ({ ...acl, host: canonicalHost(acl.host) }))
-    .filter((acl) => aclProblem(acl, state.features.metadataVersion) === null);
-  const accessLoss =
-    onCluster.length === 0
-      ? null
-      : accessLossByAcls(decision, [...state.acls.values(), ...onCluster].filter(isOnCluster));
-  if (accessLoss !== null) return failed(accessLoss);
   const results: CreateAclsReply['results'][number][] = [];
-  function* records(): Records {
-    const added = new Set<string>();
-    for (const [at, given] of acls.entries()) {
-      if ((at + 1) % ACLS_PER_STEP === 0) yield null;
-      const { resourceType, resourceName, patternType, principal, operation, permissionType } = given;
-      const host = canonicalHost(given.host);
-      const acl = { resourceType, resourceName, patternType, principal, host, operation, permissionType };
-      const problem = aclProblem(acl, state.features.metadataVersion);
-      results.push({ failure: problem });
-      if (problem !== null || validateOnly || state.acls.index.find(acl) !== null) continue;
-      const text = JSON.stringify(acl);
-      if (added.has(text)) continue;
-      added.add(text);
-      yield { kind: 'AccessControlEntry', id: randomUuid(random), ...acl };
-    }
-  }
-  return unit('new ACLs', inBatches(options, records()), () => ({ kind: 'CreateAcls', results }));
+  const added = new Map<string, Acl>();
+  const onCluster: Acl[] = [];
+  yield* eachInSteps(acls, (given) => {
+    const acl = contentOf(given, canonicalHost(given.host));
+    const problem = aclProblem(acl, state.features.metadataVersion);
+    results.push({ failure: problem });
+    if (problem !== null) return;
+    if (isOnCluster(acl)) onCluster.push(acl);
+    if (!validateOnly && state.acls.index.find(acl) === null) added.set(aclKey(acl), acl);
+  });
+  const accessLoss = onCluster.length === 0 ? null : accessLossByAcls(decision, [...clusterAcls(state), ...onCluster]);
+  if (accessLoss !== null) return accessLoss;
+  const records = added
+    .values()
+    .map((acl) => ({ kind: 'AccessControlEntry', id: randomUuid(random), ...acl }) as const);
+  yield* inBatches(options, records);
+  return { kind: 'CreateAcls', results };
+}
+
+/** Only the fields of an ACL, without an id. */
+function contentOf(acl: Acl, host: string = acl.host): Acl {
+  const { resourceType, resourceName, patternType, principal, operation, permissionType } = acl;
+  return { resourceType, resourceName, patternType, principal, host, operation, permissionType };
+}
+
+/** No other ACL can lock out. */
+function clusterAcls({ acls }: Decision['state']): readonly StoredAcl[] {
+  return acls.index.on('CLUSTER', CLUSTER_RESOURCE).flatMap((set) => [...set]);
+}
+
+function isOnCluster({ resourceType }: Acl): boolean {
+  return resourceType === 'CLUSTER';
 }
 
 /** Why the ACL is not valid, or null. */
@@ -96,40 +102,40 @@ function addressesProblem(host: string, metadataVersion: number): Failure | null
 }
 
 /** Removes each ACL that matches any of the filters, once. It finds them all before it removes the first. */
-export function deleteAcls(decision: Decision, { filters, validateOnly }: DeleteAclsCommand): Outcome {
+export function deleteAcls(decision: Decision, command: DeleteAclsCommand): Outcome {
+  return checkedUnit('removal of ACLs', removal(decision, command));
+}
+
+function* removal(decision: Decision, { filters, validateOnly }: DeleteAclsCommand): Deciding {
   const { state, options } = decision;
+  const candidates = new AclCandidates(state.acls);
   const results: DeleteAclsReply['results'][number][] = [];
-  let problem: Failure | null = null;
-  function* records(): Records {
-    const removed = new Set<Uuid>();
-    const all = [...state.acls.values()];
-    let compared = 0;
-    for (const filter of filters) {
-      const intended = all.filter((acl) => matchesFilter(filter, acl));
-      for (const { id } of intended) removed.add(id);
-      if (removed.size > MAX_REMOVED) {
-        problem = TOO_MANY_REMOVED;
-        return;
-      }
-      const inOrder = sortedByKey(intended.map(({ id: _, ...acl }) => [sortKey(acl), acl] as const));
-      results.push({ acls: inOrder.map(([, acl]) => acl) });
-      compared += all.length;
-      if (compared >= COMPARISONS_PER_STEP) {
-        compared = 0;
-        yield null;
+  const removed = new Set<Uuid>();
+  const work = new StepWork({ maxScanRowsPerStep: COMPARISONS_PER_STEP });
+  for (const filter of filters) {
+    if (work.spend(COMPARISONS_PER_RESULT)) yield PAUSE;
+    const matching: StoredAcl[] = [];
+    for (const list of yield* candidates.of(filter)) {
+      for (const acl of list) {
+        const isMatch = matchesFilter(filter, acl);
+        if (isMatch && matching.push(acl) > MAX_REMOVED) return TOO_MANY_REMOVED;
+        if (work.spend(isMatch ? COMPARISONS_PER_RESULT : 1)) yield PAUSE;
       }
     }
-    const before = all.filter(isOnCluster);
-    const after = before.filter(({ id }) => !removed.has(id));
-    problem = after.length === before.length ? null : accessLossByAcls(decision, after);
-    if (problem !== null || validateOnly) return;
-    for (const id of removed) yield { kind: 'RemoveAccessControlEntry', id };
+    // The order of the index depends on the history of this controller.
+    const inOrder =
+      matching.length < 2 ? matching : yield* sortedInSteps(matching, (acl) => `${sortKey(acl)}\0${acl.id}`);
+    for (const { id } of inOrder) removed.add(id);
+    if (removed.size > MAX_REMOVED) return TOO_MANY_REMOVED;
+    results.push({ acls: inOrder.map((acl) => contentOf(acl)) });
   }
-  return checkedUnit(
-    'removal of ACLs',
-    inBatches(options, records()),
-    () => problem ?? { kind: 'DeleteAcls', results },
-  );
+  const before = clusterAcls(state);
+  const after = before.filter(({ id }) => !removed.has(id));
+  const accessLoss = after.length === before.length ? null : accessLossByAcls(decision, after);
+  if (accessLoss !== null) return accessLoss;
+  const records = removed.values().map((id) => ({ kind: 'RemoveAccessControlEntry', id }) as const);
+  if (!validateOnly) yield* inBatches(options, records);
+  return { kind: 'DeleteAcls', results };
 }
 
 export function describeAcls(context: ReadContext, { filter }: DescribeAclsCommand): QuerySteps {
@@ -138,32 +144,10 @@ export function describeAcls(context: ReadContext, { filter }: DescribeAclsComma
     isWanted: (acl) => matchesFilter(filter, acl),
     keyOf: sortKey,
     textsOf: ({ resourceName, principal, host }) => [resourceName, principal, host],
-    itemOf: ({ id: _, ...acl }) => acl,
+    itemOf: (acl) => contentOf(acl),
     cost: 1_000,
   });
   return inParts(items, (acls) => ({ kind: 'DescribeAcls', acls }));
-}
-
-/** Whether the filter matches this ACL. */
-function matchesFilter(filter: AclFilter, acl: Acl): boolean {
-  return (
-    fits(filter.resourceType, acl.resourceType) &&
-    nameFits(filter, acl) &&
-    fits(filter.principal, acl.principal) &&
-    (filter.host === null || canonicalHost(filter.host) === canonicalHost(acl.host)) &&
-    fits(filter.operation, acl.operation) &&
-    fits(filter.permissionType, acl.permissionType)
-  );
-}
-
-function fits(wanted: string | null, present: string): boolean {
-  return wanted === null || wanted === present;
-}
-
-function nameFits({ resourceName: name, patternType }: AclFilter, acl: Acl): boolean {
-  if (patternType !== 'MATCH') return fits(patternType, acl.patternType) && fits(name, acl.resourceName);
-  if (name === null || name === acl.resourceName) return true;
-  return acl.patternType === 'PREFIXED' ? name.startsWith(acl.resourceName) : acl.resourceName === ACL_WILDCARD;
 }
 
 /** Sorts by type, name and pattern of the resource, then by principal. The order is the same on every controller. */

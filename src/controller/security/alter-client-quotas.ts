@@ -1,14 +1,16 @@
 /**
  * AlterClientQuotas: changes quotas of clients, by Kafka's rules. An error in one entity does not affect the others.
  */
+
+import { HEAVY_ITEMS_PER_STEP } from '../../base/collections/steps.ts';
 import { type Failure, failure } from '../../base/error.ts';
 import { entityKey } from '../../metadata/entity-tables.ts';
 import { bytesOfAddress } from '../../metadata/security/host-pattern.ts';
 import { QUOTA_ENTITY_TYPES, type QuotaEntity } from '../../metadata/security/security-records.ts';
 import type { AlterClientQuotasCommand, AlterClientQuotasReply } from '../../schema/commands/commands.ts';
 import type { Decision } from '../context.ts';
-import { inBatches, type Outcome, type Records, unit } from '../outcome.ts';
-import { repeatedIn } from '../repeated.ts';
+import { inBatches, type Outcome, type Records, type Steps, unit } from '../outcome.ts';
+import { repeatedKeys } from '../repeated.ts';
 
 interface Limit {
   /** The maximum of a whole number; null: fractions are allowed. */
@@ -29,19 +31,18 @@ export const QUOTA_KEYS: ReadonlyMap<string, Limit> = new Map([
 type Changes = AlterClientQuotasCommand['entries'][number]['changes'];
 
 const MAX_LETTERS = 10_000;
-const ENTITIES_PER_STEP = 500;
 
 export function alterClientQuotas({ state, options }: Decision, command: AlterClientQuotasCommand): Outcome {
   const { entries, validateOnly, unknownHosts = [] } = command;
   const results: AlterClientQuotasReply['results'][number][] = [];
-  function* records(): Records {
-    const ordered = entries.map(({ entity, changes }) => ({ entity: inOrder(entity), changes }));
-    const repeated = repeatedIn(ordered.map(({ entity }) => entityKey(entity)));
-    for (const [at, { entity, changes }] of ordered.entries()) {
-      if ((at + 1) % ENTITIES_PER_STEP === 0) yield null;
-      const problem = repeated.has(entityKey(entity))
-        ? invalid('the request names this entity twice')
-        : (entityProblem(entity) ?? hostProblem(entity, changes, unknownHosts) ?? limitProblem(entity, changes));
+  function* records(repeated: ReadonlySet<string>): Records {
+    for (const [at, { entity: given, changes }] of entries.entries()) {
+      if ((at + 1) % HEAVY_ITEMS_PER_STEP === 0) yield null;
+      const entity = inOrder(given);
+      const problem =
+        repeated.size > 0 && repeated.has(entityKey(entity))
+          ? invalid('the request names this entity twice')
+          : (entityProblem(entity) ?? hostProblem(entity, changes, unknownHosts) ?? limitProblem(entity, changes));
       results.push({ failure: problem });
       if (problem !== null || validateOnly) continue;
       const before = state.clientQuotas.valuesOf(entity);
@@ -50,7 +51,10 @@ export function alterClientQuotas({ state, options }: Decision, command: AlterCl
       }
     }
   }
-  return unit('quotas', inBatches(options, records()), () => ({ kind: 'AlterClientQuotas', results }));
+  function* steps(): Steps {
+    yield* inBatches(options, records(yield* repeatedKeys(entries, ({ entity }) => entityKey(inOrder(entity)))));
+  }
+  return unit('quotas', steps(), () => ({ kind: 'AlterClientQuotas', results }));
 }
 
 function invalid(message: string): Failure {
@@ -59,7 +63,7 @@ function invalid(message: string): Failure {
 
 function inOrder(entity: QuotaEntity): QuotaEntity {
   const place = (type: QuotaEntity[number]['type']): number => QUOTA_ENTITY_TYPES.indexOf(type);
-  return [...entity].sort((a, b) => place(a.type) - place(b.type));
+  return entity.length < 2 ? entity : entity.toSorted((a, b) => place(a.type) - place(b.type));
 }
 
 function entityProblem(entity: QuotaEntity): Failure | null {
@@ -94,7 +98,6 @@ export function isHostName(text: string): boolean {
 
 function limitProblem(entity: QuotaEntity, changes: Changes): Failure | null {
   const ofAddresses = entity[0]?.type === 'ip';
-  const allowed = [...QUOTA_KEYS].flatMap(([key, limit]) => (limit.ofAddresses === ofAddresses ? [key] : []));
   const seen = new Set<string>();
   for (const { key, value } of changes) {
     if (seen.has(key)) return invalid(`the entry names ${key} twice`);
@@ -103,6 +106,7 @@ function limitProblem(entity: QuotaEntity, changes: Changes): Failure | null {
     if (value === null) continue;
     const limit = QUOTA_KEYS.get(key);
     if (limit === undefined || limit.ofAddresses !== ofAddresses) {
+      const allowed = [...QUOTA_KEYS].flatMap(([name, each]) => (each.ofAddresses === ofAddresses ? [name] : []));
       return invalid(`'${key}' is not a quota of this entity type; the valid keys are ${allowed.join(', ')}`);
     }
     if (!(value > 0) || value === Number.POSITIVE_INFINITY) return invalid(`${key} must be above 0, not ${value}`);

@@ -2,13 +2,15 @@
  * AlterUserScramCredentials, by Kafka's rules. An error in one credential rejects all credentials of that user, but not
  * those of others.
  */
+
+import { eachInSteps, mapInSteps, type Pausing } from '../../base/collections/steps.ts';
 import { type Failure, failure } from '../../base/error.ts';
 import { credentialKey } from '../../metadata/entity-tables.ts';
 import type { ScramCredential, ScramMechanism } from '../../metadata/security/security-records.ts';
 import type { AlterUserScramCredentialsCommand } from '../../schema/commands/commands.ts';
 import type { Decision } from '../context.ts';
 import { accessLossByPassword } from '../losses/access-losses.ts';
-import { inBatches, type Outcome, unit } from '../outcome.ts';
+import { checkedUnit, type Deciding, inBatches, type Outcome, type Records } from '../outcome.ts';
 
 export const MIN_ITERATIONS = 4_096;
 export const MAX_ITERATIONS = 16_384;
@@ -17,24 +19,27 @@ const MAX_SALT_BYTES = 1_024;
 const MAX_LETTERS = 10_000;
 
 export function alterScramCredentials(decision: Decision, command: AlterUserScramCredentialsCommand): Outcome {
-  const problems = problemsOf(decision, command);
-  const records = [
-    ...command.deletions.map(
-      ({ name, mechanism }) => ({ kind: 'RemoveUserScramCredential', name, mechanism }) as const,
-    ),
-    ...command.upsertions.map((credential) => ({ ...credential, kind: 'UserScramCredential' }) as const),
-  ].filter(({ name }) => problems.get(name) === null);
-  return unit('SCRAM credentials', inBatches(decision.options, records), () => ({
-    kind: 'AlterUserScramCredentials',
-    results: [...problems].map(([user, problem]) => ({ user, failure: problem })),
-  }));
+  return checkedUnit('SCRAM credentials', alteration(decision, command));
+}
+
+function* alteration(decision: Decision, command: AlterUserScramCredentialsCommand): Deciding {
+  const problems = yield* problemsOf(decision, command);
+  function* records(): Records {
+    for (const { name, mechanism } of command.deletions)
+      if (problems.get(name) === null) yield { kind: 'RemoveUserScramCredential', name, mechanism };
+    for (const credential of command.upsertions)
+      if (problems.get(credential.name) === null) yield { kind: 'UserScramCredential', ...credential };
+  }
+  yield* inBatches(decision.options, records());
+  const results = yield* mapInSteps(problems, ([user, problem]) => ({ user, failure: problem }));
+  return { kind: 'AlterUserScramCredentials', results };
 }
 
 /** The first problem of each named user; null: there is none. */
-function problemsOf(
+function* problemsOf(
   decision: Decision,
   { deletions, upsertions }: AlterUserScramCredentialsCommand,
-): ReadonlyMap<string, Failure | null> {
+): Pausing<ReadonlyMap<string, Failure | null>> {
   const problems = new Map<string, Failure | null>();
   const seen = new Set<string>();
   const note = (credential: Pick<ScramCredential, 'name' | 'mechanism'>, problem: Failure | null): void => {
@@ -46,28 +51,22 @@ function problemsOf(
     seen.add(key);
     problems.set(name, problems.get(name) ?? twice ?? nameProblem(name) ?? problem);
   };
-  for (const { name, mechanism } of deletions) {
+  const removed = new Map<string, ScramMechanism[]>();
+  const added = new Map<string, ScramCredential[]>();
+  yield* eachInSteps(deletions, ({ name, mechanism }) => {
     const isThere = decision.state.scramCredentials.of(name, mechanism) !== null;
     const problem = isThere ? null : failure('RESOURCE_NOT_FOUND', `${name} has no password for ${mechanism}`);
     note({ name, mechanism }, problem);
-  }
-  for (const credential of upsertions) note(credential, credentialProblem(credential));
-  const [removed, added] = [byUser(deletions), byUser(upsertions)];
-  for (const [user, problem] of problems) {
-    const mechanisms = (removed.get(user) ?? []).map(({ mechanism }) => mechanism);
-    problems.set(user, problem ?? accessLossByPassword(decision, user, mechanisms, added.get(user) ?? []));
-  }
+    removed.getOrInsert(name, []).push(mechanism);
+  });
+  yield* eachInSteps(upsertions, (credential) => {
+    note(credential, credentialProblem(credential));
+    added.getOrInsert(credential.name, []).push(credential);
+  });
+  yield* eachInSteps(problems, ([user, problem]) =>
+    problems.set(user, problem ?? accessLossByPassword(decision, user, removed.get(user) ?? [], added.get(user) ?? [])),
+  );
   return problems;
-}
-
-function byUser<T extends Pick<ScramCredential, 'name'>>(credentials: readonly T[]): ReadonlyMap<string, readonly T[]> {
-  const lists = new Map<string, T[]>();
-  for (const credential of credentials) {
-    const list = lists.get(credential.name) ?? [];
-    list.push(credential);
-    lists.set(credential.name, list);
-  }
-  return lists;
 }
 
 function unacceptable(message: string): Failure {

@@ -1,43 +1,41 @@
 /** CreatePartitions: adds partitions to topics. Existing partitions do not change. */
+
+import { HEAVY_ITEMS_PER_STEP, PAUSE } from '../../base/collections/steps.ts';
 import { type Failure, failure, isFailure } from '../../base/error.ts';
 import { rowOf, type Topic } from '../../metadata/topics.ts';
 import type { CreatePartitionsCommand } from '../../schema/commands/commands.ts';
 import { BatchBuilder } from '../batch-builder.ts';
 import type { Decision } from '../context.ts';
-import { failed, type Outcome, type Steps, unit } from '../outcome.ts';
+import { checkedUnit, type Deciding, type Outcome, type Steps } from '../outcome.ts';
 import { lastBatch } from '../partitions/row-scan.ts';
-import { repeatedIn } from '../repeated.ts';
+import { repeatedKeys } from '../repeated.ts';
 import { isAccepted, refusal } from '../risks.ts';
 import { FileBudget } from './file-budget.ts';
 import { assignmentProblem } from './manual-assignment.ts';
-import { type Allowance, allowanceOf, throttled } from './mutation-quotas.ts';
+import { type Allowance, allowanceOf } from './mutation-quotas.ts';
 import { NewReplicas, newPartitionSteps, type PartitionRun } from './new-partitions.ts';
 import { PlacementBrokers } from './placement-brokers.ts';
 import { isTopicOfBrokers, partitionsPolicy } from './policies.ts';
 import { requestSizeProblem } from './request-size.ts';
-import { placementProblem } from './striped-replica-placer.ts';
-import { usableBrokers } from './usable-brokers.ts';
 
 type Growth = CreatePartitionsCommand['topics'][number];
-
-/** How many topics one step checks and places. */
-const TOPICS_PER_STEP = 500;
 
 /**
  * Decides the creation of partitions. A validate-only request writes no records, except for an empty transaction if it
  * is very long.
  */
 export function createPartitions(decision: Decision, command: CreatePartitionsCommand): Outcome {
-  const { topics } = decision.state;
-  const requested = command.topics.map(({ name, count }) => count - (topics.byName(name)?.partitionCount ?? count));
-  const tooMany = requestSizeProblem(decision, requested);
-  if (tooMany !== null) return failed(tooMany);
+  return checkedUnit('creation of partitions', growthOf(decision, command));
+}
+
+function* growthOf(decision: Decision, command: CreatePartitionsCommand): Deciding {
+  const addedTo = ({ name, count }: Growth): number =>
+    count - (decision.state.topics.byName(name)?.partitionCount ?? count);
+  const tooMany = yield* requestSizeProblem(decision, command.topics, addedTo);
+  if (tooMany !== null) return tooMany;
   const growth = new TopicGrowth(decision, command);
-  return unit('creation of partitions', growth.steps(), () => ({
-    kind: 'CreatePartitions',
-    topics: growth.results,
-    ...throttled(growth.allowance),
-  }));
+  yield* growth.steps();
+  return { kind: 'CreatePartitions', topics: growth.results, ...growth.allowance.charge() };
 }
 
 class TopicGrowth {
@@ -47,7 +45,6 @@ class TopicGrowth {
   readonly #command: CreatePartitionsCommand;
   readonly #brokers: PlacementBrokers;
   readonly #files: FileBudget;
-  readonly #repeated: ReadonlySet<string>;
 
   constructor(decision: Decision, command: CreatePartitionsCommand) {
     this.#decision = decision;
@@ -55,25 +52,25 @@ class TopicGrowth {
     this.#brokers = new PlacementBrokers(decision);
     this.#files = new FileBudget(decision);
     this.allowance = allowanceOf(decision, command);
-    this.#repeated = repeatedIn(command.topics.map(({ name }) => name));
   }
 
   *steps(): Steps {
     const builder = new BatchBuilder(this.#decision.options);
     const replicas = new NewReplicas(this.#decision);
+    const repeated = yield* repeatedKeys(this.#command.topics, ({ name }) => name);
     let checked = 0;
     for (const growth of this.#command.topics) {
-      if (++checked % TOPICS_PER_STEP === 0) yield [];
-      const run = this.#plan(growth);
+      if (++checked % HEAVY_ITEMS_PER_STEP === 0) yield PAUSE;
+      const run = this.#plan(growth, repeated);
       this.results.push({ name: growth.name, failure: isFailure(run) ? run : null });
       if (!isFailure(run) && !this.#command.validateOnly) yield* newPartitionSteps(builder, replicas, run);
     }
     yield* lastBatch(builder);
   }
 
-  #plan(growth: Growth): PartitionRun | Failure {
+  #plan(growth: Growth, repeated: ReadonlySet<string>): PartitionRun | Failure {
     const { name, count } = growth;
-    if (this.#repeated.has(name)) return failure('INVALID_REQUEST', `the request names topic '${name}' twice`);
+    if (repeated.has(name)) return failure('INVALID_REQUEST', `the request names topic '${name}' twice`);
     const topic = this.#decision.state.topics.byName(name);
     if (topic === undefined) return failure('UNKNOWN_TOPIC_OR_PARTITION', `there is no topic '${name}'`);
     if (!Number.isInteger(count) || count <= topic.partitionCount) {
@@ -102,7 +99,7 @@ class TopicGrowth {
 
   #placed(topic: Topic, count: number): PartitionRun | Failure {
     const replicationFactor = this.#replicationFactorOf(topic);
-    const problem = placementProblem(usableBrokers(this.#decision.state), replicationFactor);
+    const problem = this.#brokers.problemFor(replicationFactor);
     if (problem !== null) return problem;
     const placer = this.#brokers.placerFor(topic.name, replicationFactor);
     return {

@@ -1,5 +1,6 @@
 /** CreateTopics: one atomic unit for all topics of the request. Rejected topics add no records. */
 
+import { HEAVY_ITEMS_PER_STEP, PAUSE } from '../../base/collections/steps.ts';
 import { type Failure, failure, isFailure } from '../../base/error.ts';
 import { randomUuid, type Uuid, ZERO_UUID } from '../../base/uuid.ts';
 import { MAX_REPLICAS } from '../../metadata/partitions/isr-mask.ts';
@@ -12,22 +13,18 @@ import { topicConfigsFor } from '../configs/former-topic-configs.ts';
 import { newTopicConfigProblem, type TopicConfigDefinition } from '../configs/topic-configs.ts';
 import { topicConfigConflict } from '../configs/topic-conflicts.ts';
 import type { Decision } from '../context.ts';
-import { type Outcome, type Steps, unit } from '../outcome.ts';
+import { checkedUnit, type Deciding, type Outcome, type Steps } from '../outcome.ts';
 import { lastBatch } from '../partitions/row-scan.ts';
+import { repeatedKeys } from '../repeated.ts';
 import { FileBudget } from './file-budget.ts';
 import { assignmentProblem, orderAssignments } from './manual-assignment.ts';
-import { type Allowance, allowanceOf, throttled } from './mutation-quotas.ts';
+import { type Allowance, allowanceOf } from './mutation-quotas.ts';
 import { NewReplicas, newPartitionSteps, type ReplicaSource } from './new-partitions.ts';
 import { PlacementBrokers } from './placement-brokers.ts';
 import { configPolicy, isTopicOfBrokers, partitionsPolicy, replicationPolicy, topicNamePolicy } from './policies.ts';
 import { requestSizeProblem } from './request-size.ts';
 import { type Reservation, reservationProblem, reservations } from './reserved-names.ts';
-import { placementProblem } from './striped-replica-placer.ts';
 import { CLUSTER_METADATA_TOPIC, topicNameProblem } from './topic-name.ts';
-import { usableBrokers } from './usable-brokers.ts';
-
-/** How many topics one step checks and places. Each takes about ten microseconds. */
-const TOPICS_PER_STEP = 500;
 
 const NO_CONFIGS: ReadonlyMap<string, string> = new Map();
 
@@ -36,18 +33,22 @@ const NO_CONFIGS: ReadonlyMap<string, string> = new Map();
  * very long.
  */
 export function createTopics(decision: Decision, command: CreateTopicsCommand): Outcome {
-  const requested = command.topics.map(({ partitions, assignments }) =>
+  return checkedUnit('creation of topics', creationOf(decision, command));
+}
+
+function* creationOf(decision: Decision, command: CreateTopicsCommand): Deciding {
+  const tooMany = yield* requestSizeProblem(decision, command.topics, ({ partitions, assignments }) =>
     assignments === null ? (partitions === -1 ? decision.options.defaultPartitions : partitions) : assignments.length,
   );
-  const tooMany = requestSizeProblem(decision, requested);
-  if (tooMany !== null) return { kind: 'failed', failure: tooMany };
+  if (tooMany !== null) return tooMany;
   const creation = new TopicCreation(decision, command);
-  return unit('creation of topics', creation.steps(), () => ({
+  yield* creation.steps();
+  return {
     kind: 'CreateTopics',
     topics: creation.results,
     ...(command.includeDefaultConfigs === true ? { defaultConfigs: defaultTopicConfigs(decision) } : {}),
-    ...throttled(creation.allowance),
-  }));
+    ...creation.allowance.charge(),
+  };
 }
 
 /** Why a client could not create this topic; null: it could. */
@@ -71,7 +72,6 @@ class TopicCreation {
   readonly #command: CreateTopicsCommand;
   readonly #brokers: PlacementBrokers;
   readonly #files: FileBudget;
-  readonly #named = new Map<string, number>();
   /** Names that this request will create, by collision key. */
   readonly #created = new Map<string, string>();
   readonly #definitions: ReadonlyMap<string, TopicConfigDefinition>;
@@ -87,16 +87,18 @@ class TopicCreation {
     this.#namePolicy = topicNamePolicy(decision.options.policies);
     this.#reserved = reservations(decision.state);
     this.allowance = allowanceOf(decision, command);
-    for (const { name } of command.topics) this.#named.set(name, (this.#named.get(name) ?? 0) + 1);
   }
 
   *steps(): Steps {
     const builder = new BatchBuilder(this.#decision.options);
     const replicas = new NewReplicas(this.#decision);
+    const repeated = yield* repeatedKeys(this.#command.topics, ({ name }) => name);
     let checked = 0;
     for (const topic of this.#command.topics) {
-      if (++checked % TOPICS_PER_STEP === 0) yield [];
-      const plan = this.#plan(topic);
+      if (++checked % HEAVY_ITEMS_PER_STEP === 0) yield PAUSE;
+      const plan = repeated.has(topic.name)
+        ? failure('INVALID_REQUEST', `the request names topic '${topic.name}' twice`)
+        : this.#plan(topic);
       if (isFailure(plan)) {
         this.results.push({ name: topic.name, result: plan });
         continue;
@@ -165,7 +167,6 @@ class TopicCreation {
   }
 
   #nameProblem(name: string): Failure | null {
-    if ((this.#named.get(name) ?? 0) > 1) return failure('INVALID_REQUEST', `the request names topic '${name}' twice`);
     if (name === CLUSTER_METADATA_TOPIC) {
       return failure('INVALID_REQUEST', `'${name}' is the cluster's own metadata log; choose another name`);
     }
@@ -197,7 +198,7 @@ class TopicCreation {
   }
 
   #placed(topic: NewTopic): TopicPlan | Failure {
-    const { options, state } = this.#decision;
+    const { options } = this.#decision;
     const { replicationFactor: factor } = topic;
     if (!Number.isInteger(factor) || factor === 0 || factor < -1 || factor > MAX_REPLICAS) {
       return failure(
@@ -213,7 +214,7 @@ class TopicCreation {
     }
     const replicationFactor = factor === -1 ? options.defaultReplicationFactor : factor;
     const partitions = topic.partitions === -1 ? options.defaultPartitions : topic.partitions;
-    const problem = placementProblem(usableBrokers(state), replicationFactor);
+    const problem = this.#brokers.problemFor(replicationFactor);
     if (problem !== null) return problem;
     const placer = this.#brokers.placerFor(topic.name, replicationFactor);
     return { partitions, replicationFactor, replicasOf: (_, out, at) => placer.place(replicationFactor, out, at) };

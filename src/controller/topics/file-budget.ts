@@ -71,7 +71,12 @@ export class FileBudget {
 
   /** `added`: the number of new replicas, by broker id. */
   #takeAll(added: ReadonlyMap<number, number>): Failure | null {
-    const touched = [...this.#files].filter(([brokerId]) => added.has(brokerId));
+    const touched = [...added.keys()]
+      .sort((a, b) => a - b)
+      .flatMap((brokerId) => {
+        const files = this.#files.get(brokerId);
+        return files === undefined ? [] : [[brokerId, files] as const];
+      });
     for (const [brokerId, files] of touched) {
       const problem = filesProblem(brokerId, files, added.get(brokerId) ?? 0);
       if (problem !== null) return problem;

@@ -7,6 +7,7 @@
  * 2. A strict request then takes nothing. One of an older version takes its tokens anyway, and its client is asked to
  *    wait.
  * 3. A full bucket is the same as no bucket, so it may be forgotten.
+ * 4. A command is charged with its reply. So one that is rolled back and decided again pays only once.
  */
 
 import { type Failure, failure } from '../../base/error.ts';
@@ -58,11 +59,13 @@ export class MutationQuotas {
     if (client === undefined || quota === null) return UNLIMITED;
     const { rate, whose } = quota;
     const bucket = this.#refillBucket(quota, nowMs);
-    const waitMs = (): number => Math.min(LONGEST_WAIT_MS, Math.max(0, Math.round((-bucket.tokens / rate) * 1000)));
+    let { tokens } = bucket;
+    const waitMs = (): number => Math.min(LONGEST_WAIT_MS, Math.max(0, Math.round((-tokens / rate) * 1000)));
     let throttleMs = 0;
     return {
-      get throttleMs() {
-        return throttleMs;
+      charge: () => {
+        bucket.tokens = tokens;
+        return throttleMs === 0 ? {} : { throttleMs };
       },
       take: (partitions) => {
         // Rounded to milliseconds, so that a client that waited for the throttle time succeeds.
@@ -74,7 +77,7 @@ export class MutationQuotas {
             `${whose} has exceeded its quota of ${rate} created or deleted partitions per second (${KEY}); try again in ${throttleMs} ms`,
           );
         }
-        bucket.tokens -= partitions;
+        tokens -= partitions;
         if (!client.isStrict) throttleMs = waitMs();
         return null;
       },
@@ -105,10 +108,10 @@ export class MutationQuotas {
 
 /** How many partitions a command may create and delete. */
 export interface Allowance {
-  /** How long the client should wait before its next request; 0: not at all. */
-  readonly throttleMs: number;
   /** Takes this many partitions, or returns why it cannot now. */
   take(partitions: number): Failure | null;
+  /** Removes what was taken from the bucket. Returns the field for the reply, if the client should wait. */
+  charge(): { readonly throttleMs?: number };
 }
 
 /** The allowance for a command. */
@@ -119,12 +122,7 @@ export function allowanceOf(
   return mutations.allowanceOf(state.clientQuotas, client, now.monotonicMs);
 }
 
-/** The field to add to the reply. */
-export function throttled({ throttleMs }: Allowance): { readonly throttleMs?: number } {
-  return throttleMs === 0 ? {} : { throttleMs };
-}
-
-const UNLIMITED: Allowance = { throttleMs: 0, take: () => null };
+const UNLIMITED: Allowance = { take: () => null, charge: () => ({}) };
 
 function refill(bucket: Bucket, burstSeconds: number, nowMs: number): void {
   const gained = (bucket.rate * Math.max(0, nowMs - bucket.refilledMs)) / 1000;

@@ -32,7 +32,7 @@ export function* newPartitionSteps(builder: BatchBuilder, replicas: NewReplicas,
   for (let done = 0; done < run.count;) {
     const max = Math.floor(MAX_BULK_REPLICAS / run.replicationFactor);
     const maxCount = Math.min(builder.capacityFor(partitionBytes(run.replicationFactor)), run.count - done, max);
-    if (maxCount === 0) {
+    if (maxCount === 0 || builder.isFull) {
       yield builder.take();
       continue;
     }

@@ -7,6 +7,7 @@
  * 3. Unless some broker is known to have space, all are chosen.
  */
 import { isNearlyFull } from '../../base/disk-reserve.ts';
+import type { Failure } from '../../base/error.ts';
 import type { Random } from '../../base/random.ts';
 import type { LeaderRacks } from '../../base/settings/leader-racks.ts';
 import { reserveOf } from '../configs/disk-reserve.ts';
@@ -15,6 +16,7 @@ import type { Decision } from '../context.ts';
 import {
   type BrokerLayout,
   layoutOf,
+  placementProblem,
   StripedReplicaPlacer,
   type UsableBroker,
 } from '../topics/striped-replica-placer.ts';
@@ -33,6 +35,10 @@ export class PlacementBrokers {
     this.#full = brokersToAvoid(decision);
     this.#leaderRacks = leaderRacksOf(decision.state);
     this.#random = decision.random;
+  }
+
+  problemFor(replicationFactor: number): Failure | null {
+    return placementProblem(this.#usable, replicationFactor);
   }
 
   placerFor(topic: string, replicationFactor: number): StripedReplicaPlacer {

@@ -1,15 +1,21 @@
 /** Limits the number of partitions that one request may create. */
+
+import { eachInSteps, type Pausing } from '../../base/collections/steps.ts';
 import { type Failure, failure } from '../../base/error.ts';
 import type { ControllerContext } from '../context.ts';
 
-/** Returns why a request for these numbers of new partitions, one per topic, is rejected as a whole; or null. */
-export function requestSizeProblem(
+/** Returns why a request is rejected as a whole, or null. `countOf`: the number of new partitions of a topic. */
+export function* requestSizeProblem<T>(
   { state, options }: ControllerContext,
-  requested: readonly number[],
-): Failure | null {
+  topics: readonly T[],
+  countOf: (topic: T) => number,
+): Pausing<Failure | null> {
   const isKafka = state.brokers.clusterKind() === 'kafka';
   const max = isKafka ? options.maxKafkaPartitionsPerRequest : options.maxPartitionsPerRequest;
-  const sum = requested.reduce((total, partitions) => total + Math.max(0, partitions), 0);
+  let sum = 0;
+  yield* eachInSteps(topics, (topic) => {
+    sum += Math.max(0, countOf(topic));
+  });
   if (sum <= max) return null;
   const wayOut = isKafka ? 'split it, or raise limits.maxPartitionsPerRequest of the controllers' : 'split it';
   return failure(

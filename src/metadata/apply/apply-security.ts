@@ -60,7 +60,8 @@ export function applyAccessControlEntry(
   record: RecordOf<'AccessControlEntry'>,
   offset: number,
 ): void {
-  const { kind, ...acl } = record;
+  const { kind, id, resourceType, resourceName, patternType, principal, host, operation, permissionType } = record;
+  const acl = { id, resourceType, resourceName, patternType, principal, host, operation, permissionType };
   if (state.acls.has(acl.id)) throw new ReplayError(kind, offset, `there is an ACL ${acl.id} already`);
   state.onUndo(offset, () => state.acls.remove(acl));
   state.acls.add(acl);

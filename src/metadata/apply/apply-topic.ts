@@ -1,4 +1,6 @@
 /** Adds and removes topics. */
+
+import { NO_VALUES } from '../entity-tables.ts';
 import type { RecordOf } from '../records.ts';
 import type { StateParts } from '../state-parts.ts';
 import { Topic } from '../topics.ts';
@@ -27,7 +29,7 @@ export function applyRemoveTopic(state: StateParts, record: RecordOf<'RemoveTopi
     state.undo.push({ kind: 'topicRemoved', offset, topic, configs: state.configs.configsOf('TOPIC', topic.name) });
   }
   for (const extent of topic.extents) state.partitions.kill(extent.firstRow, extent.count);
-  state.configs.replace('TOPIC', topic.name, new Map());
+  state.configs.replace('TOPIC', topic.name, NO_VALUES);
   state.topics.remove(topic);
   state.pendingRemovals.push({ offset, topic });
 }

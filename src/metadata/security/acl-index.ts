@@ -4,7 +4,14 @@
  * Prefixes are found by length: for each prefix length among the principal's ACLs, that much of the name is looked up.
  */
 import type { StoredAcl } from './acls.ts';
-import { ACL_WILDCARD, type Acl, type AclPatternType, type AclResourceType } from './security-records.ts';
+import {
+  ACL_PATTERN_TYPES,
+  ACL_RESOURCE_TYPES,
+  ACL_WILDCARD,
+  type Acl,
+  type AclPatternType,
+  type AclResourceType,
+} from './security-records.ts';
 
 /** The ACLs of one principal. */
 class OwnAcls {
@@ -13,7 +20,7 @@ class OwnAcls {
   readonly prefixLengths: Map<number, number> = new Map();
 }
 
-export type ReadonlyAclIndex = Pick<AclIndex, 'about' | 'find' | 'hasAny' | 'of' | 'on' | 'size'>;
+export type ReadonlyAclIndex = Pick<AclIndex, 'about' | 'at' | 'find' | 'hasAny' | 'of' | 'on' | 'size'>;
 
 export class AclIndex {
   readonly #byPrincipal = new Map<string, OwnAcls>();
@@ -35,9 +42,9 @@ export class AclIndex {
       this.#byPrincipal.set(acl.principal, own);
     }
     const key = keyOf(acl.resourceType, acl.patternType, acl.resourceName);
-    own.lists.set(key, [...(own.lists.get(key) ?? []), acl]);
+    own.lists.set(key, own.lists.get(key)?.concat(acl) ?? [acl]);
     if (acl.patternType === 'PREFIXED') count(own.prefixLengths, acl.resourceName.length, 1);
-    this.#byResource.set(key, (this.#byResource.get(key) ?? new Set<StoredAcl>()).add(acl));
+    this.#byResource.getOrInsertComputed(key, () => new Set()).add(acl);
     if (acl.patternType === 'PREFIXED') count(this.#prefixLengths, acl.resourceName.length, 1);
   }
 
@@ -71,6 +78,12 @@ export class AclIndex {
       ...prefixes.map((length) => keyOf(resourceType, 'PREFIXED', name.slice(0, length))),
     ];
     return keys.flatMap((key) => this.#byResource.get(key) ?? []);
+  }
+
+  /** The ACLs with exactly this resource and pattern. `principal` null: those of all. */
+  at(type: AclResourceType, pattern: AclPatternType, name: string, principal: string | null): Iterable<StoredAcl> {
+    const byResource = principal === null ? this.#byResource : this.#byPrincipal.get(principal)?.lists;
+    return byResource?.get(keyOf(type, pattern, name)) ?? [];
   }
 
   /** An ACL with the same content, or null. */
@@ -109,6 +122,7 @@ function count<K>(counts: Map<K, number>, key: K, change: 1 | -1): void {
   else counts.set(key, after);
 }
 
+/** It is kept for each ACL, so it is short. */
 function keyOf(type: AclResourceType, pattern: AclPatternType, name: string): string {
-  return `${type} ${pattern} ${name}`;
+  return String.fromCharCode(ACL_RESOURCE_TYPES[type], ACL_PATTERN_TYPES[pattern]) + name;
 }

@@ -145,3 +145,9 @@ export interface DelegationToken {
   /** When the token expires, even if it is renewed. */
   readonly maxTimestampMs: number;
 }
+
+/** A text that is the same for two ACLs exactly if their content is. */
+export function aclKey(acl: Acl): string {
+  const { resourceType, resourceName, patternType, principal, host, operation, permissionType } = acl;
+  return JSON.stringify([resourceType, resourceName, patternType, principal, host, operation, permissionType]);
+}

@@ -24,7 +24,7 @@ const ENTRIES_PER_STEP = 500;
 /** Longer texts are cut. The longest name of a topic fits. */
 const MAX_TEXT_LENGTH = 400;
 const MAX_VALUES = 50;
-const MAX_REQUEST_ENTRIES = MAX_FILE_ENTRIES / 2;
+export const MAX_REQUEST_ENTRIES: number = MAX_FILE_ENTRIES / 2;
 const MAX_REQUEST_BYTES = MAX_FILE_BYTES / 2;
 /** Any topic may be among those that a request has left out. */
 const OTHER_TOPICS = topicResource('(others)');

@@ -5,7 +5,7 @@ import { changesValues, ValueChanges, type WatchedCommand } from '../../controll
 import type { ControllerService } from '../../engine/driver/ports.ts';
 import { type Command, declarationOf } from '../../schema/commands/commands.ts';
 import type { CommandResult } from '../../schema/descriptions.ts';
-import type { AuditLog } from './audit-log.ts';
+import { type AuditLog, MAX_REQUEST_ENTRIES } from './audit-log.ts';
 import { changedResources, requestedResources } from './changed-resources.ts';
 
 /** Whether the command belongs in the audit log if it succeeds. */
@@ -23,7 +23,7 @@ export function withAudit(
     submit(command, done, origin, parts) {
       if (!isAudited(command)) return service.submit(command, done, origin, parts);
       const watched: WatchedCommand | null = changesValues(command)
-        ? { ...command, valueChanges: new ValueChanges() }
+        ? { ...command, valueChanges: new ValueChanges(MAX_REQUEST_ENTRIES) }
         : null;
       const addAndFinish = (result: CommandResult): void => {
         if (result.kind === 'reply')

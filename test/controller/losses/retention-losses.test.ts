@@ -92,8 +92,8 @@ test('ignores other configs, and resources that have no messages', () => {
 
 test.each([
   [0, [], 0],
-  [1_000, [false], 1],
-  [2_000, [true], 1],
+  [1_000, [false], 2],
+  [2_000, [true], 2],
 ])('lists up to 1,000 of %i topics that a default reaches, and reads no further', (count, hasMore, pauses) => {
   const world = activeWorld();
   for (let at = 0; at < count; at++)
@@ -104,10 +104,10 @@ test.each([
   });
 });
 
-test('pauses once in 1,000 named topics', () => {
+test('pauses once in 500 named topics', () => {
   const write = ofOrders('retention.ms', HOUR, HOUR);
   const writes = Array.from({ length: 1_000 }, (_, at) => ({ ...write, resourceName: `t${at}` }));
-  expect(allLosses(activeWorld(), writes).pauses).toBe(1);
+  expect(allLosses(activeWorld(), writes).pauses).toBe(2);
 });
 
 test('previews the losses of a dry run too', () => {

@@ -60,9 +60,9 @@ describe.each([
     expect(scene.partition().partitionEpoch).toBe(1);
   });
 
-  test('fills its batches, and pauses once in 2,500 partitions even if most do not exist', () => {
+  test('fills its batches, and pauses once in 500 partitions even if most do not exist', () => {
     const scene = new Scene({ options: { maxBatchOffsets: 8 } }, ...times(20, { leader: 2 }));
-    expect(batchSizes(decide(scene, upTo(2_500)))).toEqual([8, 8, 0, 4]);
+    expect(batchSizes(decide(scene, upTo(500)))).toEqual([8, 8, 0, 4]);
   });
 });
 

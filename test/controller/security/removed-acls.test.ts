@@ -26,3 +26,23 @@ test('removes 10,000 ACLs in one request, but none if the filters match more', (
   remove([readers, ...others]);
   expect(world.state.acls.size).toBe(1);
 });
+
+test('compares each filter only with the ACLs of its resource, principal or host', () => {
+  const world = activeWorld();
+  const acls = Array.from({ length: 3_000 }, (_, n) => ({
+    ...allow('READ', `t${n}`),
+    principal: `User:u${n}`,
+    host: `10.0.${n >> 8}.${n & 255}`,
+  }));
+  world.run({ kind: 'CreateAcls', acls, validateOnly: false });
+  const filters = acls.map(({ resourceName, principal, host }, n) => ({
+    ...ANY,
+    ...[{ resourceName }, { principal }, { host }, { resourceName, patternType: 'MATCH' as const }][n % 4],
+  }));
+  const command = { kind: 'DeleteAcls', filters, validateOnly: true } as const;
+  const outcome = world.controller.execute(command, world.now, world.endOffset);
+  if (outcome.kind !== 'transaction') throw new Error(`a ${outcome.kind} in one step`);
+  // Comparing all pairs would take 450 steps.
+  expect([...outcome.steps].length).toBeLessThan(10);
+  expect(outcome.reply()).toEqual({ kind: 'DeleteAcls', results: acls.map((acl) => ({ acls: [acl] })) });
+});

@@ -38,7 +38,7 @@ test('caps the throttle time of a tiny rate so that it fits into the response', 
   const client = { user: 'alice', clientId: 'app', isStrict: false };
   const allowance = new MutationQuotas(BURST_SECONDS).allowanceOf(table, client, 0);
   expect(allowance.take(50)).toBeNull();
-  expect(allowance.throttleMs).toBe(2 ** 31 - 1);
+  expect(allowance.charge().throttleMs).toBe(2 ** 31 - 1);
 });
 
 test('searches for the quota of a client only while some entity has a mutation rate', () => {
@@ -81,7 +81,7 @@ test('throttles each client as if it had its own token bucket', async () => {
         const refused = allowance.take(partitions);
         const [isGiven, waitMs] = naive.take(partitions, isStrict, nowMs);
         expect(refused?.code).toBe(isGiven ? undefined : 'THROTTLING_QUOTA_EXCEEDED');
-        expect(Math.abs(allowance.throttleMs - waitMs)).toBeLessThanOrEqual(1);
+        expect(Math.abs((allowance.charge().throttleMs ?? 0) - waitMs)).toBeLessThanOrEqual(1);
       }
     }),
   );
@@ -91,11 +91,23 @@ test('forgets the clients whose quota has refilled, and keeps the others', () =>
   const table = new ClientQuotaTable();
   table.change([{ type: 'user', name: null }], KEY, 1);
   const quotas = new MutationQuotas(BURST_SECONDS);
-  const take = (user: string, nowMs: number) =>
-    quotas.allowanceOf(table, { user, clientId: '', isStrict: true }, nowMs).take(100);
+  const take = (user: string, nowMs: number) => {
+    const allowance = quotas.allowanceOf(table, { user, clientId: '', isStrict: true }, nowMs);
+    const refusal = allowance.take(100);
+    allowance.charge();
+    return refusal;
+  };
   expect(take('greedy', 0)).toBeNull();
   for (let at = 0; at < 5000; at++) take(`user ${at}`, 1000);
   expect(take('greedy', 1000)?.code).toBe('THROTTLING_QUOTA_EXCEEDED');
   for (let at = 0; at < 20_000; at++) take(`later ${at}`, 1_000_000);
   expect(quotas.size).toBeLessThanOrEqual(21_000);
+});
+
+test('charges nothing for a command that is rolled back before its reply', () => {
+  const table = new ClientQuotaTable();
+  table.change([{ type: 'user', name: null }], KEY, 1);
+  const quotas = new MutationQuotas(BURST_SECONDS);
+  const decide = () => quotas.allowanceOf(table, { user: 'alice', clientId: '', isStrict: true }, 0).take(100);
+  expect([decide(), decide()]).toEqual([null, null]);
 });

@@ -26,9 +26,8 @@ import type { Steps } from '../../../planner/draft.ts';
 import { HEALING_PAUSED } from '../../../schema/commands/move-jobs.ts';
 import { reserveOf } from '../../configs/disk-reserve.ts';
 import { blockersOf } from '../../features/feature-blockers.ts';
-import { type TickOutcome, unit } from '../../outcome.ts';
+import { inBatches, type TickOutcome, unit } from '../../outcome.ts';
 import type { ControllerContext, Decision } from '../context.ts';
-import { inMoveBatches } from '../moves/move-batches.ts';
 import { beginMoveJob } from '../moves/start-move-job.ts';
 import { FullDisks } from './full-disks.ts';
 import { HealingDisks } from './healing-disks.ts';
@@ -240,11 +239,7 @@ export class Healer {
     if (isPaused(state)) return cancellation(job);
     const outage = this.#outage(decision, survey);
     if (outage === null || state.plannedMoves.size === 0) return null;
-    return unit(
-      `stop of move job ${job.jobId}`,
-      inMoveBatches(options, skipWaitingMoves(state, job, outage)),
-      () => null,
-    );
+    return unit(`stop of move job ${job.jobId}`, inBatches(options, skipWaitingMoves(state, job, outage)), () => null);
   }
 
   #noteEndedJob({ state, now, options }: Decision): void {

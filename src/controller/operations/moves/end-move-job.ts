@@ -9,9 +9,8 @@ import { servingLeaderAt } from '../../../metadata/partitions/offline-partitions
 import type { MetadataRecord } from '../../../metadata/records.ts';
 import { partitionOf } from '../../../metadata/topics.ts';
 import { partitionAt } from '../../lookups.ts';
-import { type TickOutcome, unit } from '../../outcome.ts';
+import { inBatches, type TickOutcome, unit } from '../../outcome.ts';
 import type { Decision } from '../context.ts';
-import { inMoveBatches } from './move-batches.ts';
 import { MAX_PROBLEMS } from './move-round.ts';
 import { MOVED_BY_OTHERS } from './move-status.ts';
 
@@ -24,7 +23,7 @@ interface ReplicasLeft {
 }
 
 export function endMoveJob(decision: Decision, job: MoveJob): TickOutcome {
-  return unit(`end of move job ${job.jobId}`, inMoveBatches(decision.options, endRecords(decision, job)), () => null);
+  return unit(`end of move job ${job.jobId}`, inBatches(decision.options, endRecords(decision, job)), () => null);
 }
 
 function* endRecords(decision: Decision, job: MoveJob): Generator<MetadataRecord | null, void, void> {

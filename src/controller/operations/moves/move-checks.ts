@@ -17,7 +17,7 @@ export function isSameList(a: readonly number[], b: readonly number[]): boolean 
 }
 
 /**
- * Checks moves against one state, which must not change meanwhile. A whole plan is checked in one step, so what is
+ * Checks moves against one state, which must not change meanwhile. A plan may have 100,000 moves, so what is
  * known of a broker or topic is remembered, and a valid move allocates nothing.
  */
 export class MoveRules {

@@ -16,7 +16,7 @@
 import type { MoveJob } from '../../../metadata/moves/move-records.ts';
 import { moveKey, runningJob } from '../../../metadata/moves/move-tables.ts';
 import { offlineCount } from '../../../metadata/partitions/offline-partitions.ts';
-import { type TickOutcome, unit } from '../../outcome.ts';
+import { inBatches, type TickOutcome, unit } from '../../outcome.ts';
 import type { ControllerContext, Decision } from '../context.ts';
 import { cancellation } from './cancel-move-job.ts';
 import { isCancelledByClient } from './client-cancellation.ts';
@@ -24,7 +24,6 @@ import { CopyLedger } from './copy-ledger.ts';
 import { CopySpace } from './copy-space.ts';
 import { DiskMoves } from './disk-moves.ts';
 import { endMoveJob } from './end-move-job.ts';
-import { inMoveBatches } from './move-batches.ts';
 import { MoveRound } from './move-round.ts';
 import { ThrottleHeadroom } from './throttle-headroom.ts';
 
@@ -71,11 +70,7 @@ export class MoveExecutor {
     const job = runningJob(decision.state);
     if (job === null) return null;
     if (isCancelledByClient(decision.state, job))
-      return unit(
-        `cancellation of move job ${job.jobId}`,
-        inMoveBatches(decision.options, cancellation(job)),
-        () => null,
-      );
+      return unit(`cancellation of move job ${job.jobId}`, inBatches(decision.options, cancellation(job)), () => null);
     if (job.jobId !== this.#jobId) {
       this.#jobId = job.jobId;
       this.#jobSeenMs = nowMs;
@@ -97,7 +92,7 @@ export class MoveExecutor {
     round.adjustCordons();
     const records = round.records();
     if (records.length === 0) return null;
-    return unit(`progress of move job ${job.jobId}`, inMoveBatches(decision.options, records), () => null);
+    return unit(`progress of move job ${job.jobId}`, inBatches(decision.options, records), () => null);
   }
 
   #advanceActive(round: MoveRound, job: MoveJob, nowMs: number): void {

@@ -2,6 +2,8 @@
  * Starts a move job: checks the whole plan, and stores it with the marks of decommissioned brokers in one unit.
  * The first job raises quorate.version.
  */
+
+import { LIGHT_ITEMS_PER_STEP, PAUSE, type Pausing, withoutPauses } from '../../../base/collections/steps.ts';
 import { type Failure, failure, isFailure } from '../../../base/error.ts';
 import { DISK_MOVES, MOVE_JOBS } from '../../../metadata/features.ts';
 import type { MoveJob, PartitionMove } from '../../../metadata/moves/move-records.ts';
@@ -21,7 +23,9 @@ import { isBelowLevel, levelProblem, unitAtLevel } from '../../features/raise-qu
 import { findTopic } from '../../lookups.ts';
 import {
   failed,
+  inBatches,
   type Outcome,
+  prepared,
   type RecordsOutcome,
   replyOnly,
   type TickOutcome,
@@ -30,7 +34,6 @@ import {
 import { FileBudget } from '../../topics/file-budget.ts';
 import type { Decision } from '../context.ts';
 import { DiskMoveRules } from './disk-move-checks.ts';
-import { inMoveBatches } from './move-batches.ts';
 import { MoveRules } from './move-checks.ts';
 
 const MAX_REASON_LENGTH = 1000;
@@ -48,7 +51,17 @@ interface CheckedPlan {
 
 /** Decides the start of a job for a client. */
 export function startMoveJob(decision: Decision, command: StartMoveJobCommand): Outcome {
-  const checked = checkPlan(decision, command);
+  const check = checkPlan(decision, command);
+  // A new level is written before the transaction, so the whole plan must be known to be valid by then.
+  if (mayRaiseLevel(decision, command)) return startChecked(decision, command, withoutPauses(check));
+  return prepared('start of a move job', check, (checked) => startChecked(decision, command, checked));
+}
+
+function mayRaiseLevel(decision: Decision, { moves }: StartMoveJobCommand): boolean {
+  return isBelowLevel(decision, moves.some(isDiskMove) ? DISK_MOVES : MOVE_JOBS);
+}
+
+function startChecked(decision: Decision, command: StartMoveJobCommand, checked: CheckedPlan | Failure): Outcome {
   if (isFailure(checked)) return failed(checked);
   const tooMany = new FileBudget(decision).takeForJob(command.moves);
   if (tooMany !== null) return failed(tooMany);
@@ -60,12 +73,12 @@ export function startMoveJob(decision: Decision, command: StartMoveJobCommand): 
 
 /** Decides the start of a job for periodic work. */
 export function beginMoveJob(decision: Decision, plan: MoveJobPlan): TickOutcome | Failure {
-  const checked = checkPlan(decision, plan);
+  const checked = withoutPauses(checkPlan(decision, plan));
   if (isFailure(checked)) return checked;
   return start(decision, plan, checked, null);
 }
 
-function checkPlan(decision: Decision, plan: MoveJobPlan): CheckedPlan | Failure {
+function* checkPlan(decision: Decision, plan: MoveJobPlan): Pausing<CheckedPlan | Failure> {
   const diskMoves = plan.moves.reduce((count, move) => count + Number(isDiskMove(move)), 0);
   const [level, what] = diskMoves === 0 ? [MOVE_JOBS, 'move job'] : [DISK_MOVES, 'move between disks'];
   const problem =
@@ -74,7 +87,7 @@ function checkPlan(decision: Decision, plan: MoveJobPlan): CheckedPlan | Failure
     unknownBrokerProblem(decision, plan) ??
     levelProblem(decision, level, what);
   if (problem !== null) return problem;
-  const topics = checkMoves(decision, plan);
+  const topics = yield* checkMoves(decision, plan);
   return isFailure(topics) ? topics : { job: withWaitingDiskMoves(newJob(decision, plan), diskMoves), topics, level };
 }
 
@@ -120,7 +133,7 @@ function unknownBrokerProblem({ state }: Decision, { brokerIds, moves }: MoveJob
 }
 
 /** Returns the topic of each move. */
-function checkMoves(decision: Decision, { moves, brokerIds }: MoveJobPlan): readonly Topic[] | Failure {
+function* checkMoves(decision: Decision, { moves, brokerIds }: MoveJobPlan): Pausing<readonly Topic[] | Failure> {
   const topics = new Array<Topic>(moves.length);
   const isNamed = new Uint8Array(decision.state.partitions.rowEnd);
   const leaving = new Set(brokerIds);
@@ -132,6 +145,7 @@ function checkMoves(decision: Decision, { moves, brokerIds }: MoveJobPlan): read
       : (leavingTargetProblem(move, leaving) ?? rules.problem(move));
   let topic: Topic | undefined;
   for (let at = 0; at < moves.length; at++) {
+    if ((at + 1) % LIGHT_ITEMS_PER_STEP === 0) yield PAUSE;
     const move = moves[at] as PartitionMove;
     if (topic?.name !== move.topic) {
       const found = findTopic(decision.state, { name: move.topic });
@@ -189,7 +203,7 @@ function start<R>(
   reply: R,
 ): RecordsOutcome<R> | TransactionOutcome<R> {
   const name = `start of move job ${checked.job.jobId}`;
-  const steps = inMoveBatches(decision.options, startRecords(decision, plan, checked));
+  const steps = inBatches(decision.options, startRecords(decision, plan, checked));
   return unitAtLevel(decision, checked.level, name, steps, () => reply);
 }
 

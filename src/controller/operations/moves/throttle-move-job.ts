@@ -2,10 +2,9 @@
 import { runningJob } from '../../../metadata/moves/move-tables.ts';
 import { Throttles } from '../../../metadata/moves/throttles.ts';
 import type { ThrottleMoveJobCommand } from '../../../schema/commands/commands.ts';
-import { failed, type Outcome, replyOnly, unit } from '../../outcome.ts';
+import { failed, inBatches, type Outcome, replyOnly, unit } from '../../outcome.ts';
 import type { Decision } from '../context.ts';
 import { notRunning } from './cancel-move-job.ts';
-import { inMoveBatches } from './move-batches.ts';
 
 /** If the job had no throttle, its next round throttles the moves in progress. */
 export function throttleMoveJob({ state, options }: Decision, command: ThrottleMoveJobCommand): Outcome {
@@ -23,5 +22,5 @@ export function throttleMoveJob({ state, options }: Decision, command: ThrottleM
   }
   const changed = { ...job, throttleBytesPerSecond, activeMoves, earlierRates: throttles.earlierRates };
   const records = [...throttles.records(), { kind: 'MoveJob', ...changed } as const];
-  return unit(`throttle of move job ${jobId}`, inMoveBatches(options, records), () => reply);
+  return unit(`throttle of move job ${jobId}`, inBatches(options, records), () => reply);
 }
