@@ -121,7 +121,8 @@ export function partitionOf(topic: Topic, row: number): number {
 
 /** The name as used to find collisions: metric names cannot tell "." from "_". */
 export function collisionKey(name: string): string {
-  return name.includes('.') ? name.replaceAll('.', '_') : name;
+  // Long names have many dots, and then need no copy.
+  return name.includes('_') ? name.replaceAll('_', '.') : name;
 }
 
 class TopicShards implements TopicsView {

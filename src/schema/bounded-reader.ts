@@ -26,8 +26,21 @@ export const OVER_LIMIT: QuorateError = new QuorateError(
   'a part of a message has too many fields',
 );
 
+/** Thrown when a step is complete. Each large message on the way out keeps its place in {@link Steps}. */
+export const PAUSED: Error = new Error('a step is complete');
+
+/** The state of a message that is read in steps. */
+export interface Steps {
+  /** The position at which this step ends. */
+  pauseAt: number;
+  /** By the position of each unfinished message: where its next or unfinished field begins, and what it has so far. */
+  readonly places: Map<number, { readonly pos: number; readonly found: unknown[] }>;
+}
+
 /** It throws MESSAGE_TOO_LARGE if there are too many fields. */
 export class BoundedReader extends protobuf.BufferReader {
+  /** null: everything is read at once. */
+  steps: Steps | null = null;
   #fields = 0;
   #maxFields = MAX_FIELDS;
 
@@ -38,6 +51,11 @@ export class BoundedReader extends protobuf.BufferReader {
   override tag(): number {
     if (++this.#fields > this.#maxFields) this.#refuse();
     return super.tag();
+  }
+
+  /** The last tag of a message will be read again, and must not count twice. */
+  forgetTag(): void {
+    this.#fields--;
   }
 
   /** Allows only `count` further fields; null: as many as are left for the whole message. */

@@ -23,9 +23,10 @@
  * way, but have a codec of their own (`bytes/compile-record.ts`).
  */
 import protobuf from 'protobufjs/minimal.js';
+import { PAUSE, type Pausing } from '../base/collections/steps.ts';
 import type { Random } from '../base/random.ts';
 import type { RequestSize } from '../base/request-size.ts';
-import { BoundedReader, OVER_LIMIT } from './bounded-reader.ts';
+import { BoundedReader, OVER_LIMIT, PAUSED, type Steps } from './bounded-reader.ts';
 import { MESSAGE_ONLY, type ProtoType } from './proto-type.ts';
 import { readBytes, refuse } from './refuse.ts';
 import type { AnyFields, Shape } from './shape.ts';
@@ -69,10 +70,10 @@ export interface Message<T> extends ValueCodec<T> {
   readonly encode: (value: T) => Uint8Array;
   /** Throws MALFORMED_MESSAGE for invalid bytes. */
   readonly decode: (bytes: Uint8Array) => T;
-  /** The same with a limit; null: the message exceeds it. */
-  readonly decodeUpTo: (bytes: Uint8Array, limit: RequestSize) => T | null;
+  /** The same in steps, with a limit or without. null: the message exceeds it. */
+  readonly decodeInSteps: (bytes: Uint8Array, limit: RequestSize | null) => Pausing<T | null>;
   /** Like `readValue`, in steps: each call of the result reads some fields, and returns null until the last one. */
-  readonly readInSteps: (reader: Reader) => () => T | null;
+  readonly readInSteps: (reader: BoundedReader) => () => T | null;
 }
 
 /** A field number with a type, or a codec that has its field numbers already. */
@@ -129,10 +130,50 @@ export function joined<S extends object, R extends object>(
 }
 
 function messageCodec<T extends object>(properties: Properties<T>, proto: ProtoType): Message<T> {
-  const readTo = (reader: Reader, end: number, found: Found = properties.begin()): T => {
+  const readTo = (reader: Reader, end: number): T => {
+    const isLarge = end - reader.pos > BYTES_PER_STEP && reader instanceof BoundedReader;
+    const found = isLarge && reader.steps !== null ? readLarge(reader, end, reader.steps) : properties.begin();
     while (reader.pos < end) properties.read(reader, reader.tag(), found);
     if (reader.pos > end) throw new RangeError('a field ends beyond its message');
     return properties.finish(found);
+  };
+  // After a pause, each message around this one reads its unfinished field again, and so gets here again.
+  const readLarge = (reader: BoundedReader, end: number, { pauseAt, places }: Steps): Found => {
+    const start = reader.pos;
+    const { pos, found } = places.get(start) ?? { pos: start, found: properties.begin() };
+    places.delete(start);
+    reader.pos = pos;
+    let fieldStart = pos;
+    try {
+      for (; reader.pos < end; fieldStart = reader.pos) {
+        if (fieldStart >= pauseAt) throw PAUSED;
+        properties.read(reader, reader.tag(), found);
+      }
+      return found;
+    } catch (thrown) {
+      if (thrown !== PAUSED) throw thrown;
+      if (reader.pos > fieldStart) reader.forgetTag();
+      places.set(start, { pos: fieldStart, found });
+      throw thrown;
+    }
+  };
+  const stepsTo = (reader: BoundedReader, end: number): (() => T | null) => {
+    if (end - reader.pos <= BYTES_PER_STEP) return () => readTo(reader, end);
+    const start = reader.pos;
+    const steps: Steps = { pauseAt: start, places: new Map() };
+    return () => {
+      steps.pauseAt = reader.pos + BYTES_PER_STEP;
+      reader.pos = start;
+      reader.steps = steps;
+      try {
+        return readTo(reader, end);
+      } catch (thrown) {
+        if (thrown === PAUSED) return null;
+        throw thrown;
+      } finally {
+        reader.steps = null;
+      }
+    };
   };
   const nested = valueCodec<T>({
     proto,
@@ -152,27 +193,22 @@ function messageCodec<T extends object>(properties: Properties<T>, proto: ProtoT
       return writer.finish();
     },
     decode: (bytes) => readBytes('message', () => readTo(new BoundedReader(bytes), bytes.length)),
-    decodeUpTo: (bytes, limit) =>
-      readBytes('message', () => {
-        const reader = new BoundedReader(bytes);
-        try {
-          reader.limitMessage(0, bytes.length, limit);
-          return readTo(reader, bytes.length);
-        } catch (thrown) {
-          if (thrown === OVER_LIMIT) return null;
-          throw thrown;
+    *decodeInSteps(bytes, limit) {
+      const reader = new BoundedReader(bytes);
+      const read = stepsTo(reader, bytes.length);
+      try {
+        if (limit !== null) readBytes('message', () => reader.limitMessage(0, bytes.length, limit));
+        for (;;) {
+          const value = readBytes('message', read);
+          if (value !== null) return value;
+          yield PAUSE;
         }
-      }),
-    readInSteps: (reader) => {
-      const end = readEnd(reader);
-      const found = properties.begin();
-      return () => {
-        const pause = reader.pos + BYTES_PER_STEP;
-        if (pause >= end) return readTo(reader, end, found);
-        while (reader.pos < pause) properties.read(reader, reader.tag(), found);
-        return null;
-      };
+      } catch (thrown) {
+        if (thrown === OVER_LIMIT) return null;
+        throw thrown;
+      }
     },
+    readInSteps: (reader) => stepsTo(reader, readEnd(reader)),
   };
 }
 

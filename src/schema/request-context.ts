@@ -1,5 +1,6 @@
 /** What a client says about itself beside its request. Every request has this field, and earlier releases skip it. */
 
+import { withoutPauses } from '../base/collections/steps.ts';
 import type { RequestSize } from '../base/request-size.ts';
 import { BoundedReader } from './bounded-reader.ts';
 import { optional, string } from './fields.ts';
@@ -67,7 +68,8 @@ export function contextOf(bytes: Uint8Array): ClientContext {
 /** The same for a reader that has just read {@link CONTEXT_TAG}. */
 export function readContext(reader: Reader): ClientContext {
   const bytes = reader.bytes();
-  const decoded = context.decodeUpTo(bytes, MAX_CONTEXT) ?? refuse('the context of the request is too large');
+  const decoded =
+    withoutPauses(context.decodeInSteps(bytes, MAX_CONTEXT)) ?? refuse('the context of the request is too large');
   return { systemUser: shortened(decoded.systemUser), consoleUser: decoded.consoleUser };
 }
 

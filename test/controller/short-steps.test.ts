@@ -26,6 +26,19 @@ test.each<[string, Command]>([
   expect(outcome.reply()).toMatchObject({ topics: { length: 20_000 } });
 });
 
+test('ends a batch after 1,000 records, and sooner if it removes large topics', () => {
+  const world = worldOf('native');
+  const sizesOf = (command: Command): readonly number[] =>
+    world
+      .run(command)
+      .batches.slice(1, -1)
+      .map(({ length }) => length);
+  expect(sizesOf({ kind: 'CreateTopics', topics: CREATION.slice(0, 600), validateOnly: false })).toEqual([1_000, 200]);
+  const large = ['a', 'b', 'c'].map((name) => topic(name, { partitions: 2_000, replicationFactor: 1 }));
+  world.run({ kind: 'CreateTopics', topics: large, validateOnly: false });
+  expect(sizesOf({ kind: 'DeleteTopics', topics: large.map(({ name }) => ({ name })) })).toEqual([2, 1]);
+});
+
 test('handles a heartbeat with thousands of offline directories in one step', () => {
   const random = new SeededRandom(1);
   const directories = (): Uuid[] => Array.from({ length: 20_000 }, () => randomUuid(random));

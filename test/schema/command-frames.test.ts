@@ -157,3 +157,22 @@ describe('command messages', () => {
     });
   });
 });
+
+test('reads a large command in steps even if its items are in a nested message', () => {
+  const topics = Array.from({ length: 20_000 }, (_, n) => ({ name: `a-topic-with-the-number-${n}` }));
+  const partitions = topics.map((_, partition) => ({ partition, replicas: [101, 102, 103] }));
+  const wide = [
+    { name: 'wide', partitions },
+    { name: 'second', partitions },
+  ];
+  for (const command of [
+    { kind: 'PreviewChange', change: { kind: 'DeleteTopics', topics } },
+    { kind: 'AlterPartitionReassignments', topics: wide, allowReplicationFactorChange: true },
+  ] as const) {
+    const next = commandCursor('commands', encodeCommandFrame(1, command));
+    let [read, steps] = [next(), 1];
+    for (; read === 'unfinished'; steps++) read = next();
+    expect(steps).toBeGreaterThan(20);
+    expect(read).toEqual({ number: 1, command });
+  }
+});

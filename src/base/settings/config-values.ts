@@ -51,7 +51,8 @@ export function isTrue(text: string | null | undefined): boolean {
 
 /** null: it is no whole number, or does not fit 64 bits. */
 export function parseLong(text: string): bigint | null {
-  if (/^\d{1,18}$/.test(text)) return BigInt(text);
+  // Most are short and plain, and a number is parsed much faster than a bigint.
+  if (/^\d{1,15}$/.test(text)) return BigInt(Number(text));
   const ascii = trimmed(text).replace(/[^ -~]/g, asciiDigit);
   if (!/^[+-]?\d+$/.test(ascii)) return null;
   const number = BigInt(ascii);

@@ -3,9 +3,11 @@
  * refused one by one, as in Kafka, and appear in the response in the order of the request.
  */
 import { assertNever } from '../../base/assert.ts';
+import { eachInSteps, type Pausing } from '../../base/collections/steps.ts';
 import type { Failure } from '../../base/error.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import type { Command, ConfigResource, Reply, TopicSelector } from '../../schema/commands/commands.ts';
+import type { DestructiveCommand } from '../../schema/commands/previews.ts';
 import { isContinued } from '../query-steps.ts';
 
 export interface AllowedPart {
@@ -47,18 +49,23 @@ const LISTS = {
 
 type Divisible = Extract<Command, { readonly kind: keyof typeof LISTS }>;
 
-/**
- * The command without its topics and resources, and a separate command for each of them; null: it cannot be divided.
- */
-export function divided(command: Command): { readonly rest: Divisible; items(): readonly Divisible[] } | null {
-  if (!(command.kind in LISTS)) return null;
-  const divisible = command as Divisible;
-  const entries = entriesOf(divisible);
-  if (entries === null) return null;
-  return {
-    rest: withEntries(divisible, []),
-    items: () => entries.map((entry) => withEntries(divisible, [entry])),
-  };
+/** The command without its topics and resources; null: it cannot be divided. */
+export function withoutItems(command: Command): Command | null {
+  return command.kind in LISTS && entriesOf(command) !== null ? withEntries(command, []) : null;
+}
+
+/** A separate command for each topic or resource of a command that can be divided. */
+export function* itemsOf(command: Command): Generator<Divisible> {
+  for (const entry of entriesOf(command) ?? []) yield withEntries(command as Divisible, [entry]);
+}
+
+/** Commands with at most `size` items each, which together have the needs of this one. */
+export function* slicesOf(command: Command, size: number): Generator<Command> {
+  const entries = command.kind in LISTS ? entriesOf(command) : null;
+  if (command.kind === 'PreviewChange')
+    for (const change of slicesOf(command.change, size)) yield { ...command, change: change as DestructiveCommand };
+  else if (entries === null || entries.length <= size) yield command;
+  else for (let at = 0; at < entries.length; at += size) yield withEntries(command, entries.slice(at, at + size));
 }
 
 /** Whether a command is about a list of topics or resources, and that list is empty. */
@@ -73,22 +80,24 @@ export function codeOf(item: Divisible): Failure['code'] {
   return type === 'TOPIC' || type === 'GROUP' ? `${type}_AUTHORIZATION_FAILED` : 'CLUSTER_AUTHORIZATION_FAILED';
 }
 
-/** `items`: the parts of the command. `verdicts`: why each is refused; null: it is allowed. */
-export function allowedPart(
-  command: Command,
-  items: readonly Divisible[],
-  verdicts: readonly (Failure | null)[],
-): AllowedPart {
-  const allowed = items.filter((_, at) => (verdicts[at] ?? null) === null);
+/** `verdicts`: why each item of the command is refused; null: it is allowed. */
+export function* allowedPart(command: Command, verdicts: readonly (Failure | null)[]): Pausing<AllowedPart> {
+  const allowed: unknown[] = [];
+  /** The entries for the reply, at the places of the refused items. */
+  const refusals: unknown[] = [];
+  yield* eachInSteps(entriesOf(command) ?? [], (entry, at) => {
+    const why = verdicts[at] ?? null;
+    if (why === null) allowed.push(entry);
+    refusals.push(why && entriesOf(refusalOf(withEntries(command as Divisible, [entry]), why))?.[0]);
+  });
   return {
-    command: withEntries(command, allowed.flatMap(entriesOf)),
+    command: withEntries(command, allowed),
     completion: () => {
       let at = 0;
       return (reply, isLast = true) => {
         const all: unknown[] = [];
         const addRefused = (): void => {
-          for (let why = verdicts[at] ?? null; why !== null; why = verdicts[++at] ?? null)
-            all.push(entriesOf(refusalOf(items[at] as Divisible, why))?.[0]);
+          for (; (refusals[at] ?? null) !== null; at++) all.push(refusals[at]);
         };
         for (const [n, entry] of (entriesOf(reply) ?? []).entries()) {
           if (n > 0 || !isContinued(reply)) {

@@ -9,11 +9,18 @@
  *    describe those. The exception are the lists in which Kafka names every topic (see `acl-rights.ts`).
  */
 
+import { HEAVY_ITEMS_PER_STEP, mapInSteps, PAUSE, type Pausing, withoutPauses } from '../../base/collections/steps.ts';
 import { type Failure, failure } from '../../base/error.ts';
-import { type Command, type DescribeTopicsCommand, declarationOf, type Reply } from '../../schema/commands/commands.ts';
+import {
+  type Command,
+  type DeleteTopicsCommand,
+  type DescribeTopicsCommand,
+  declarationOf,
+  type Reply,
+} from '../../schema/commands/commands.ts';
 import { type Need, onCluster, onTopics } from '../../schema/commands/needs.ts';
 import type { Sighted } from '../topics/topic-page.ts';
-import { type AllowedPart, allowedPart, codeOf, divided, wholeOf } from './allowed-part.ts';
+import { type AllowedPart, allowedPart, codeOf, itemsOf, slicesOf, wholeOf, withoutItems } from './allowed-part.ts';
 import { refusalOfForwarder } from './authorize-request.ts';
 import type { AccessState, Client } from './client.ts';
 import { tokenFilter } from './hidden-tokens.ts';
@@ -29,26 +36,37 @@ const LIKE_THE_OTHERS = 'not allowed; the first refusals of this request say why
 
 /** The part of a command that a client may run, or why it may run nothing. It reports each refusal. */
 export function authorizeCommand(client: Client, state: AccessState, command: Command): AllowedPart | Failure {
+  return withoutPauses(authorizeInSteps(client, state, command));
+}
+
+/** The same in steps, between which the state must not change. */
+export function* authorizeInSteps(
+  client: Client,
+  state: AccessState,
+  command: Command,
+): Pausing<AllowedPart | Failure> {
   const refusal = refusalOnAnyState(client, command) ?? refusalOfForwarder(client, state);
   if (refusal !== null) return refusal;
   const rights = rightsOf(client, state);
   if (rights === null) return wholeOf(command);
   if (rights.retry !== null) return rights.retry;
-  const deniedOf = (part: Command): readonly Need[] => firstDenied(needsOf(part, rights, state), rights);
+  const needsIn = (part: Command): readonly Need[] => needsOf(part, rights, state);
+  // Unlike the built-in ACLs, a Java authorizer decides about super users too.
+  const isAllAllowed = client.principal.isSuper && client.rules.kind === 'acls';
   const refuseFor = (denied: readonly Need[], first: Need): Failure =>
     rights.retry ??
     refuse(client, command.kind, denialText(client, rights, first), denialsOf(client, rights, command.kind, denied));
 
   const { topics } = state;
-  const parts = divided(command);
-  const deniedAsWhole = deniedOf(parts?.rest ?? command);
+  const rest = withoutItems(command);
+  const deniedAsWhole = isAllAllowed ? [] : yield* firstDenied(rest ?? command, needsIn, rights);
   if (deniedAsWhole[0] !== undefined) return refuseFor(deniedAsWhole, deniedAsWhole[0]);
   if (command.kind === 'DescribeDelegationToken' && !client.principal.isSuper) {
     const part = withFilter(wholeOf(command), tokenFilter(client, rights, state));
     return rights.retry ?? part;
   }
   // A command that names its topics has a verdict on each. An explanation of a broker can also name others.
-  const maySee = parts === null || command.kind === 'Explain' ? rights.visibleTopics(command.kind) : null;
+  const maySee = rest === null || command.kind === 'Explain' ? rights.visibleTopics(command.kind) : null;
   const maySeeConfigs =
     command.kind === 'DescribeTopics' && command.ignoresConfigs !== true
       ? rights.topicsWith('DESCRIBE_CONFIGS', () => describedNames(command, state))
@@ -63,24 +81,40 @@ export function authorizeCommand(client: Client, state: AccessState, command: Co
     const sighted: Sighted<typeof allowed> = { ...allowed, sight };
     return { ...part, command: sighted };
   };
-  if (parts === null) return rights.retry ?? hiding(wholeOf(command));
+  if (rest === null) return rights.retry ?? hiding(wholeOf(command));
 
-  const denied = deniedOf(command);
+  const denied = isAllAllowed ? [] : yield* firstDenied(command, needsIn, rights);
   if (denied[0] === undefined) return rights.retry ?? hiding(wholeOf(command));
-  const items = parts.items();
   let refusals = 0;
-  const verdicts = items.map((item) => {
-    const need = needsOf(item, rights, state).find((each) => !rights.allows(each));
-    if (need === undefined) return null;
-    return failure(codeOf(item), ++refusals > MAX_DENIALS ? LIKE_THE_OTHERS : denialText(client, rights, need));
-  });
-  refuseFor(command.kind === 'DeleteTopics' ? deniedInDeletion(command, rights, state) : denied, denied[0]);
-  return rights.retry ?? hiding(allowedPart(command, items, verdicts));
+  const verdicts = yield* mapInSteps(
+    itemsOf(command),
+    (item) => {
+      const need = needsIn(item).find((each) => !rights.allows(each));
+      if (need === undefined) return null;
+      return failure(codeOf(item), ++refusals > MAX_DENIALS ? LIKE_THE_OTHERS : denialText(client, rights, need));
+    },
+    HEAVY_ITEMS_PER_STEP,
+  );
+  const logged =
+    command.kind === 'DeleteTopics'
+      ? yield* firstDenied(command, (slice) => askedInDeletion(slice, state), rights)
+      : denied;
+  refuseFor(logged, denied[0]);
+  return rights.retry ?? hiding(yield* allowedPart(command, verdicts));
 }
 
-function firstDenied(needs: readonly Need[], rights: Rights): readonly Need[] {
+function* firstDenied<C extends Command>(
+  command: C,
+  needsIn: (slice: C) => readonly Need[],
+  rights: Rights,
+): Pausing<readonly Need[]> {
   const denied: Need[] = [];
-  for (const need of needs) if (!rights.allows(need) && denied.push(need) === MAX_DENIALS) break;
+  let slices = 0;
+  for (const slice of slicesOf(command, HEAVY_ITEMS_PER_STEP)) {
+    if (slices++ > 0) yield PAUSE;
+    for (const need of needsIn(slice as C))
+      if (!rights.allows(need) && denied.push(need) === MAX_DENIALS) return denied;
+  }
   return denied;
 }
 
@@ -115,11 +149,6 @@ function needsOf(command: Command, rights: Rights, { topics }: AccessState): rea
 }
 
 /** Kafka checks both operations for each topic of a deletion, and logs each that is denied. */
-function deniedInDeletion(
-  command: Extract<Command, { readonly kind: 'DeleteTopics' }>,
-  rights: Rights,
-  { topics }: AccessState,
-): readonly Need[] {
-  const asked = [...onTopics('DESCRIBE', command.topics, topics), ...onTopics('DELETE', command.topics, topics)];
-  return firstDenied(asked, rights);
+function askedInDeletion(command: DeleteTopicsCommand, { topics }: AccessState): readonly Need[] {
+  return [...onTopics('DESCRIBE', command.topics, topics), ...onTopics('DELETE', command.topics, topics)];
 }

@@ -1,6 +1,6 @@
 /**
  * The only way from the shell to the handlers of commands. It gets the client's verdict and runs the handler in one
- * step, so nothing can change between the two.
+ * unit, so nothing can change between the two.
  *
  * Invariants:
  * 1. A change gets its verdict on the state on which it is decided.
@@ -12,10 +12,10 @@ import { AclIndex, type ReadonlyAclIndex } from '../../metadata/security/acl-ind
 import type { StateView } from '../../metadata/state-view.ts';
 import type { Command, ReadCommand, Reply, ReportNodeCommand } from '../../schema/commands/commands.ts';
 import type { ControllerCore } from '../controller.ts';
-import { failed, type Now, type Outcome } from '../outcome.ts';
+import { failed, type Now, type Outcome, prepared } from '../outcome.ts';
 import { inOnePart, isContinued, type QuerySteps, type ReadReply } from '../query-steps.ts';
-import { type Completion, isEmpty, isWhole } from './allowed-part.ts';
-import { authorizeCommand } from './authorize-command.ts';
+import { type AllowedPart, type Completion, isEmpty, isWhole } from './allowed-part.ts';
+import { authorizeCommand, authorizeInSteps } from './authorize-command.ts';
 import { type AccessState, type Client, type Lag, unlogged } from './client.ts';
 
 /** What the shell may use of the controller itself. */
@@ -48,8 +48,12 @@ export class GuardedController {
   /** Decides what the client may run of a command. The reply has the refusals of the rest. */
   execute(client: Client | null, command: Command, now: Now, nextOffset: number): Outcome {
     if (client === null) return this.#controller.execute(command, now, nextOffset);
-    const part = authorizeCommand(client, this.accessState(), command);
-    if (isFailure(part)) return failed(part);
+    return prepared(command.kind, authorizeInSteps(client, this.accessState(), command), (part) =>
+      isFailure(part) ? failed(part) : this.#executePart(client, part, now, nextOffset),
+    );
+  }
+
+  #executePart(client: Client, part: AllowedPart, now: Now, nextOffset: number): Outcome {
     const outcome = this.#controller.execute(part.command, now, nextOffset, client);
     if (isWhole(part) || outcome.kind === 'failed') return outcome;
     const complete = part.completion();

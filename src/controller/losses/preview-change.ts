@@ -8,10 +8,10 @@
  *    client's rights.
  */
 import { assertNever } from '../../base/assert.ts';
-import { eachInSteps, mapInSteps, PAUSE, type Pausing } from '../../base/collections/steps.ts';
+import { mapInSteps, PAUSE, type Pausing } from '../../base/collections/steps.ts';
 import { type Failure, isFailure } from '../../base/error.ts';
 import type { MetadataRecord } from '../../metadata/records.ts';
-import { type Acl, aclKey } from '../../metadata/security/security-records.ts';
+import { distinctAcls } from '../../schema/commands/acls.ts';
 import type { Replies, Reply, WriteCommand } from '../../schema/commands/commands.ts';
 import type {
   DestructiveCommand,
@@ -83,11 +83,8 @@ function* previewOf(
       return previewWith(yield* mapInSteps(grown, ({ name, count }) => addedPartitions(name, countOf(name), count)));
     }
     case 'DeleteAcls': {
-      const matched = (reply as Replies[typeof command.kind]).results.flatMap(({ acls }) => acls);
-      // Several filters may match the same ACL.
-      const distinct = new Map<string, Acl>();
-      yield* eachInSteps(matched, (acl) => distinct.set(aclKey(acl), acl));
-      return previewWith(removedAcls([...distinct.values()]));
+      const { results } = reply as Replies[typeof command.kind];
+      return previewWith(removedAcls(yield* mapInSteps(distinctAcls(results), (acl) => acl)));
     }
     case 'DeleteTopics': {
       const { topics, notKept = [] } = reply as Replies[typeof command.kind];

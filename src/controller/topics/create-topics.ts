@@ -77,6 +77,7 @@ class TopicCreation {
   readonly #definitions: ReadonlyMap<string, TopicConfigDefinition>;
   readonly #namePolicy: (name: string) => Failure | null;
   readonly #reserved: readonly Reservation[];
+  #lastValidConfigs: NewTopic['configs'] = [];
 
   constructor(decision: Decision, command: CreateTopicsCommand) {
     this.#decision = decision;
@@ -132,7 +133,7 @@ class TopicCreation {
   }
 
   #plan(topic: NewTopic): TopicPlan | Failure {
-    const problem = this.#nameProblem(topic.name) ?? configsProblem(topic, this.#decision, this.#definitions);
+    const problem = this.#nameProblem(topic.name) ?? this.#configsProblem(topic);
     if (problem !== null) return problem;
     const plan = topic.assignments === null ? this.#placed(topic) : this.#assigned(topic, topic.assignments);
     if (isFailure(plan)) return plan;
@@ -143,6 +144,17 @@ class TopicCreation {
       this.#files.take({ count, replicationFactor, replicasOf: plan.replicasOf });
     if (typeof replicasOf !== 'function') return replicasOf;
     return this.allowance.take(count) ?? { partitions: count, replicationFactor, replicasOf };
+  }
+
+  /** The topics of a request mostly have the same configs, which are then checked once. */
+  #configsProblem(topic: NewTopic): Failure | null {
+    const valid = this.#lastValidConfigs;
+    const isSame = ({ name, value }: NewTopic['configs'][number], at: number): boolean =>
+      name === valid[at]?.name && value === valid[at].value;
+    if (topic.configs.length === valid.length && topic.configs.every(isSame)) return null;
+    const problem = configsProblem(topic, this.#decision, this.#definitions);
+    if (problem === null) this.#lastValidConfigs = topic.configs;
+    return problem;
   }
 
   /** As in Kafka, the policy for configs checks those of a new topic too. */

@@ -11,6 +11,7 @@ import {
   type AclPatternType,
   type AclPermissionType,
   type AclResourceType,
+  aclKey,
 } from '../../metadata/security/security-records.ts';
 import { failed } from '../failures.ts';
 import { absentAs, bool, enumOf, enumOrAny, optional, repeated, repeatedMessage, string } from '../fields.ts';
@@ -97,7 +98,7 @@ export const createAcls = change<CreateAclsCommand, CreateAclsReply>('CreateAcls
   changes: ({ results }) => ({
     event: 'acls-created',
     isCounted: true,
-    items: results.map(({ failure }, at) => ({ name: `ACL ${at + 1}`, failure })),
+    items: results.values().map(({ failure }, at) => ({ name: `ACL ${at + 1}`, failure })),
   }),
 });
 
@@ -132,8 +133,7 @@ export const deleteAcls = change<DeleteAclsCommand, DeleteAclsReply>('DeleteAcls
   changes: ({ results }) => ({
     event: 'acls-deleted',
     isCounted: true,
-    // Several filters may match the same ACL.
-    items: [...new Set(results.flatMap(({ acls }) => acls.map((each) => JSON.stringify(each))))].map(done),
+    items: distinctAcls(results).map(({ resourceName }) => done(resourceName)),
   }),
 });
 
@@ -161,3 +161,9 @@ export const describeAcls = query<DescribeAclsCommand, DescribeAclsReply>('Descr
   },
   needs: () => [onCluster('DESCRIBE')],
 });
+
+/** The removed ACLs, each once. Several filters may match the same ACL. */
+export function* distinctAcls(results: DeleteAclsReply['results']): Generator<Acl, undefined, undefined> {
+  const seen = new Set<string>();
+  for (const { acls } of results) for (const acl of acls) if (seen.size < seen.add(aclKey(acl)).size) yield acl;
+}

@@ -72,7 +72,7 @@ const alteredResource = ofResource({ failure: [2, optional(failed)], warning: [3
 const ALTERED = { resources: [1, repeated(alteredResource)] } as const;
 
 function altered({ resources }: { readonly resources: readonly AlteredResource[] }): Changes {
-  const items = resources.map(({ resourceType, resourceName, failure }) => ({
+  const items = resources.values().map(({ resourceType, resourceName, failure }) => ({
     name: `${resourceType} ${resourceName}`,
     failure,
   }));

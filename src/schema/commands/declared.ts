@@ -51,7 +51,8 @@ export interface Changes {
     | 'topics-created'
     | 'topics-deleted'
     | 'users-altered';
-  readonly items: readonly Change[];
+  /** Read once. For a request that may be large, each item is made when it is read. */
+  readonly items: Iterable<Change>;
   /** Only the number of changes is logged. */
   readonly isCounted?: boolean;
   readonly more?: Readonly<Record<string, unknown>>;

@@ -212,7 +212,7 @@ export const electLeaders = change<ElectLeadersCommand, ElectLeadersReply>('Elec
   },
   needs: ({ partitions }) => [onCluster('ALTER'), ...onTopicsOf('ALTER', partitions ?? [])],
   changes: ({ partitions }, { electionType }) => ({
-    items: partitions.map(({ topic, ...its }) => changeOf(topic, its)),
+    items: partitions.values().map((result) => changeOf(result.topic, result)),
     more: { election: electionType },
   }),
 });
@@ -264,7 +264,9 @@ export const alterPartitionReassignments = change<AlterPartitionReassignmentsCom
     },
     needs: ({ topics }, known) => [onCluster('ALTER'), ...onTopics('ALTER', topics, known)],
     changes: ({ topics }) => ({
-      items: topics.flatMap(({ name, partitions }) => partitions.map((partition) => changeOf(name, partition))),
+      items: topics
+        .values()
+        .flatMap(({ name, partitions }) => partitions.values().map((partition) => changeOf(name, partition))),
     }),
   },
 );

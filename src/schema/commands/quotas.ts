@@ -71,7 +71,7 @@ export const alterClientQuotas = change<AlterClientQuotasCommand, AlterClientQuo
   },
   needs: () => [onCluster('ALTER_CONFIGS')],
   changes: ({ results }, { entries }) => ({
-    items: entries.map(({ entity }, at) => ({
+    items: entries.values().map(({ entity }, at) => ({
       name: entity.map(({ type, name }) => `${type} ${name ?? '(default)'}`).join(', '),
       failure: results[at]?.failure ?? null,
     })),

@@ -126,7 +126,7 @@ export const createTopics = change<CreateTopicsCommand, CreateTopicsReply>('Crea
   needs: ({ topics }, known) => onTopics('CREATE', topics, known),
   changes: ({ topics }) => ({
     event: 'topics-created',
-    items: topics.map(({ name, result }) => ({ name, failure: isFailure(result) ? result : null })),
+    items: topics.values().map(({ name, result }) => ({ name, failure: isFailure(result) ? result : null })),
   }),
 });
 
@@ -187,7 +187,7 @@ export const deleteTopics = change<DeleteTopicsCommand, DeleteTopicsReply>('Dele
     }),
   changes: ({ topics }) => ({
     event: 'topics-deleted',
-    items: topics.map(({ name, topicId, failure }) => ({ name: name ?? topicId ?? '?', failure })),
+    items: topics.values().map(({ name, topicId, failure }) => ({ name: name ?? topicId ?? '?', failure })),
   }),
 });
 

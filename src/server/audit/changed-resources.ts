@@ -4,7 +4,15 @@ import type { Uuid } from '../../base/uuid.ts';
 import type { ResourceChange, ValueChanges } from '../../controller/losses/value-changes.ts';
 import type { Acl } from '../../metadata/security/security-records.ts';
 import type { AuditEffects } from '../../schema/audit.ts';
-import { type Command, declarationOf, type Replies, type Reply } from '../../schema/commands/commands.ts';
+import { distinctAcls } from '../../schema/commands/acls.ts';
+import {
+  type Command,
+  type ConfigChange,
+  type ConfigEntry,
+  declarationOf,
+  type Replies,
+  type Reply,
+} from '../../schema/commands/commands.ts';
 import { revertOfAcl, revertOfConfigs, revertOfDeletion, revertOfFeature, revertOfQuotas } from './revert-commands.ts';
 
 export interface ChangedResource {
@@ -55,11 +63,10 @@ const DESCRIBERS: Describers = {
     for (const { name, topicId } of topics) yield { resource: topicResource(name), detail: `id ${topicId}` };
   },
   *CreatePartitions(command, { topics }, changes) {
-    const counts = new Map(command.topics.map(({ name, count }) => [name, count]));
-    for (const { name, failure } of topics) {
+    for (const [at, { name, failure }] of topics.entries()) {
       if (failure !== null) continue;
       const effects = effectsOf(changes?.ofPartitions(name), () => null);
-      yield { resource: topicResource(name), detail: `partitions ${counts.get(name)}`, ...effects };
+      yield { resource: topicResource(name), detail: `partitions ${command.topics[at]?.count}`, ...effects };
     }
   },
   AlterConfigs: alteredConfigs,
@@ -69,13 +76,7 @@ const DESCRIBERS: Describers = {
       if (results[index]?.failure === null) yield ofAcl(acl, changes?.isNew(acl) ? revertOfAcl('remove', acl) : null);
   },
   *DeleteAcls(_command, { results }) {
-    // Several filters may match the same ACL.
-    const seen = new Set<string>();
-    for (const acl of results.flatMap(({ acls }) => acls)) {
-      const key = JSON.stringify(acl);
-      if (!seen.has(key)) yield ofAcl(acl, revertOfAcl('add', acl));
-      seen.add(key);
-    }
+    for (const acl of distinctAcls(results)) yield ofAcl(acl, revertOfAcl('add', acl));
   },
   *ElectLeaders({ electionType }, { partitions }) {
     for (const [topic, numbers] of numbersByTopic(partitions.filter(({ failure }) => failure === null)))
@@ -157,9 +158,12 @@ function effectsOf(
 function* asLogged(command: Command, reply: Reply, prefix = '', effectsAt?: (at: number) => WithEffects): Resources {
   const { items = [], more = {} } = declarationOf(command.kind).changes?.(reply, command) ?? {};
   const detail = Object.entries(more).map(([key, value]) => `${key} ${value}`);
-  for (const [at, { name, failure }] of items.entries())
+  let at = 0;
+  for (const { name, failure } of items) {
     if (failure === null && name !== null)
       yield { resource: `${prefix}${name}`, detail: detail.join(', ') || null, ...effectsAt?.(at) };
+    at++;
+  }
 }
 
 interface Resource {
@@ -176,11 +180,10 @@ function* alteredConfigs(
   reply: { readonly resources: readonly (Resource & { readonly failure: Failure | null })[] },
   changes?: ValueChanges,
 ): Resources {
-  const altered = new Set(reply.resources.filter(({ failure }) => failure === null).map(resourceOf));
-  for (const each of command.resources) {
+  for (const [at, each] of command.resources.entries()) {
+    if (reply.resources[at]?.failure !== null) continue;
     const resource = resourceOf(each);
-    if (!altered.has(resource)) continue;
-    const keys = each.configs.map((config) =>
+    const keys = each.configs.map((config: ConfigChange | ConfigEntry) =>
       'operation' in config ? `${config.operation.toLowerCase()} ${config.name}` : config.name,
     );
     const list = keys.join(', ') || 'none';

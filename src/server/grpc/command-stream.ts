@@ -267,13 +267,13 @@ export class CommandStream {
     noteBroker(this.#broker, caller, command);
     if (this.#broker.isIdentified) this.#account.notePermitted('member');
     const parts = new EncodedParts((reply) => encodeResultFrame(number, { kind: 'reply', reply }));
-    const done = (result: CommandResult): void => {
+    const done = parts.inTurns(this.#account.containment, (result) => {
       this.#submittedBytes -= Math.ceil(this.#submittedBytes / this.#inFlight--);
       this.#readsInFlight -= reads;
       this.#broker.noteResult(command, result);
       this.#respond(number, result, parts);
       responded?.();
-    };
+    });
     const origin = this.#origin;
     submitFor(caller, this.#service, { command: givenBy(command, origin.principal), origin, done, parts });
   }

@@ -1,4 +1,7 @@
 /** How large the commands of a client may be, by gRPC or in frames. */
+
+import { must } from '../../base/assert.ts';
+import type { Pausing } from '../../base/collections/steps.ts';
 import { errorOf, type Failure, succeeded } from '../../base/error.ts';
 import type { RequestSize } from '../../base/request-size.ts';
 import { type Allowance, SMALL_REQUEST } from '../../controller/access/allowance.ts';
@@ -18,14 +21,13 @@ export function allowanceFor(caller: Caller, kind: Command['kind']): Promise<All
 }
 
 /** Decodes the command of a unary call within that allowance. Throws QuorateError. */
-export function decodeWithin(
+export function* decodeWithin(
   allowance: Allowance | Failure | null,
   request: Message<Command>,
   bytes: Uint8Array,
-): Command {
-  if (allowance === null) return request.decode(bytes);
-  const { limit, refuse } = succeeded(allowance);
-  const command = request.decodeUpTo(bytes, limit);
-  if (command === null) throw errorOf(refuse());
+): Pausing<Command> {
+  const allowed = allowance && succeeded(allowance);
+  const command = yield* request.decodeInSteps(bytes, allowed?.limit ?? null);
+  if (command === null) throw errorOf(must(allowed, 'only an allowance has a limit').refuse());
   return command;
 }

@@ -5,10 +5,13 @@
 
 import protobuf from 'protobufjs/minimal.js';
 import { concatenated, totalLength } from '../../base/bytes.ts';
+import { HEAVY_ITEMS_PER_STEP, PAUSE, type Pausing, runInSteps } from '../../base/collections/steps.ts';
 import { type Failure, failure } from '../../base/error.ts';
 import { isContinued } from '../../controller/query-steps.ts';
 import type { ReplyParts } from '../../engine/driver/ports.ts';
+import type { Containment } from '../../net/budget/containment.ts';
 import { isRead, type Reply } from '../../schema/commands/commands.ts';
+import type { CommandResult } from '../../schema/descriptions.ts';
 
 export interface EncodedPart {
   readonly bytes: Uint8Array;
@@ -32,11 +35,53 @@ export class EncodedParts implements ReplyParts {
     this.#parts.push({ bytes: this.#encode(part), isContinued: isContinued(part) });
   }
 
+  /**
+   * The reply to a change comes as a whole. If it has a long list, all but the end of that becomes parts, one in each
+   * turn. `done` gets the rest for {@link end}. Any other result is passed on at once.
+   */
+  inTurns(
+    containment: Pick<Containment, 'around'>,
+    done: (rest: CommandResult) => void,
+  ): (result: CommandResult) => void {
+    return (result) => {
+      const name = result.kind === 'reply' && !isRead(result.reply) ? longListOf(result.reply) : null;
+      if (result.kind !== 'reply' || name === null) done(result);
+      else
+        runInSteps(
+          this.#addMostOf(result.reply, name),
+          (step) => setImmediate(containment.around(step)),
+          (reply) => done({ kind: 'reply', reply }),
+        );
+    };
+  }
+
+  *#addMostOf(reply: Reply, name: string): Pausing<Reply> {
+    const lists = Object.entries(reply).filter(([, value]) => Array.isArray(value));
+    const items = (reply as unknown as Lists)[name] ?? [];
+    const withoutLists = { ...reply, ...Object.fromEntries(lists.map(([each]) => [each, []])) };
+    let at = 0;
+    for (; items.length - at > HEAVY_ITEMS_PER_STEP; at += HEAVY_ITEMS_PER_STEP) {
+      this.add({ ...withoutLists, [name]: items.slice(at, at + HEAVY_ITEMS_PER_STEP) });
+      yield PAUSE;
+    }
+    return { ...reply, [name]: items.slice(at) };
+  }
+
   /** Returns all parts, including `last`. */
   end(last: Reply): readonly EncodedPart[] {
     this.add(last);
     return this.#parts;
   }
+}
+
+type Lists = Readonly<Record<string, readonly unknown[]>>;
+
+function longListOf(reply: Reply): string | null {
+  for (const name in reply) {
+    const value = (reply as unknown as Lists)[name];
+    if (Array.isArray(value) && value.length > HEAVY_ITEMS_PER_STEP) return name;
+  }
+  return null;
 }
 
 /**

@@ -3,6 +3,7 @@
 import type { ServerWritableStream } from '@grpc/grpc-js';
 import { assert, must } from '../../base/assert.ts';
 import { FairLimiter } from '../../base/collections/fair-limiter.ts';
+import type { Pausing } from '../../base/collections/steps.ts';
 import { type Failure, failure, isFailure, QuorateError, succeeded } from '../../base/error.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import type { LeadershipTransferDone, QuorumChangeDone, Sender } from '../../engine/driver/ports.ts';
@@ -14,7 +15,6 @@ import { type AuditLogDescription, type AuditQuery, auditFilter, auditLogDescrip
 import { COMMANDS, type Command, declarationOf, isRead, type Reply } from '../../schema/commands/commands.ts';
 import type { Declaration } from '../../schema/commands/declared.ts';
 import {
-  type CommandResult,
   type ControllerDescription,
   controllerDescription,
   type ElectionHistory,
@@ -122,14 +122,14 @@ export class UnaryMethods {
   #command({ kind, request, reply: replyOf }: Declaration<Command, Reply>): UnaryHandler {
     const submit = (call: UnaryCall, caller: Caller | null, command: Command): void => {
       const parts = new EncodedParts((reply) => replyOf.encode(reply));
-      const done = (result: CommandResult): void => {
+      const done = parts.inTurns(connectionOf(call).account.containment, (result) => {
         if (result.kind === 'failed') {
           this.#fail(call, result.failure, result.leader);
           return;
         }
         assert(result.reply.kind === kind, 'the reply is not of the same kind as its command');
         this.#reply(call, joinedReply(parts.end(result.reply)), result.reply);
-      };
+      });
       const origin = this.#originOf(call);
       if (isPermittedHeartbeat(caller, command)) connectionOf(call).unary.noteHeartbeat(command.brokerId);
       submitFor(caller, connectionOf(call).service, {
@@ -151,26 +151,36 @@ export class UnaryMethods {
           .catch((thrown: unknown) => this.#failWith(call, thrown));
     };
     const submitLarge = async (call: UnaryCall, caller: Caller): Promise<void> => {
-      const allowance = await allowanceFor(caller, kind);
-      // It is decoded in turns with the work of other connections, like a small one.
-      connectionOf(call).account.run(() => {
-        try {
-          consultAndSubmit(call, caller, decodeWithin(allowance, request, call.request));
-        } catch (thrown) {
-          this.#failWith(call, thrown);
-        }
-        return false;
-      });
+      const steps = decodeWithin(await allowanceFor(caller, kind), request, call.request);
+      this.#inTurns(call, steps, (sent) => consultAndSubmit(call, caller, sent));
     };
     return this.#bounded((call) => {
       const caller = callerOf(call);
-      const limit = uncheckedSizeFor(caller);
-      const sent = limit === null ? request.decode(call.request) : request.decodeUpTo(call.request, limit);
-      if (sent !== null) consultAndSubmit(call, caller, sent);
-      else
-        submitLarge(call, must(caller, 'only a client with a caller has a limit')).catch((thrown: unknown) =>
-          this.#failWith(call, thrown),
-        );
+      const submitDecoded = (sent: Command | null): void => {
+        if (sent !== null) consultAndSubmit(call, caller, sent);
+        else
+          submitLarge(call, must(caller, 'only a client with a caller has a limit')).catch((thrown: unknown) =>
+            this.#failWith(call, thrown),
+          );
+      };
+      const steps = request.decodeInSteps(call.request, uncheckedSizeFor(caller));
+      const first = steps.next();
+      if (first.done === true) submitDecoded(first.value);
+      else this.#inTurns(call, steps, submitDecoded);
+    });
+  }
+
+  /** Takes the steps in turns with the work of other connections, and reports errors to the client. */
+  #inTurns<T>(call: UnaryCall, steps: Pausing<T>, done: (result: T) => void): void {
+    connectionOf(call).account.run(() => {
+      try {
+        const step = steps.next();
+        if (step.done !== true) return true;
+        done(step.value);
+      } catch (thrown) {
+        this.#failWith(call, thrown);
+      }
+      return false;
     });
   }
 

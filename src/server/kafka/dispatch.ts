@@ -4,12 +4,14 @@ import { SMALL_REQUEST } from '../../controller/access/allowance.ts';
 import { API_NAMES, APIS, type ApiName, NOT_SERVED, type ResponseFields } from '../../net/kafka/wire/apis.ts';
 import {
   apiKeyOf,
+  type DecodedRequest,
   decodeRequestUpTo,
   encodeResponse,
+  encodeResponseInSteps,
   type Request,
   type RequestOf,
 } from '../../net/kafka/wire/frames.ts';
-import { WireError } from '../../net/kafka/wire/wire-error.ts';
+import { orWireError, WireError } from '../../net/kafka/wire/wire-error.ts';
 import type { Caller, Forwarded } from '../access/caller.ts';
 import { forwardedBy } from '../access/forwarded.ts';
 import { consultPlugins } from './consult-plugins.ts';
@@ -30,7 +32,7 @@ import * as topic from './requests/topic.ts';
 import { describeTopicPartitions } from './requests/topic-pages.ts';
 import * as user from './requests/user.ts';
 import { saslAuthenticate, saslHandshake } from './sasl-session.ts';
-import { type Context, type Handler, type Handlers, isNotLeading, type Respond } from './serving.ts';
+import { type Context, type Handler, type Handlers, inTurns, isNotLeading, type Respond } from './serving.ts';
 
 /**
  * Called once with the frame of the response, or null to end the connection. `servedFor`: the caller with the verdicts
@@ -87,6 +89,13 @@ function serveForwarded(
     origin: { principal: name, address },
     isTokenAuthenticated: isByToken,
   };
+  // The broker's connection stays open, since it carries requests of other clients.
+  const unreadable = ({ code, message }: WireError): void => {
+    context.refused(message);
+    respond({
+      errorCode: code === 'MALFORMED_MESSAGE' ? ERROR_NUMBERS.INVALID_REQUEST : ERROR_NUMBERS.UNSUPPORTED_VERSION,
+    });
+  };
   try {
     const key = apiKeyOf(requestData);
     const api = API_NAMES.get(key) ?? NOT_SERVED.get(key);
@@ -95,19 +104,21 @@ function serveForwarded(
         'MALFORMED_MESSAGE',
         `${api} is not allowed in an Envelope, because brokers do not forward it`,
       );
-    serveFrame(requestData, client, (frame) => {
-      // The broker finds the leader and sends the request again. It does not read the content of the response, and its
-      // client could do nothing with it.
-      if (isElsewhere) respond({ errorCode: ERROR_NUMBERS.NOT_CONTROLLER });
-      else if (frame === null) respond({ errorCode: ERROR_NUMBERS.UNSUPPORTED_VERSION });
-      else respond({ errorCode: ERROR_NUMBERS.NONE, responseData: frame });
-    });
+    serveFrame(
+      requestData,
+      client,
+      (frame) => {
+        // The broker finds the leader and sends the request again. It does not read the content of the response, and
+        // its client could do nothing with it.
+        if (isElsewhere) respond({ errorCode: ERROR_NUMBERS.NOT_CONTROLLER });
+        else if (frame === null) respond({ errorCode: ERROR_NUMBERS.UNSUPPORTED_VERSION });
+        else respond({ errorCode: ERROR_NUMBERS.NONE, responseData: frame });
+      },
+      unreadable,
+    );
   } catch (thrown) {
-    // The broker's connection stays open, since it carries requests of other clients.
     if (!(thrown instanceof WireError)) throw thrown;
-    context.refused(thrown.message);
-    const isMalformed = thrown.code === 'MALFORMED_MESSAGE';
-    respond({ errorCode: isMalformed ? ERROR_NUMBERS.INVALID_REQUEST : ERROR_NUMBERS.UNSUPPORTED_VERSION });
+    unreadable(thrown);
   }
 }
 
@@ -171,9 +182,20 @@ const HANDLERS: Handlers = {
   SaslAuthenticate: saslAuthenticate,
 };
 
-/** Serves one request. Throws a WireError for bytes that are not a request. */
-export function serveFrame(frame: Uint8Array, context: Context, done: Done): void {
-  let beginning: ReturnType<typeof decodeRequestUpTo>;
+/**
+ * Serves one request. Throws a WireError for bytes that are not a request. If that shows only after the beginning of a
+ * large one, `malformed` gets the error instead, and `done` is not called.
+ */
+export function serveFrame(
+  frame: Uint8Array,
+  context: Context,
+  done: Done,
+  malformed: (error: WireError) => void = (error) => {
+    context.refused(error.message);
+    done(null);
+  },
+): void {
+  let beginning: DecodedRequest;
   try {
     beginning = decodeRequestUpTo(frame, SMALL_REQUEST);
   } catch (thrown) {
@@ -188,6 +210,7 @@ export function serveFrame(frame: Uint8Array, context: Context, done: Done): voi
     decodeLargeRequest(request, frame, context, {
       serve: (whole) => consultAndServe(whole, frame, context, done),
       refuse: (why) => refuse(request, why, context, done),
+      malformed,
       disconnect: () => done(null),
     });
 }
@@ -219,7 +242,7 @@ function serve<A extends ApiName>(request: RequestOf<A>, frame: Uint8Array, cont
   const { interceptor } = context;
   const handler: Handler<A> = interceptor?.handlers[request.api] ?? HANDLERS[request.api];
   const served = (response: Uint8Array | null): void => done(response, context.caller);
-  const serveHere = (): void => handler(request, context, (fields) => served(encoded(request, context, fields)));
+  const serveHere = (): void => handler(request, context, (fields) => encode(request, context, fields, served));
   if (interceptor === undefined) serveHere();
   else interceptor.route(request as Request, frame, context, served, serveHere);
 }
@@ -227,24 +250,25 @@ function serve<A extends ApiName>(request: RequestOf<A>, frame: Uint8Array, cont
 function refuse<A extends ApiName>(request: RequestOf<A>, why: Failure, context: Context, done: Done): void {
   if (isNotLeading(why)) context.notLeading?.();
   // Encoded at once, so that the request need not stay in memory.
-  const response = encoded(request, context, refusedResponse(request, why));
-  context.turns.after(guardOf(request.api)?.afterMs ?? 0, () => done(response));
+  const afterMs = guardOf(request.api)?.afterMs ?? 0;
+  encode(request, context, refusedResponse(request, why), (response) =>
+    context.turns.after(afterMs, () => done(response)),
+  );
 }
 
 /** null: there is no response, or it cannot be encoded, such as a text of 40,000 letters. */
-function encoded<A extends ApiName>(
+function encode<A extends ApiName>(
   { api, apiVersion, correlationId }: RequestOf<A>,
   context: Context,
   fields: ResponseFields<A> | null,
-): Uint8Array | null {
-  if (fields === null) return null;
-  try {
-    return encodeResponse(api, apiVersion, correlationId, fields);
-  } catch (thrown) {
-    if (!(thrown instanceof WireError)) throw thrown;
-    context.refused(thrown.message);
-    return null;
-  }
+  done: (response: Uint8Array | null) => void,
+): void {
+  if (fields === null) done(null);
+  else
+    inTurns(context, orWireError(encodeResponseInSteps(api, apiVersion, correlationId, fields)), (result) => {
+      if (result instanceof WireError) context.refused(result.message);
+      done(result instanceof WireError ? null : result);
+    });
 }
 
 /** The response to ApiVersions in an unknown version, which every client can read. */

@@ -5,6 +5,7 @@
 import { ERROR_NUMBERS, type Failure } from '../../base/error.ts';
 import { ZERO_UUID } from '../../base/uuid.ts';
 import type { ApiName, RequestBody, ResponseFields } from '../../net/kafka/wire/apis.ts';
+import { converted } from '../../net/kafka/wire/coder.ts';
 import { kafkaError, problemOf } from './errors.ts';
 
 /** null: the response has no field for an error, and the connection ends. */
@@ -71,7 +72,7 @@ export const REFUSED_COMMANDS: { readonly [A in CommandApi]: Refused<A> } = {
   AlterPartitionReassignments: ({ topics, allowReplicationFactorChange }, failure) => ({
     allowReplicationFactorChange,
     ...problemOf(failure),
-    responses: topics.map(({ name, partitions }) => ({ name, partitions: eachFailed(partitions, failure) })),
+    responses: converted(topics, ({ name, partitions }) => ({ name, partitions: eachFailed(partitions, failure) })),
   }),
   AssignReplicasToDirs: (_, failure) => ({ ...problemOf(failure), directories: [] }),
   BrokerHeartbeat: (_, failure) => problemOf(failure),
@@ -80,7 +81,7 @@ export const REFUSED_COMMANDS: { readonly [A in CommandApi]: Refused<A> } = {
   CreateDelegationToken: () => TOKEN_REFUSAL,
   CreatePartitions: ({ topics }, failure) => ({ results: eachFailed(topics, failure) }),
   CreateTopics: ({ topics }, failure) => ({
-    topics: topics.map(({ name }) => ({ name, topicId: ZERO_UUID, ...problemOf(failure) })),
+    topics: converted(topics, ({ name }) => ({ name, topicId: ZERO_UUID, ...problemOf(failure) })),
   }),
   DeleteAcls: ({ filters }, failure) => ({
     filterResults: filters.map(() => ({ matchingAcls: [], ...problemOf(failure) })),
@@ -112,5 +113,5 @@ function eachFailed<T extends object>(
   failure: Failure,
 ): readonly (T & ReturnType<typeof problemOf>)[] {
   const problem = problemOf(failure);
-  return entries.map((entry) => ({ ...entry, ...problem }));
+  return converted(entries, (entry) => ({ ...entry, ...problem }));
 }

@@ -1,5 +1,6 @@
 /** The context of a request: who sends it, and how it is answered. */
 
+import { type Pausing, runInSteps } from '../../base/collections/steps.ts';
 import { ERROR_NUMBERS, type Failure, succeeded } from '../../base/error.ts';
 import type { OffsetAndEpoch } from '../../base/ids.ts';
 import type { Role } from '../../base/roles.ts';
@@ -93,6 +94,18 @@ export interface RequestPlugins {
 export type Respond<A extends ApiName> = (fields: ResponseFields<A> | null) => void;
 
 export type Handler<A extends ApiName> = (request: RequestOf<A>, context: Context, respond: Respond<A>) => void;
+
+/** A handler that takes several steps to make the command of a large request. */
+export function handlerInSteps<A extends ApiName>(
+  handler: (...args: Parameters<Handler<A>>) => Pausing<void>,
+): Handler<A> {
+  return (request, context, respond) => inTurns(context, handler(request, context, respond), () => {});
+}
+
+/** Takes the first step at once, and the others in later turns. */
+export function inTurns<T>({ turns }: Context, work: Pausing<T>, done: (result: T) => void): void {
+  runInSteps(work, (step) => turns.defer(step), done);
+}
 
 export type Handlers = { readonly [A in ApiName]: Handler<A> };
 

@@ -5,6 +5,7 @@
  */
 
 import { BoundedMap } from '../../base/collections/bounded-map.ts';
+import { eachInSteps, type Pausing, runInSteps } from '../../base/collections/steps.ts';
 import { type Failure, isFailure } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
 import type { LogEventName } from '../../base/log-events.ts';
@@ -66,7 +67,7 @@ export function withCommandLog(service: ControllerService, log: Log): LoggedServ
     changeVoters(change, dryRun, done, sender) {
       const logAndFinish: typeof done = (problem) => {
         if (problem === null && !dryRun) log('info', 'voters-changed', { ...change, ...originOf(sender) });
-        if (!dryRun) refusals.log('ChangeVoters', [{ name: null, failure: problem }], originOf(sender));
+        if (!dryRun) refusals.log('ChangeVoters', problem, originOf(sender));
         done(problem);
       };
       service.changeVoters(change, dryRun, logAndFinish, sender);
@@ -76,7 +77,7 @@ export function withCommandLog(service: ControllerService, log: Log): LoggedServ
         const refusal = isFailure(result) ? result : null;
         if (!isFailure(result) && !dryRun)
           log('info', 'leadership-transferred', { to: result.to, ...originOf(sender) });
-        if (!dryRun) refusals.log('TransferLeadership', [{ name: null, failure: refusal }], originOf(sender));
+        if (!dryRun) refusals.log('TransferLeadership', refusal, originOf(sender));
         done(result);
       };
       service.transferLeadership(to, dryRun, logAndFinish, sender);
@@ -95,12 +96,14 @@ export function withCommandLog(service: ControllerService, log: Log): LoggedServ
     if (changesOf === null) return;
     if (TOKEN_COMMANDS.has(command.kind) && tokenRateOf(origin).admit(performance.now()) === null) return;
     if (result.kind === 'failed') {
-      refusals.log(command.kind, [{ name: null, failure: result.failure }], origin);
+      refusals.log(command.kind, result.failure, origin);
       return;
     }
     const changes = changesOf(result.reply, command);
-    lines.log(command.kind, changes, origin);
-    refusals.log(command.kind, changes.items, origin);
+    runInSteps(summaryOf(changes.items), setImmediate, ({ made, refused }) => {
+      lines.log(command.kind, changes, made, origin);
+      refusals.logSome(command.kind, refused, origin);
+    });
   }
 
   function tokenRateOf({ principal }: Origin): LogRate {
@@ -122,6 +125,28 @@ export function withCommandLog(service: ControllerService, log: Log): LoggedServ
   }
 }
 
+/** The first names of some items, and the number of all that have one. */
+interface Names {
+  names: string[];
+  count: number;
+}
+
+interface Refused extends Names {
+  readonly codes: Set<string>;
+}
+
+function* summaryOf(items: Iterable<Change>): Pausing<{ readonly made: Names; readonly refused: Refused }> {
+  const made: Names = { names: [], count: 0 };
+  const refused: Refused = { names: [], count: 0, codes: new Set() };
+  yield* eachInSteps(items, ({ name, failure }) => {
+    if (failure !== null && PASSING.has(failure.code)) return;
+    if (failure !== null) refused.codes.add(failure.code);
+    const into = failure === null ? made : refused;
+    if (name !== null && into.count++ < MAX_NAMES) into.names.push(name);
+  });
+  return { made, refused };
+}
+
 /** What a log line may show of a sender. */
 function originOf(sender: Sender | undefined): Origin {
   if (sender === undefined) return NO_CLIENT;
@@ -129,12 +154,10 @@ function originOf(sender: Sender | undefined): Origin {
   return systemUser === undefined ? { principal, address } : { principal, address, systemUser };
 }
 
-interface ChangeLine {
+interface ChangeLine extends Names {
   readonly event: LogEventName;
   readonly detail: Readonly<Record<string, unknown>>;
   readonly isCounted: boolean;
-  names: string[];
-  count: number;
 }
 
 /** Log lines for successful changes. */
@@ -152,22 +175,21 @@ class ChangeLines {
 
   log(
     command: Command['kind'],
-    { event = 'command-done', items, isCounted = false, more }: Changes,
+    { event = 'command-done', isCounted = false, more }: Changes,
+    { names, count }: Names,
     origin: Origin,
   ): void {
-    const names: string[] = [];
-    for (const { name, failure } of items) if (failure === null && name !== null) names.push(name);
-    if (names.length === 0) return;
+    if (count === 0) return;
     const key = `${command} ${event} ${origin.address} ${origin.principal} ${more && JSON.stringify(more)}`;
     const line = this.#open.get(key);
     if (line === undefined) {
       const detail = { ...(event === 'command-done' ? { command } : {}), ...more, ...origin };
-      writeLine(this.#logFirst, { event, detail, isCounted, names, count: names.length });
+      writeLine(this.#logFirst, { event, detail, isCounted, names, count });
       this.#open.set(key, { event, detail, isCounted, names: [], count: 0 });
       this.#timer ??= setTimeout(() => this.finish(), SHARED_MS).unref();
       return;
     }
-    line.count += names.length;
+    line.count += count;
     for (const name of names) if (line.names.length < MAX_NAMES) line.names.push(name);
   }
 
@@ -191,19 +213,20 @@ class Refusals {
     this.#log = log;
   }
 
-  log(command: string, changes: readonly Change[], origin: Origin): void {
-    const refused = changes.filter((change): change is Change & { readonly failure: Failure } => {
-      return change.failure !== null && !PASSING.has(change.failure.code);
-    });
-    if (refused.length === 0) return;
+  /** For a request that has failed as a whole, or not at all. */
+  log(command: string, failure: Failure | null, origin: Origin): void {
+    if (failure !== null && !PASSING.has(failure.code))
+      this.logSome(command, { names: [], count: 0, codes: new Set([failure.code]) }, origin);
+  }
+
+  logSome(command: string, { names, count, codes }: Refused, origin: Origin): void {
+    if (codes.size === 0) return;
     const dropped = this.#rate.admit(performance.now());
     if (dropped === null) return;
-    const codes = [...new Set(refused.map(({ failure }) => failure.code))];
-    const names = refused.flatMap(({ name }) => (name === null ? [] : [name]));
     this.#log('info', 'change-refused', {
       command,
-      codes,
-      ...(names.length > 0 ? named(names, names.length) : {}),
+      codes: [...codes],
+      ...(count > 0 ? named(names, count) : {}),
       ...origin,
       ...(dropped === 0 ? {} : { untold: dropped }),
     });

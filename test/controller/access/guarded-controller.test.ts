@@ -5,7 +5,7 @@ import { type Failure, failure, isFailure, succeeded } from '../../../src/base/e
 import { authorizeCommand } from '../../../src/controller/access/authorize-command.ts';
 import type { Client, Refusal } from '../../../src/controller/access/client.ts';
 import { GuardedController } from '../../../src/controller/access/guarded-controller.ts';
-import type { Outcome, Steps } from '../../../src/controller/outcome.ts';
+import { type Outcome, replyOnly, type Steps } from '../../../src/controller/outcome.ts';
 import { asContinuation, type QuerySteps, type ReadReply, runToEnd } from '../../../src/controller/query-steps.ts';
 import type { Acl } from '../../../src/metadata/security/security-records.ts';
 import type { Command, DescribeTopicsReply, ReadCommand, Reply } from '../../../src/schema/commands/commands.ts';
@@ -171,6 +171,18 @@ test('adds the refusals to the reply of a transaction, but not to a failure', ()
   expect(run(guarded, deletion('salaries'))).toEqual(BUSY);
   execute.mockReturnValue({ kind: 'failed', failure: BUSY });
   expect(guarded.execute(ALICE, deletion('salaries'), NOW, 100)).toEqual({ kind: 'failed', failure: BUSY });
+});
+
+test('authorizes a large change in steps, before its handler sees the allowed part', () => {
+  const execute = vi.fn(() => replyOnly<Reply>({ kind: 'DeleteTopics', topics: [] }));
+  const guarded = guardedWith([allow('ALL', 'orders')], { execute });
+  const names = Array.from({ length: 3_000 }, (_, n) => `t${n}`);
+  const outcome = guarded.execute(ALICE, deletion(...names, 'orders'), NOW, 100);
+  if (outcome.kind !== 'transaction') throw new Error(`a ${outcome.kind} in one step`);
+  expect(execute).not.toHaveBeenCalled();
+  expect([...outcome.steps].length).toBeGreaterThan(5);
+  expect(execute).toHaveBeenCalledExactlyOnceWith(deletion('orders'), NOW, 100, ALICE);
+  expect(outcome.reply()).toMatchObject({ topics: names.map((name) => ({ name, failure: HIDDEN })) });
 });
 
 describe('a read in parts', () => {

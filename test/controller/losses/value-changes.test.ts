@@ -84,6 +84,18 @@ test('knows the old values of a command that is written in several batches', () 
   }
 });
 
+test('notes no more topics than are needed, but every broker', () => {
+  const world = withOrders();
+  createTopics(world, [topic('other')]);
+  const other = { ...ORDERS, resourceName: 'other' };
+  const values = { 'retention.ms': HOUR, 'flush.ms': '1' };
+  const command = replacing([ORDERS, values], [other, values], [ALL_BROKERS, { 'log.retention.ms': HOUR }]);
+  const valueChanges = new ValueChanges(1);
+  world.run({ ...command, valueChanges } as WatchedCommand);
+  const counts = [ORDERS, other, ALL_BROKERS].map((resource) => valueChanges.ofConfigs(resource)?.values.length);
+  expect(counts).toEqual([2, undefined, 1]);
+});
+
 test('has the old and new number of partitions', () => {
   const topics = [{ name: 'orders', count: 5, assignments: null }];
   expect(

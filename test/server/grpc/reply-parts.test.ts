@@ -1,11 +1,13 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { withoutPauses } from '../../../src/base/collections/steps.ts';
 import { failure } from '../../../src/base/error.ts';
 import { allowedPart } from '../../../src/controller/access/allowed-part.ts';
 import { GuardedController } from '../../../src/controller/access/guarded-controller.ts';
 import { joinReplies } from '../../../src/controller/query-steps.ts';
 import { decodeResultFrame, encodeResultFrame } from '../../../src/schema/command-frames.ts';
 import { COMMANDS, type DescribeTopicsReply, isRead, type Reply } from '../../../src/schema/commands/commands.ts';
+import type { CommandResult } from '../../../src/schema/descriptions.ts';
 import { EncodedParts, joinedFrame, joinedReply } from '../../../src/server/grpc/reply-parts.ts';
 import { allow, client } from '../../controller/access/clients.ts';
 import { startBroker, topic } from '../../controller/requests.ts';
@@ -40,15 +42,9 @@ test('any response encoded in parts decodes like the same response in one piece'
 
 test('keeps rejected topics in request order in a response encoded in parts', () => {
   const names = ['a', 'b', 'c', 'd', 'e'];
-  const items = names.map((name) => ({ kind: 'DescribeTopics' as const, topics: [{ name }] }));
   const no = failure('TOPIC_AUTHORIZATION_FAILED', 'no');
-  const allowed = allowedPart({ kind: 'DescribeTopics', topics: names.map((name) => ({ name })) }, items, [
-    no,
-    null,
-    no,
-    null,
-    no,
-  ]);
+  const query = { kind: 'DescribeTopics', topics: names.map((name) => ({ name })) } as const;
+  const allowed = withoutPauses(allowedPart(query, [no, null, no, null, no]));
   const missing = (name: string) => ({ ...failure('UNKNOWN_TOPIC_OR_PARTITION', 'none'), topic: { name } });
   const complete = allowed.completion();
   const parts = [['b'], [], ['d']].map((some, n) =>
@@ -97,4 +93,21 @@ test('splits a large topic between small and rejected ones into parts that decod
   const { reply: message } = COMMANDS.DescribeTopics;
   const unary = through((reply) => message.encode(reply as DescribeTopicsReply));
   expect(message.decode(joinedReply(unary))).toEqual(expected);
+});
+
+test('encodes the long reply to a change in several turns, and its other list only once', async () => {
+  const topics = Array.from({ length: 1_200 }, (_, n) => ({ name: `t${n}`, topicId: null, failure: null }));
+  const reply: Reply = { kind: 'DeleteTopics', topics, keptForMs: 5, notKept: ['a limit'] };
+  const sizes: number[] = [];
+  const parts = new EncodedParts((part) => {
+    if (part.kind === 'DeleteTopics') sizes.push(part.topics.length);
+    return encodeResultFrame(7, { kind: 'reply', reply: part });
+  });
+  const rest = Promise.withResolvers<CommandResult>();
+  parts.inTurns({ around: (step) => step }, rest.resolve)({ kind: 'reply', reply });
+  expect(sizes).toEqual([500]);
+  const last = await rest.promise;
+  const frame = Buffer.concat(last.kind === 'reply' ? joinedFrame(parts.end(last.reply)) : []);
+  expect(sizes).toEqual([500, 500, 200]);
+  expect(decodeResultFrame('commands', frame)).toEqual([{ number: 7, result: { kind: 'reply', reply } }]);
 });

@@ -2,6 +2,7 @@
 import { totalLength } from '../../../base/bytes.ts';
 import { fitUtf8 } from '../../../base/utf8.ts';
 import { type Uuid, ZERO_UUID } from '../../../base/uuid.ts';
+import { PAUSED } from './pauses.ts';
 import type { WireReader } from './reader.ts';
 import type { ScalarName } from './schema.ts';
 import { FieldError, LimitReached } from './wire-error.ts';
@@ -21,6 +22,7 @@ export interface Coder {
 const NOTHING = new Uint8Array(0);
 /** Shared by all empty arrays: otherwise a frame of millions of them would need many times its size. */
 const NO_ELEMENTS: readonly unknown[] = Object.freeze([]);
+const SHORT_ARRAY = 8;
 
 const CLAMPED_INT64: Omit<Coder, 'isZero'> = {
   minBytes: 8,
@@ -109,27 +111,56 @@ export class EncodedList<T> {
   }
 }
 
+class ConvertedList {
+  readonly items: readonly unknown[];
+  readonly convert: (item: unknown, at: number) => unknown;
+
+  constructor(items: readonly unknown[], convert: (item: never, at: number) => unknown) {
+    this.items = items;
+    this.convert = convert as ConvertedList['convert'];
+  }
+
+  get length(): number {
+    return this.items.length;
+  }
+}
+
+/**
+ * Like `items.map(convert)`, for an array in the fields of a message. Each item is converted when it is written, once
+ * and in order, so no step converts all of them. The result can only be written, not read.
+ */
+export function converted<T, U>(items: readonly T[], convert: (item: T, at: number) => U): readonly U[] {
+  return new ConvertedList(items, convert) as unknown as readonly U[];
+}
+
 /** An array of elements that `element` reads. */
 export function arrayCoder(element: Coder, flexible: boolean, nullable: boolean): Coder {
   const minBytes = Math.max(1, element.minBytes);
   return {
     read: (reader) => {
-      const length = readLength(reader, flexible);
+      const { pauses } = reader;
+      const place = pauses?.takePlace<{ readonly values: unknown[]; readonly length: number }>();
+      const length = place?.value.length ?? readLength(reader, flexible);
       if (length < 0) return nullOf(reader, length, nullable);
       if (length === 0) return NO_ELEMENTS;
-      reader.beginArray(length, minBytes);
-      const values: unknown[] = [];
+      if (place === undefined) reader.beginArray(length, minBytes);
+      const values = place?.value.values ?? [];
       try {
         while (values.length < length) {
-          reader.countElement(false);
+          if (pauses?.isContinuing !== true) {
+            pauses?.beforeElement();
+            reader.countElement(false);
+          }
           values.push(element.read(reader));
         }
       } catch (thrown) {
+        if (thrown === PAUSED) pauses?.keep(values.length, { values, length });
         if (thrown instanceof LimitReached) thrown.beginning = beginningOf(values, thrown.beginning);
         throw thrown instanceof FieldError ? thrown.within(`[${values.length}]`) : thrown;
       }
       reader.endArray();
-      return values;
+      // An array that has grown has space for 16 more elements. For a short one, that is most of its memory.
+      return length <= SHORT_ARRAY ? values.slice() : values;
     },
     write: (writer, value) => {
       if (value === null) {
@@ -141,12 +172,23 @@ export function arrayCoder(element: Coder, flexible: boolean, nullable: boolean)
         value.writeElements(writer);
         return;
       }
-      const values = value as readonly unknown[];
-      writeLength(writer, values.length, flexible);
-      let i = 0;
+      const { pauses } = writer;
+      const list = value instanceof ConvertedList ? value : null;
+      const values = list?.items ?? (value as readonly unknown[]);
+      const place = pauses?.takePlace();
+      if (place === undefined) writeLength(writer, values.length, flexible);
+      let i = place?.at ?? 0;
+      let current = place?.value;
       try {
-        for (; i < values.length; i++) element.write(writer, values[i]);
+        for (; i < values.length; i++) {
+          if (pauses?.isContinuing !== true) {
+            pauses?.beforeElement();
+            current = list === null ? values[i] : list.convert(values[i], i);
+          }
+          element.write(writer, current);
+        }
       } catch (thrown) {
+        if (thrown === PAUSED) pauses?.keep(i, current);
         throw thrown instanceof FieldError ? thrown.within(`[${i}]`) : thrown;
       }
     },
@@ -165,9 +207,9 @@ function beginningOf(finished: readonly unknown[], unfinished: unknown): readonl
 export function nullableCoder(struct: Coder): Coder {
   return {
     ...struct,
-    read: (reader) => (reader.int8() < 0 ? null : struct.read(reader)),
+    read: (reader) => (reader.pauses?.isContinuing !== true && reader.int8() < 0 ? null : struct.read(reader)),
     write: (writer, value) => {
-      writer.int8(value === null ? -1 : 1);
+      if (writer.pauses?.isContinuing !== true) writer.int8(value === null ? -1 : 1);
       if (value !== null) struct.write(writer, value);
     },
     minBytes: 1,

@@ -3,6 +3,7 @@
  * Decoded `bytes` are views of the frame: keep the frame unchanged, or copy them.
  */
 
+import { type Pausing, withoutPauses } from '../../../base/collections/steps.ts';
 import type { RequestSize } from '../../../base/request-size.ts';
 import {
   API_NAMES,
@@ -19,6 +20,7 @@ import {
 } from './apis.ts';
 import { type Coder, EncodedList } from './coder.ts';
 import { LimitedReader } from './limited-reader.ts';
+import { Pauses, untilUnpaused } from './pauses.ts';
 import { WireReader } from './reader.ts';
 import type { RequestHeader } from './request-header.ts';
 import { coderOf, elementCoder } from './struct-coder.ts';
@@ -46,28 +48,29 @@ export type Request = { readonly [A in ApiName]: RequestOf<A> }[ApiName];
  * supported, otherwise MALFORMED_MESSAGE.
  */
 export function decodeRequest(bytes: Uint8Array): Request {
-  return decode(bytes, ANY_SIZE, (reached) => {
-    throw reached;
-  });
+  return withoutPauses(decodeRequestInSteps(bytes, null)).request;
 }
 
-/**
- * Like {@link decodeRequest}, but stops at a limit. If the request is not whole, its remaining fields have their
- * defaults, and it is only good for a refusal.
- */
-export function decodeRequestUpTo(
-  bytes: Uint8Array,
-  limit: RequestSize,
-): { readonly request: Request; readonly isWhole: boolean } {
-  let isWhole = true;
-  const request = decode(bytes, limit, () => {
-    isWhole = false;
-  });
-  return { request, isWhole };
+/** If a request is not whole, its remaining fields have their defaults, and it is only good for a refusal. */
+export interface DecodedRequest {
+  readonly request: Request;
+  readonly isWhole: boolean;
 }
 
-function decode(bytes: Uint8Array, limit: RequestSize, atLimit: (reached: LimitReached) => void): Request {
-  const reader = new LimitedReader(bytes, limit, MAX_ELEMENTS);
+/** Like {@link decodeRequest}, but stops at a limit. */
+export function decodeRequestUpTo(bytes: Uint8Array, limit: RequestSize): DecodedRequest {
+  return requestReader(bytes, limit, null)();
+}
+
+/** The same in steps. `limit` null: only that of the protocol, which is an error. */
+export function* decodeRequestInSteps(bytes: Uint8Array, limit: RequestSize | null): Pausing<DecodedRequest> {
+  return yield* untilUnpaused(requestReader(bytes, limit, new Pauses()));
+}
+
+/** Reads the start of the header. The result reads the rest, or up to the next pause. */
+function requestReader(bytes: Uint8Array, limit: RequestSize | null, pauses: Pauses | null): () => DecodedRequest {
+  const reader = new LimitedReader(bytes, limit ?? ANY_SIZE, MAX_ELEMENTS);
+  reader.pauses = pauses;
   const header = naming('a request', null, () => readHeader(reader));
   const { apiKey, apiVersion } = header;
   if (NOT_SERVED.has(apiKey))
@@ -75,22 +78,30 @@ function decode(bytes: Uint8Array, limit: RequestSize, atLimit: (reached: LimitR
   const api = API_NAMES.get(apiKey);
   if (api === undefined) throw new WireError('UNSUPPORTED_VERSION', `the API key ${apiKey} is not known`, header);
   const coder = messageCoder(api, 'request', apiVersion, header);
-  return naming(`${api} request, version ${apiVersion}`, header, () => {
-    const length = reader.int16();
-    if (length < -1) reader.fail(`the client id has the invalid length ${length}`);
-    const clientId = length < 0 ? null : reader.text(length);
+  let clientId: string | null = null;
+  const read = (): DecodedRequest => {
+    const isFirstStep = pauses?.isContinuing !== true;
+    if (isFirstStep) clientId = readClientId(reader);
     let body: unknown;
+    let isWhole = true;
     try {
-      if (isFlexible(api, apiVersion)) skipTags(reader);
+      if (isFirstStep && isFlexible(api, apiVersion)) skipTags(reader);
       // Some clients send more fields than the version has. Kafka ignores them too.
       body = coder.read(reader);
     } catch (thrown) {
-      if (!(thrown instanceof LimitReached)) throw thrown;
-      atLimit(thrown);
+      if (!(thrown instanceof LimitReached) || limit === null) throw thrown;
+      isWhole = false;
       body = thrown.beginning ?? coder.zero;
     }
-    return { api, ...header, clientId, body } as Request;
-  });
+    return { request: { api, ...header, clientId, body } as Request, isWhole };
+  };
+  return () => naming(`${api} request, version ${apiVersion}`, header, read);
+}
+
+function readClientId(reader: WireReader): string | null {
+  const length = reader.int16();
+  if (length < -1) reader.fail(`the client id has the invalid length ${length}`);
+  return length < 0 ? null : reader.text(length);
 }
 
 /** Reads only the start of a request. Throws {@link WireError}. */
@@ -132,14 +143,44 @@ export function encodeResponse<A extends KnownApiName>(
   correlationId: number,
   body: ResponseFields<A>,
 ): Uint8Array {
+  return withoutPauses(encodeResponseInSteps(api, apiVersion, correlationId, body));
+}
+
+/** The same in steps. */
+export function encodeResponseInSteps<A extends KnownApiName>(
+  api: A,
+  apiVersion: number,
+  correlationId: number,
+  body: ResponseFields<A>,
+): Pausing<Uint8Array> {
   const coder = messageCoder(api, 'response', apiVersion, null);
-  return naming(`${api} response, version ${apiVersion}`, null, () => {
-    const writer = new WireWriter();
-    writer.int32(correlationId);
-    if (hasResponseTags(api, apiVersion)) writer.uvarint(0);
+  const writer = new WireWriter();
+  writer.pauses = new Pauses();
+  const write = (): Uint8Array => {
+    if (writer.length === 0) {
+      writer.int32(correlationId);
+      if (hasResponseTags(api, apiVersion)) writer.uvarint(0);
+    }
     coder.write(writer, body);
     return writer.bytes.subarray(0, writer.length);
-  });
+  };
+  return untilUnpaused(() => naming(`${api} response, version ${apiVersion}`, null, write));
+}
+
+/**
+ * Encodes a struct that a response has many times, in the array at `path`. The result stands for it there, and can only
+ * be written. Throws {@link WireError}.
+ */
+export function encodedElement<T extends object>(
+  { api, apiVersion }: Pick<Request, 'api' | 'apiVersion'>,
+  path: readonly string[],
+  element: T,
+): T {
+  const { response, flexible } = APIS[api];
+  const coder = elementCoder(response, path, apiVersion, flexible ?? Number.POSITIVE_INFINITY);
+  const writer = new WireWriter(64);
+  naming(`${api} response, version ${apiVersion}`, null, () => coder.write(writer, element));
+  return writer.finish() as T;
 }
 
 /** An empty array for the response to a request. `path` names the arrays from the outside in. */

@@ -4,6 +4,7 @@
  */
 import { readUtf8 } from '../../../base/utf8.ts';
 import { type Uuid, uuidFromBytes } from '../../../base/uuid.ts';
+import type { Pauses } from './pauses.ts';
 import { FieldError } from './wire-error.ts';
 import { MAX_INT64 } from './writer.ts';
 
@@ -15,6 +16,8 @@ export class WireReader {
   position: number;
   /** The end of the readable bytes, exclusive. */
   readonly end: number;
+  /** null: everything is read in one step. */
+  pauses: Pauses | null = null;
 
   constructor(bytes: Uint8Array, position = 0, end: number = bytes.length) {
     this.bytes = bytes;

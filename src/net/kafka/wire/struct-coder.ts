@@ -4,6 +4,7 @@
  */
 import { broken } from '../../../base/assert.ts';
 import { arrayCoder, type Coder, nullableCoder, scalarCoder } from './coder.ts';
+import { PAUSED } from './pauses.ts';
 import { attributesOf, type FieldSchema, type Nested, type ScalarName, type Schema } from './schema.ts';
 import { FieldError, LimitReached } from './wire-error.ts';
 
@@ -58,10 +59,14 @@ function structCoder(schema: Schema, version: number, flexible: boolean): Coder 
 function structReader(defaults: Values, plain: readonly Field[], tagged: readonly Field[] | null): Coder['read'] {
   const byTag = new Map(tagged?.map((field) => [field.tag, field]));
   return (reader) => {
-    const values: Values = { ...defaults };
+    const { pauses } = reader;
+    const place = pauses?.takePlace<Values>();
+    const values: Values = place?.value ?? { ...defaults };
     let name = '';
+    let at = place?.at ?? 0;
     try {
-      for (const field of plain) {
+      for (; at < plain.length; at++) {
+        const field = plain[at] as Field;
         name = field.name;
         values[name] = field.coder.read(reader);
       }
@@ -77,12 +82,15 @@ function structReader(defaults: Values, plain: readonly Field[], tagged: readonl
           continue;
         }
         name = field.name;
+        if (pauses !== null) pauses.unbroken++;
         values[name] = field.coder.read(reader);
+        if (pauses !== null) pauses.unbroken--;
         if (reader.position !== end) reader.fail(`a tagged field does not match its declared size of ${size} bytes`);
         name = 'tagged fields';
       }
       return values;
     } catch (thrown) {
+      if (thrown === PAUSED) pauses?.keep(at, values);
       if (thrown instanceof LimitReached) {
         if (thrown.beginning !== undefined) values[name] = thrown.beginning;
         thrown.beginning = values;
@@ -92,13 +100,21 @@ function structReader(defaults: Values, plain: readonly Field[], tagged: readonl
   };
 }
 
+/** A value that is bytes has been encoded already. */
 function structWriter(plain: readonly Field[], tagged: readonly Field[] | null): Coder['write'] {
   const inOrder = tagged?.toSorted((a, b) => (a.tag ?? 0) - (b.tag ?? 0));
   return (writer, value) => {
+    if (value instanceof Uint8Array) {
+      writer.data(value);
+      return;
+    }
+    const { pauses } = writer;
     const values = value as Values;
     let name = '';
+    let at = pauses?.takePlace()?.at ?? 0;
     try {
-      for (const field of plain) {
+      for (; at < plain.length; at++) {
+        const field = plain[at] as Field;
         name = field.name;
         const given = values[name];
         field.coder.write(writer, given === undefined ? field.default : given);
@@ -110,10 +126,13 @@ function structWriter(plain: readonly Field[], tagged: readonly Field[] | null):
         name = field.name;
         writer.uvarint(field.tag ?? 0);
         const start = writer.begin();
+        if (pauses !== null) pauses.unbroken++;
         field.coder.write(writer, values[name]);
+        if (pauses !== null) pauses.unbroken--;
         writer.end(start);
       }
     } catch (thrown) {
+      if (thrown === PAUSED) pauses?.keep(at, null);
       throw thrown instanceof FieldError ? thrown.within(name) : thrown;
     }
   };

@@ -1,3 +1,4 @@
+import type { Pausing } from '../../../base/collections/steps.ts';
 import { QuorateError } from '../../../base/error.ts';
 import type { RequestHeader } from './request-header.ts';
 
@@ -48,5 +49,15 @@ export function naming<T>(message: string, header: RequestHeader | null, work: (
     return work();
   } catch (thrown) {
     throw thrown instanceof FieldError ? thrown.in(message, header) : thrown;
+  }
+}
+
+/** Returns the error of work in steps instead of throwing it, because no caller is left in a later step. */
+export function* orWireError<T>(work: Pausing<T>): Pausing<T | WireError> {
+  try {
+    return yield* work;
+  } catch (thrown) {
+    if (thrown instanceof WireError) return thrown;
+    throw thrown;
   }
 }

@@ -1,6 +1,7 @@
 /** Writes Kafka's numbers, texts and lengths into a buffer that grows. */
 import { writeUtf8 } from '../../../base/utf8.ts';
 import { type Uuid, writeUuid } from '../../../base/uuid.ts';
+import type { Pauses } from './pauses.ts';
 import { FieldError } from './wire-error.ts';
 
 /** Kafka's largest 64-bit number, 2^63 − 1, which means "no limit". In JavaScript it becomes 2^63. */
@@ -12,6 +13,8 @@ export const MAX_TEXT_BYTES = 0x7fff;
 export class WireWriter {
   bytes: Uint8Array;
   length = 0;
+  /** null: everything is written in one step. */
+  pauses: Pauses | null = null;
 
   constructor(capacity = 256) {
     this.bytes = new Uint8Array(capacity);

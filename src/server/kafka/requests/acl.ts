@@ -1,7 +1,8 @@
 /** ACL requests in Kafka's protocol. */
 
 import { must } from '../../../base/assert.ts';
-import { type Failure, failure, isFailure } from '../../../base/error.ts';
+import { mapInSteps } from '../../../base/collections/steps.ts';
+import { ERROR_NUMBERS, type Failure, failure, isFailure } from '../../../base/error.ts';
 import {
   ACL_OPERATIONS,
   ACL_PATTERN_TYPES,
@@ -10,10 +11,11 @@ import {
   type Acl,
 } from '../../../metadata/security/security-records.ts';
 import type { RequestBody, ResponseFields } from '../../../net/kafka/wire/apis.ts';
+import { converted } from '../../../net/kafka/wire/coder.ts';
 import { nameOfNumber } from '../../../net/kafka/wire/schema.ts';
 import type { AclFilter } from '../../../schema/commands/commands.ts';
 import { problemOf } from '../errors.ts';
-import { askForList, type Handler, run } from '../serving.ts';
+import { askForList, type Handler, handlerInSteps, run } from '../serving.ts';
 
 /** Matches everything in a filter. */
 const ANY = 1;
@@ -28,42 +30,46 @@ const SECURITY_DISABLED = {
 type WireAcl = RequestBody<'CreateAcls'>['creations'][number];
 type WireFilter = RequestBody<'DeleteAcls'>['filters'][number];
 
-export const createAcls: Handler<'CreateAcls'> = ({ body }, context, respond) => {
+export const createAcls: Handler<'CreateAcls'> = handlerInSteps(function* ({ body }, context, respond) {
   if (!context.node.takesAcls) {
     respond({ results: body.creations.map(() => SECURITY_DISABLED) });
     return;
   }
-  const read = body.creations.map(aclOf);
+  const read = yield* mapInSteps(body.creations, aclOf);
   const acls = read.filter((acl): acl is Acl => !isFailure(acl));
   run(context, { kind: 'CreateAcls', acls, validateOnly: false }, (reply, problem) => {
     const results = (reply?.results ?? acls.map(() => ({ failure: problem }))).values();
     respond({
-      results: read.map((acl) =>
+      results: converted(read, (acl) =>
         problemOf(isFailure(acl) ? acl : must(results.next().value, 'each ACL has a result').failure),
       ),
     });
   });
-};
+});
 
-export const deleteAcls: Handler<'DeleteAcls'> = ({ body }, context, respond) => {
+export const deleteAcls: Handler<'DeleteAcls'> = handlerInSteps(function* ({ body }, context, respond) {
   if (!context.node.takesAcls) {
     respond({ filterResults: body.filters.map(() => ({ ...SECURITY_DISABLED, matchingAcls: [] })) });
     return;
   }
-  const read = body.filters.map(filterOf);
+  const read = yield* mapInSteps(body.filters, filterOf);
   const filters = read.filter((filter): filter is AclFilter => !isFailure(filter));
   run(context, { kind: 'DeleteAcls', filters, validateOnly: false }, (reply, problem) => {
     const results = (reply?.results ?? []).values();
     respond({
-      filterResults: read.map((filter) => {
+      filterResults: converted(read, (filter) => {
         if (isFailure(filter)) return { ...problemOf(filter), matchingAcls: [] };
         if (reply === null) return { ...problemOf(problem), matchingAcls: [] };
         const { acls } = must(results.next().value, 'each filter has a result');
-        return { ...problemOf(null), matchingAcls: acls.map((acl) => ({ ...problemOf(null), ...wireAcl(acl) })) };
+        return {
+          errorCode: ERROR_NUMBERS.NONE,
+          errorMessage: null,
+          matchingAcls: converted(acls, (acl) => Object.assign(wireAcl(acl), problemOf(null))),
+        };
       }),
     });
   });
-};
+});
 
 export const describeAcls: Handler<'DescribeAcls'> = (request, context, respond) => {
   if (!context.node.takesAcls) {
@@ -106,7 +112,9 @@ function resourcesOf(acls: readonly Acl[]): readonly Described[] {
 
 function wireAcl(acl: Acl): Required<Omit<Described, 'acls'>> & Described['acls'][number] {
   return {
-    ...acl,
+    resourceName: acl.resourceName,
+    principal: acl.principal,
+    host: acl.host,
     resourceType: ACL_RESOURCE_TYPES[acl.resourceType],
     patternType: ACL_PATTERN_TYPES[acl.patternType],
     operation: ACL_OPERATIONS[acl.operation],

@@ -1,6 +1,7 @@
 /** Requests that a broker makes for itself: registration, heartbeats, producer ids, ISR changes. */
 import { ERROR_NUMBERS, isFailure } from '../../../base/error.ts';
 import { SECURITY_PROTOCOLS } from '../../../metadata/records.ts';
+import { converted } from '../../../net/kafka/wire/coder.ts';
 import { nameOfNumber } from '../../../net/kafka/wire/schema.ts';
 import type { AlterPartitionCommand, AlterPartitionReply } from '../../../schema/commands/commands.ts';
 import { kafkaError } from '../errors.ts';
@@ -75,9 +76,9 @@ export const assignReplicasToDirs: Handler<'AssignReplicasToDirs'> = ({ body }, 
       errorCode: kafkaError(failure),
       directories: results.map(({ directoryId, topics }) => ({
         id: directoryId,
-        topics: topics.map(({ topicId, partitions }) => ({
+        topics: converted(topics, ({ topicId, partitions }) => ({
           topicId,
-          partitions: partitions.map(({ partition, failure: problem }) => ({
+          partitions: converted(partitions, ({ partition, failure: problem }) => ({
             partitionIndex: partition,
             errorCode: kafkaError(problem),
           })),
@@ -108,9 +109,9 @@ export const alterPartition: Handler<'AlterPartition'> = ({ body }, context, res
 };
 
 function alteredTopics({ topics }: AlterPartitionReply) {
-  return topics.map(({ topicId, partitions }) => ({
+  return converted(topics, ({ topicId, partitions }) => ({
     topicId,
-    partitions: partitions.map(({ partition, result }) => {
+    partitions: converted(partitions, ({ partition, result }) => {
       if (isFailure(result)) {
         const errorCode = kafkaError(result);
         return { partitionIndex: partition, errorCode, leaderId: -1, leaderEpoch: -1, isr: [], partitionEpoch: -1 };

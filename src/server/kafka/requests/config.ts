@@ -1,8 +1,10 @@
 /** Requests for settings of topics, brokers, groups and client metrics. */
 
+import { eachInSteps, mapInSteps, type Pausing } from '../../../base/collections/steps.ts';
 import { type Failure, failure, isFailure } from '../../../base/error.ts';
 import { CONFIG_RESOURCE_TYPES } from '../../../metadata/records.ts';
 import type { RequestBody, ResponseFields } from '../../../net/kafka/wire/apis.ts';
+import { converted } from '../../../net/kafka/wire/coder.ts';
 import { nameOfNumber } from '../../../net/kafka/wire/schema.ts';
 import type {
   AlterConfigsCommand,
@@ -16,10 +18,11 @@ import type {
 } from '../../../schema/commands/commands.ts';
 import { CONFIG_SOURCES, CONFIG_TYPES } from '../../../schema/commands/configs.ts';
 import { problemOf } from '../errors.ts';
-import { askForList, type Context, type Handler, run } from '../serving.ts';
+import { askForList, type Context, type Handler, handlerInSteps, run } from '../serving.ts';
 import { alterLoggers, BROKER_LOGGER, describeLoggers, loggerRefusal, withOwnConfigs } from './own-node.ts';
 
 const OPERATIONS: readonly ConfigOperation[] = ['SET', 'DELETE', 'APPEND', 'SUBTRACT'];
+const UNKNOWN_OPERATION = failure('INVALID_REQUEST', 'the config operation is not known');
 
 /** A resource as named in the request. */
 interface Named {
@@ -27,32 +30,37 @@ interface Named {
   readonly resourceName: string;
 }
 
-export const alterConfigs: Handler<'AlterConfigs'> = ({ body }, context, respond) => {
-  const { known, unknown, loggers } = sorted(body.resources);
+export const alterConfigs: Handler<'AlterConfigs'> = handlerInSteps(function* ({ body }, context, respond) {
+  const { known, unknown, loggers } = yield* sorted(body.resources);
+  const others = yield* mapInSteps([...unknown, ...loggers], ofUnknownType);
   change(context, { kind: 'AlterConfigs', resources: known, validateOnly: body.validateOnly }, (reply, problem) =>
-    respond({ responses: [...responses(known, reply, problem), ...[...unknown, ...loggers].map(ofUnknownType)] }),
+    respond({ responses: responses(reply?.resources ?? known, problem, others) }),
   );
-};
+});
 
-export const incrementalAlterConfigs: Handler<'IncrementalAlterConfigs'> = ({ body }, context, respond) => {
-  const { known, unknown, loggers } = sorted(body.resources);
+export const incrementalAlterConfigs: Handler<'IncrementalAlterConfigs'> = handlerInSteps(function* (
+  { body },
+  context,
+  respond,
+) {
+  const { known, unknown, loggers } = yield* sorted(body.resources);
   const refusal = loggers.length === 0 ? null : loggerRefusal(context.caller, 'IncrementalAlterConfigs');
   const ofLoggers = loggers.map((logger) =>
     resultOf(logger, refusal ?? alterLoggers(context, logger.resourceName, logger.configs, body.validateOnly)),
   );
-  const invalid: ConfigResource[] = [];
-  const resources = known.flatMap(({ resourceType, resourceName, configs }) => {
-    const changes = changesOf(configs);
-    if (changes === null) invalid.push({ resourceType, resourceName });
-    return changes === null ? [] : [{ resourceType, resourceName, configs: changes }];
+  const resources: IncrementalAlterConfigsCommand['resources'][number][] = [];
+  const ofInvalid: Response[] = [];
+  yield* eachInSteps(known, (resource) => {
+    const { resourceType, resourceName } = resource;
+    const configs = changesOf(resource.configs);
+    if (configs === null) ofInvalid.push(responseOf(resource, UNKNOWN_OPERATION));
+    else resources.push({ resourceType, resourceName, configs });
   });
-  const ofInvalid = responses(invalid, null, failure('INVALID_REQUEST', 'the config operation is not known'));
+  const others = [...ofInvalid, ...(yield* mapInSteps(unknown, ofUnknownType)), ...ofLoggers];
   change(context, { kind: 'IncrementalAlterConfigs', resources, validateOnly: body.validateOnly }, (reply, problem) =>
-    respond({
-      responses: [...responses(resources, reply, problem), ...ofInvalid, ...unknown.map(ofUnknownType), ...ofLoggers],
-    }),
+    respond({ responses: responses(reply?.resources ?? resources, problem, others) }),
   );
-};
+});
 
 /**
  * Tools read a config back from a broker as soon as they have changed it. Kafka's controllers send records to the
@@ -83,9 +91,9 @@ function changesOf(configs: readonly Change[]): readonly ConfigChange[] | null {
   return changes;
 }
 
-export const describeConfigs: Handler<'DescribeConfigs'> = (request, context, respond) => {
+export const describeConfigs: Handler<'DescribeConfigs'> = handlerInSteps(function* (request, context, respond) {
   const { body } = request;
-  const { known, unknown, loggers } = sorted(body.resources);
+  const { known, unknown, loggers } = yield* sorted(body.resources);
   const refusal = loggers.length === 0 ? null : loggerRefusal(context.caller, 'DescribeConfigs');
   const ofLoggers = loggers.map((logger) => {
     const result = refusal ?? describeLoggers(context, logger.resourceName);
@@ -93,7 +101,7 @@ export const describeConfigs: Handler<'DescribeConfigs'> = (request, context, re
       ? { ...resultOf(logger, result), configs: [] }
       : { ...resultOf(logger, null), configs: result };
   });
-  const resources = known.map(({ resourceType, resourceName, configurationKeys }) => ({
+  const resources = yield* mapInSteps(known, ({ resourceType, resourceName, configurationKeys }) => ({
     resourceType,
     resourceName,
     names: configurationKeys,
@@ -121,7 +129,7 @@ export const describeConfigs: Handler<'DescribeConfigs'> = (request, context, re
     list.add(unknown.map((resource) => ({ ...ofUnknownType(resource), configs: [] })));
     respond({ results: list.asField() });
   });
-};
+});
 
 type Result = ResponseFields<'DescribeConfigs'>['results'][number];
 type Described = Result['configs'][number];
@@ -159,14 +167,14 @@ interface Sorted<R> {
 }
 
 /** Sorts resources by their type. */
-function sorted<R extends Named>(resources: readonly R[]): Sorted<R> {
+function* sorted<R extends Named>(resources: readonly R[]): Pausing<Sorted<R>> {
   const sorted: Sorted<R> = { known: [], loggers: [], unknown: [] };
-  for (const resource of resources) {
+  yield* eachInSteps(resources, (resource) => {
     const resourceType = nameOfNumber(CONFIG_RESOURCE_TYPES, resource.resourceType);
     if (resource.resourceType === BROKER_LOGGER) sorted.loggers.push(resource);
     else if (resourceType === undefined) sorted.unknown.push(resource);
     else sorted.known.push({ ...resource, resourceType });
-  }
+  });
   return sorted;
 }
 
@@ -180,12 +188,17 @@ function ofUnknownType(resource: Named): Response {
   return resultOf(resource, failure('INVALID_REQUEST', 'this resource type has no configs'));
 }
 
-/** The results in the reply. Without a reply, all resources that were `requested` for have the `problem`. */
+function responseOf({ resourceType, resourceName }: ConfigResource, problem: Failure | null): Response {
+  return resultOf({ resourceType: CONFIG_RESOURCE_TYPES[resourceType], resourceName }, problem);
+}
+
+/** `resources`: those of the reply. Without a reply they are those of the command, and all have the `problem`. */
 function responses(
-  requested: readonly ConfigResource[],
-  reply: Pick<AlterConfigsReply, 'resources'> | null,
+  resources: readonly (ConfigResource & { readonly failure?: Failure | null })[],
   problem: Failure,
+  others: readonly Response[],
 ): readonly Response[] {
-  const results = reply?.resources ?? requested.map((resource) => ({ ...resource, failure: problem }));
-  return results.map((one) => resultOf({ ...one, resourceType: CONFIG_RESOURCE_TYPES[one.resourceType] }, one.failure));
+  return converted([...resources, ...others], (one) =>
+    'errorCode' in one ? one : responseOf(one, one.failure === undefined ? problem : one.failure),
+  );
 }

@@ -1,30 +1,40 @@
 /** Requests to reassign partitions. */
 
+import { HEAVY_ITEMS_PER_STEP, mapInSteps } from '../../../base/collections/steps.ts';
+import { converted } from '../../../net/kafka/wire/coder.ts';
 import { problemOf } from '../errors.ts';
 import { REFUSED_COMMANDS } from '../refused-commands.ts';
-import { askForList, type Handler, run } from '../serving.ts';
+import { askForList, type Handler, handlerInSteps, run } from '../serving.ts';
 
-export const alterPartitionReassignments: Handler<'AlterPartitionReassignments'> = ({ body }, context, respond) => {
+export const alterPartitionReassignments: Handler<'AlterPartitionReassignments'> = handlerInSteps(function* (
+  { body },
+  context,
+  respond,
+) {
   const { allowReplicationFactorChange } = body;
-  const topics = body.topics.map(({ name, partitions }) => ({
-    name,
-    partitions: partitions.map(({ partitionIndex, replicas }) => ({ partition: partitionIndex, replicas })),
-  }));
+  const topics = yield* mapInSteps(
+    body.topics,
+    ({ name, partitions }) => ({
+      name,
+      partitions: partitions.map(({ partitionIndex, replicas }) => ({ partition: partitionIndex, replicas })),
+    }),
+    HEAVY_ITEMS_PER_STEP,
+  );
   run(context, { kind: 'AlterPartitionReassignments', topics, allowReplicationFactorChange }, (reply, failure) => {
     if (reply === null) {
       respond(REFUSED_COMMANDS.AlterPartitionReassignments(body, failure));
       return;
     }
-    const responses = reply.topics.map(({ name, partitions }) => ({
+    const responses = converted(reply.topics, ({ name, partitions }) => ({
       name,
-      partitions: partitions.map(({ partition, failure: problem }) => ({
+      partitions: converted(partitions, ({ partition, failure: problem }) => ({
         partitionIndex: partition,
         ...problemOf(problem),
       })),
     }));
     respond({ allowReplicationFactorChange, ...problemOf(null), responses });
   });
-};
+});
 
 export const listPartitionReassignments: Handler<'ListPartitionReassignments'> = (request, context, respond) => {
   const topics =

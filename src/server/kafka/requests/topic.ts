@@ -1,15 +1,24 @@
 /** Requests for topics and partitions, from brokers and, through them, from clients. */
 
+import { eachInSteps, mapInSteps, type Pausing } from '../../../base/collections/steps.ts';
 import { ERROR_NUMBERS, type Failure, failure as failureOf, isFailure } from '../../../base/error.ts';
 import { ZERO_UUID } from '../../../base/uuid.ts';
 import type { RequestBody, ResponseFields } from '../../../net/kafka/wire/apis.ts';
-import type { ConfigDescription, CreateTopicsReply, TopicSelector } from '../../../schema/commands/commands.ts';
+import { converted } from '../../../net/kafka/wire/coder.ts';
+import { encodedElement, type RequestOf } from '../../../net/kafka/wire/frames.ts';
+import type {
+  ConfigDescription,
+  CreateTopicsReply,
+  DeleteTopicsReply,
+  ElectLeadersReply,
+  TopicSelector,
+} from '../../../schema/commands/commands.ts';
 import { CONFIG_SOURCES } from '../../../schema/commands/configs.ts';
 import type { Caller } from '../../access/caller.ts';
 import { mutationClient } from '../../access/mutation-client.ts';
 import { kafkaError, problemOf } from '../errors.ts';
 import { REFUSED_COMMANDS } from '../refused-commands.ts';
-import { type Handler, run } from '../serving.ts';
+import { type Handler, handlerInSteps, inTurns, run } from '../serving.ts';
 import { INTERNAL_TOPICS } from './metadata.ts';
 
 /** The first versions whose clients know THROTTLING_QUOTA_EXCEEDED. */
@@ -21,8 +30,9 @@ const DELETION_DISABLED_SINCE = 3;
 /** The first version in which the response to CreateTopics contains the settings of the new topics. */
 const CONFIGS_SINCE = 5;
 
-export const createTopics: Handler<'CreateTopics'> = ({ body, clientId, apiVersion }, context, respond) => {
-  const topics = body.topics.map((topic) => ({
+export const createTopics: Handler<'CreateTopics'> = handlerInSteps(function* (request, context, respond) {
+  const { body, clientId, apiVersion } = request;
+  const topics = yield* mapInSteps(body.topics, (topic) => ({
     name: topic.name,
     partitions: topic.numPartitions,
     replicationFactor: topic.replicationFactor,
@@ -32,27 +42,35 @@ export const createTopics: Handler<'CreateTopics'> = ({ body, clientId, apiVersi
         : topic.assignments.map((one) => ({ partition: one.partitionIndex, replicas: one.brokerIds })),
     configs: topic.configs,
   }));
-  const configsByTopic = new Map(topics.map(({ name, configs }) => [name, configs]));
   const areInternal = topics.every(({ name }) => INTERNAL_TOPICS.includes(name));
   const client = mutationClient(context.origin.principal, clientId, apiVersion >= STRICT_SINCE.createTopics);
   const { validateOnly } = body;
   const requested = apiVersion < CONFIGS_SINCE ? {} : ({ includeDefaultConfigs: true } as const);
   const command = { kind: 'CreateTopics', topics, validateOnly, client, ...requested } as const;
   const done = (reply: CreateTopicsReply | null, failure: Failure): void => {
-    const resultOf = ({ name, result }: CreateTopicsReply['topics'][number]): Created => {
+    let configsOf: ReturnType<typeof newTopicConfigs> | undefined;
+    // The results are in the order of the request.
+    const resultOf = ({ name, result }: CreateTopicsReply['topics'][number], at: number): Created => {
       if (isFailure(result)) return { name, topicId: ZERO_UUID, ...problemOf(result) };
       const { topicId, partitions: numPartitions, replicationFactor } = result;
-      const created = { name, topicId, ...problemOf(null) };
+      const errorCode = ERROR_NUMBERS.NONE;
       if (!maySeeConfigs(context.caller, name))
-        return { ...created, topicConfigErrorCode: ERROR_NUMBERS.TOPIC_AUTHORIZATION_FAILED };
-      const configs = configsOf(configsByTopic.get(name) ?? [], reply?.defaultConfigs ?? []);
-      return { ...created, numPartitions, replicationFactor, configs };
+        return {
+          name,
+          topicId,
+          errorCode,
+          errorMessage: null,
+          topicConfigErrorCode: ERROR_NUMBERS.TOPIC_AUTHORIZATION_FAILED,
+        };
+      configsOf ??= newTopicConfigs(request, reply?.defaultConfigs ?? []);
+      const configs = configsOf(topics[at]?.configs ?? []);
+      return { name, topicId, errorCode, errorMessage: null, numPartitions, replicationFactor, configs };
     };
     if (reply === null) respond(REFUSED_COMMANDS.CreateTopics(body, failure));
-    else respond({ throttleTimeMs: reply.throttleMs ?? 0, topics: reply.topics.map(resultOf) });
+    else respond({ throttleTimeMs: reply.throttleMs ?? 0, topics: converted(reply.topics, resultOf) });
   };
   run(context, command, done, areInternal ? 'broker' : undefined);
-};
+});
 
 export function maySeeConfigs(caller: Caller | null, resourceName: string): boolean {
   return caller?.aclsAllow({ operation: 'DESCRIBE_CONFIGS', resourceType: 'TOPIC', resourceName }) ?? true;
@@ -60,29 +78,52 @@ export function maySeeConfigs(caller: Caller | null, resourceName: string): bool
 
 type Created = ResponseFields<'CreateTopics'>['topics'][number];
 
-/** All settings of a new topic: its own, and the effective defaults for the others. */
-function configsOf(
-  own: RequestBody<'CreateTopics'>['topics'][number]['configs'],
+type CreatedConfig = NonNullable<Created['configs']>[number];
+
+/**
+ * The result lists all configs of a new topic: its own, and the effective defaults for the others. Those are most of
+ * the response, so each is encoded only once.
+ */
+function newTopicConfigs(
+  request: RequestOf<'CreateTopics'>,
   defaults: readonly ConfigDescription[],
-): NonNullable<Created['configs']> {
-  const values = new Map(own.map(({ name, value }) => [name, value]));
-  // Kafka shows an internal config only where it is set.
-  const internal = [...values.keys()]
-    .filter((name) => !defaults.some((one) => one.name === name))
-    .map((name) => ({ name, value: null, source: 'DYNAMIC_TOPIC_CONFIG', isSensitive: false }) as const);
-  return [...defaults, ...internal].map(({ name, value, source, isSensitive }) => ({
-    name,
-    value: values.get(name) ?? value,
-    readOnly: false,
-    configSource: CONFIG_SOURCES[values.has(name) ? 'DYNAMIC_TOPIC_CONFIG' : source],
-    isSensitive,
-  }));
+): (own: RequestBody<'CreateTopics'>['topics'][number]['configs']) => readonly CreatedConfig[] {
+  const places = new Map(defaults.map(({ name }, at) => [name, at]));
+  const encoded = defaults.map(({ name, value, source, isSensitive }) =>
+    encodedElement<CreatedConfig>(request, ['topics', 'configs'], {
+      name,
+      value,
+      readOnly: false,
+      configSource: CONFIG_SOURCES[source],
+      isSensitive,
+    }),
+  );
+  return (own) => {
+    const all = encoded.slice();
+    for (const { name, value } of own) {
+      // Kafka shows an internal config only where it is set.
+      const at = places.get(name) ?? all.length;
+      const { value: unset = null, isSensitive = false } = defaults[at] ?? {};
+      all[at] = {
+        name,
+        value: value ?? unset,
+        readOnly: false,
+        configSource: CONFIG_SOURCES.DYNAMIC_TOPIC_CONFIG,
+        isSensitive,
+      };
+    }
+    return all;
+  };
 }
 
-export const deleteTopics: Handler<'DeleteTopics'> = ({ body, clientId, apiVersion }, context, respond) => {
+export const deleteTopics: Handler<'DeleteTopics'> = handlerInSteps(function* (
+  { body, clientId, apiVersion },
+  context,
+  respond,
+) {
   const topics: TopicSelector[] = [
-    ...body.topicNames.map((name) => ({ name })),
-    ...body.topics.map(({ name, topicId }) => (name === null ? { topicId } : { name })),
+    ...(yield* mapInSteps(body.topicNames, (name) => ({ name }))),
+    ...(yield* mapInSteps(body.topics, ({ name, topicId }) => (name === null ? { topicId } : { name }))),
   ];
   const client = mutationClient(context.origin.principal, clientId, apiVersion >= STRICT_SINCE.deleteTopics);
   const known = (problem: Failure | null): Failure | null =>
@@ -90,20 +131,25 @@ export const deleteTopics: Handler<'DeleteTopics'> = ({ body, clientId, apiVersi
       ? failureOf('INVALID_REQUEST', problem.message)
       : problem;
   run(context, { kind: 'DeleteTopics', topics, client }, (reply, failure) => {
-    const results = reply?.topics ?? topics.map((topic) => ({ name: null, topicId: null, ...topic, failure }));
-    respond({
-      throttleTimeMs: reply?.throttleMs ?? 0,
-      responses: results.map(({ name, topicId, failure: problem }) => ({
-        name,
-        topicId: topicId ?? ZERO_UUID,
-        ...problemOf(known(problem)),
-      })),
+    const resultOf = ({ name, topicId, failure: problem }: DeleteTopicsReply['topics'][number]) => ({
+      name,
+      topicId: topicId ?? ZERO_UUID,
+      ...problemOf(known(problem)),
     });
+    const responses =
+      reply === null
+        ? converted(topics, (topic) => resultOf({ name: null, topicId: null, ...topic, failure }))
+        : converted(reply.topics, resultOf);
+    respond({ throttleTimeMs: reply?.throttleMs ?? 0, responses });
   });
-};
+});
 
-export const createPartitions: Handler<'CreatePartitions'> = ({ body, clientId, apiVersion }, context, respond) => {
-  const topics = body.topics.map(({ name, count, assignments }) => ({
+export const createPartitions: Handler<'CreatePartitions'> = handlerInSteps(function* (
+  { body, clientId, apiVersion },
+  context,
+  respond,
+) {
+  const topics = yield* mapInSteps(body.topics, ({ name, count, assignments }) => ({
     name,
     count,
     assignments: assignments === null ? null : assignments.map(({ brokerIds }) => brokerIds),
@@ -115,28 +161,33 @@ export const createPartitions: Handler<'CreatePartitions'> = ({ body, clientId, 
       respond(REFUSED_COMMANDS.CreatePartitions(body, failure));
       return;
     }
-    const results = reply.topics.map(({ name, failure: problem }) => ({ name, ...problemOf(problem) }));
+    const results = converted(reply.topics, ({ name, failure: problem }) => ({ name, ...problemOf(problem) }));
     respond({ throttleTimeMs: reply.throttleMs ?? 0, results });
   });
-};
+});
 
-type Elected = ResponseFields<'ElectLeaders'>['replicaElectionResults'][number]['partitionResult'][number];
+type ElectionResults = ResponseFields<'ElectLeaders'>['replicaElectionResults'];
 
-export const electLeaders: Handler<'ElectLeaders'> = ({ body }, context, respond) => {
-  const partitions =
-    body.topicPartitions?.flatMap(({ topic, partitions: numbers }) =>
-      numbers.map((partition) => ({ topic, partition })),
-    ) ?? null;
-  const electionType = body.electionType === 1 ? 'UNCLEAN' : 'PREFERRED';
-  run(context, { kind: 'ElectLeaders', electionType, partitions }, (reply, failure) => {
-    // Kafka lists partitions under their topics.
-    const byTopic = new Map<string, Elected[]>();
-    for (const { topic, partition, failure: problem } of reply?.partitions ?? []) {
-      const results = byTopic.get(topic) ?? [];
-      results.push({ partitionId: partition, ...problemOf(problem) });
-      byTopic.set(topic, results);
-    }
-    const replicaElectionResults = [...byTopic].map(([topic, partitionResult]) => ({ topic, partitionResult }));
-    respond({ errorCode: kafkaError(failure), replicaElectionResults });
+export const electLeaders: Handler<'ElectLeaders'> = handlerInSteps(function* ({ body }, context, respond) {
+  const partitions: { readonly topic: string; readonly partition: number }[] = [];
+  yield* eachInSteps(body.topicPartitions ?? [], ({ topic, partitions: numbers }) => {
+    for (const partition of numbers) partitions.push({ topic, partition });
   });
-};
+  const electionType = body.electionType === 1 ? 'UNCLEAN' : 'PREFERRED';
+  const command = { kind: 'ElectLeaders', electionType, partitions: body.topicPartitions && partitions } as const;
+  run(context, command, (reply, failure) =>
+    inTurns(context, electionResults(reply?.partitions ?? []), (replicaElectionResults) =>
+      respond({ errorCode: kafkaError(failure), replicaElectionResults }),
+    ),
+  );
+});
+
+/** Kafka lists partitions under their topics. */
+function* electionResults(elections: ElectLeadersReply['partitions']): Pausing<ElectionResults> {
+  const byTopic = new Map<string, ElectLeadersReply['partitions'][number][]>();
+  yield* eachInSteps(elections, (election) => byTopic.getOrInsert(election.topic, []).push(election));
+  return yield* mapInSteps(byTopic, ([topic, own]) => ({
+    topic,
+    partitionResult: converted(own, ({ partition, failure }) => ({ partitionId: partition, ...problemOf(failure) })),
+  }));
+}
