@@ -33,6 +33,7 @@ export const STATES = {
   extraAcl: ({ copy, content }) => copy.aclIds.size === content.acls.length + 1,
   noUsers: ({ copy }) => copy.users.size === 0,
   extraUser: ({ copy, content }) => copy.users.size === content.users.length + 1,
+  shutDown: (cluster) => !isInSomeIsr(cluster),
   unregistered: (cluster) => !isInSomeIsr(cluster),
   fenced: (cluster) => !isInSomeIsr(cluster),
   /** The broker is unfenced again, but in no ISR. */
@@ -48,6 +49,8 @@ export const STATES = {
   decommissioned: UNSEEN,
   healing: UNSEEN,
   withoutElr: UNSEEN,
+  /** One controller was killed. */
+  oneStopped: UNSEEN,
   /** All controllers were killed. */
   stopped: UNSEEN,
 } satisfies Record<string, (cluster: SizedCluster) => boolean>;
@@ -60,6 +63,8 @@ export interface Traits {
   readonly to?: State;
   /** The leader changes by intention, so heartbeats must wait. */
   readonly endsLeadership?: true;
+  /** A process that starts serves nobody yet, so its stalls delay nothing. */
+  readonly startsController?: true;
   /** Kafka's controllers serve the request, but not in this form at this size. */
   readonly isBeyondKafka?: true;
 }

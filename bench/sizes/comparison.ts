@@ -30,6 +30,7 @@ export async function compareWithKafka(options: SizeOptions): Promise<number> {
     );
     if (cases.length === 0) continue;
     const kafka = new Map(await Array.fromAsync(timesOf('kafka', shape, cases, options, null)));
+    if (kafka.size === 0) continue;
     for await (const [one, ours] of timesOf('quorate', shape, [...kafka.keys()], options, kafka)) {
       const theirs = kafka.get(one) ?? ours;
       const ratio = ours.failure === null && theirs.failure === null ? medianOf(ours) / medianOf(theirs) : null;
@@ -59,7 +60,7 @@ async function* timesOf(
     await session.reach('filled');
     const served = cases.filter((one) => isServed(session, one));
     // Both runtimes compile their code while it runs. So the same processes first do everything at a tenth of the size.
-    for (const one of served.filter(({ endsLeadership }) => !endsLeadership)) {
+    for (const one of served.filter(({ via }) => via !== 'node')) {
       const { failure } = await repeat(session, one, (runs) => runs < 1);
       if (failure !== null) console.error(`${kind}, in the warm-up: ${one.name}: ${failure}`);
     }

@@ -73,8 +73,7 @@ export function rowOf(one: Case, { figures, failure }: Measurement, smaller: Fig
       ...[cell(own.controllerMs), growth('controllerMs'), cell(own.clientMs), growth('clientMs')],
       cell(own.controllerBytes / MIB),
       cell(own.commandBytes === null ? null : own.commandBytes / MIB, GOALS.commandMib),
-      // A process that starts serves nobody yet.
-      cell(own.stallMs, one.from === 'stopped' ? undefined : GOALS.delayMs),
+      cell(own.stallMs, one.startsController ? undefined : GOALS.delayMs),
       cell(own.heartbeatMs, one.endsLeadership ? undefined : GOALS.delayMs),
       cell(own.wallMs),
     ];

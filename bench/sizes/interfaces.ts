@@ -96,9 +96,9 @@ export function library<K extends Command['kind']>(
   });
 }
 
-/** For a method that does more than to send one command. */
+/** For a method that does more than to send one command. One that is named after its command counts as that. */
 export function method<Result>(
-  name: keyof AdminClient | 'BrokerClient',
+  name: keyof AdminClient | Command['kind'],
   call: (admin: AdminClient, cluster: SizedCluster) => Promise<Result>,
   details: Details<Result> = {},
 ): Case {

@@ -8,6 +8,8 @@ import { errorText } from './results.ts';
 import type { Content } from './shapes.ts';
 
 const TIMEOUT_MS = 180_000;
+/** After so many in a row, the remaining cases fail without a further attempt. */
+const MAX_FAILED_STARTS = 3;
 
 export class Session {
   readonly #options: ClusterOptions;
@@ -15,6 +17,7 @@ export class Session {
   #cluster: SizedCluster | null = null;
   /** null: it is not known, because a change has failed. */
   #state: State | null = null;
+  #failedStarts = 0;
 
   constructor(options: Omit<ClusterOptions, 'isSecure'>, content: Content) {
     this.#options = { ...options, isSecure: content.acls.length + content.users.length > 0 };
@@ -27,7 +30,8 @@ export class Session {
 
   /** Resolves when the controllers are idle in this state. */
   async reach(state: State): Promise<void> {
-    if (this.#state === null || route(CASES, this.#state, state) === null) await this.#startCluster();
+    if (this.#state === null || this.cluster.controllers.hasCrashed || route(CASES, this.#state, state) === null)
+      await this.#startCluster();
     const steps = must(route(CASES, must(this.#state, 'a new cluster is filled'), state), `cases lead to ${state}`);
     for (const step of steps) await this.#runUntimed(step);
     await this.cluster.untilIdle();
@@ -57,6 +61,7 @@ export class Session {
     this.#content = content;
     this.cluster.content = content;
     await this.#fill();
+    this.#state = 'filled';
   }
 
   async end(): Promise<void> {
@@ -65,10 +70,14 @@ export class Session {
   }
 
   async #startCluster(): Promise<void> {
+    if (this.#failedStarts >= MAX_FAILED_STARTS) throw new Error('the cluster cannot be filled');
     await this.end();
+    this.#failedStarts++;
     this.#cluster = await SizedCluster.start(this.#options, this.#content);
     await this.#fill();
     await this.cluster.addBroker(this.cluster.broker.rack);
+    this.#failedStarts = 0;
+    this.#state = 'filled';
   }
 
   async #fill(): Promise<void> {
@@ -76,7 +85,6 @@ export class Session {
     for (const state of emptyStatesOf(this.#content)) await this.#change(state, 'filled');
     await this.cluster.updateCopy();
     this.cluster.brokers.placeReplicas();
-    this.#state = 'filled';
   }
 
   /** Adds or removes one part of the content. */

@@ -29,7 +29,7 @@ const EXTRA: Acl = {
 const EXTRA_OPTIONS = '--topic extra --allow-principal User:extra --operation read';
 
 const all = ({ content }: SizedCluster): readonly Acl[] => content.acls;
-const everyFiftieth = ({ content }: SizedCluster): readonly Acl[] => content.acls.filter((_, n) => n % 50 === 49);
+const everyFiftieth = ({ content }: SizedCluster): readonly Acl[] => content.acls.filter((_, n) => n % 50 === 5);
 
 function aclLists(cluster: SizedCluster, acls: readonly Acl[]): readonly (readonly Acl[])[] {
   return batches(cluster, acls, ({ resourceName, principal }) => ({

@@ -7,7 +7,7 @@ import { byTopic, type CopiedPartition } from '../cluster/metadata-copy.ts';
 import { heartbeatOf, registrationOf } from '../cluster/mock-brokers.ts';
 import type { SizedCluster } from '../cluster/sized-cluster.ts';
 import { command } from '../command.ts';
-import { change, type Fields, kafka, library, page } from '../interfaces.ts';
+import { change, exchange, type Fields, kafka, library, page } from '../interfaces.ts';
 import { sumOf } from '../results.ts';
 import { brokerCount, one, replicaCount, replicasOfBroker, totalOf } from './counts.ts';
 
@@ -88,6 +88,20 @@ function assignments(cluster: SizedCluster): readonly Fields<'AssignReplicasToDi
     })),
   }));
 }
+
+const controlledShutdown = exchange(
+  'kafka',
+  'BrokerHeartbeat',
+  { what: 'until a controlled shutdown ends', to: 'shutDown' },
+  async (cluster) => {
+    const heartbeat = { ...heartbeatOf(cluster.broker), ...(await stopHeartbeats(cluster)), wantShutDown: true };
+    return async () => {
+      const responses = [await cluster.request('BrokerHeartbeat', heartbeat)];
+      while (!responses.at(-1)?.shouldShutDown) responses.push(await cluster.request('BrokerHeartbeat', heartbeat));
+      return () => responses;
+    };
+  },
+);
 
 const QUERIES: readonly Case[] = [
   library('DescribeBrokers', () => [{ brokerIds: null }], { expects: [brokerCount, ({ brokers }) => brokers.length] }),
@@ -201,6 +215,13 @@ const OUTAGES: readonly Case[] = [
   ),
   command('brokers unregister :broker --yes', { from: 'fenced', to: 'unregistered' }),
   change('elect-leaders', () => ({ topic: null, partition: null }), ELECTS),
+
+  controlledShutdown,
+  kafka('UnregisterBroker', ({ broker }) => [{ brokerId: broker.id }], {
+    ...UNREGISTERS,
+    what: 'after its shutdown',
+    from: 'shutDown',
+  }),
 ];
 
 const DEMOTIONS: readonly Case[] = [

@@ -54,25 +54,6 @@ const firstEvent = exchange('console', '/api/events', {}, (cluster) => async () 
   return () => (value === undefined ? [] : [value]);
 });
 
-const failOver = exchange<number>(
-  'node',
-  'fail-over after kill -9, until a change is committed',
-  {
-    endsLeadership: true,
-    afterwards: async (cluster, [killed]) => {
-      cluster.controllers.start(must(killed, 'a controller was killed'));
-      await cluster.untilCaughtUp();
-    },
-  },
-  (cluster) => async () => {
-    const { id } = cluster.leader;
-    if (cluster.controllers.ids.length < 3) throw new Error('this needs three controllers');
-    await cluster.controllers.kill(id);
-    await cluster.untilWritable();
-    return () => [id];
-  },
-);
-
 export const CLUSTER: readonly Case[] = [
   firstFetch,
   follow,
@@ -149,5 +130,4 @@ export const CLUSTER: readonly Case[] = [
       ),
     ],
   ),
-  failOver,
 ];

@@ -1,8 +1,9 @@
-/** Commands that read or write the files of a controller, and the start from those files. */
+/** Commands that read or write the files of a controller, and the kills and starts around them. */
 import { execFile } from 'node:child_process';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { must } from '../../../src/base/assert.ts';
 import { newUuid } from '../../../src/embedded/new-uuid.ts';
 import { about, type Case } from '../case.ts';
 import { QUORATE } from '../cluster/controllers.ts';
@@ -47,6 +48,45 @@ const OF_STOPPED: CommandDetails = {
   words: ({ controllers, leader }) => ({ config: controllers.writeConfig(leader.id) }),
 };
 
+function stoppedId({ controllers: { ids, runningIds } }: SizedCluster): number {
+  return must(
+    ids.find((id) => !runningIds.includes(id)),
+    'a controller was killed',
+  );
+}
+
+const ONE_CONTROLLER: readonly Case[] = [
+  exchange(
+    'node',
+    'fail-over after kill -9, until a change is committed',
+    { to: 'oneStopped', endsLeadership: true },
+    (cluster) => {
+      if (cluster.controllers.ids.length < 3) throw new Error('this needs three controllers');
+      return async () => {
+        await cluster.controllers.kill(cluster.leader.id);
+        await cluster.untilWritable();
+        return () => [cluster.leader.id];
+      };
+    },
+  ),
+  command('storage repair -c :config --dry-run', {
+    from: 'oneStopped',
+    isOffline: true,
+    words: (cluster) => ({ config: cluster.controllers.writeConfig(stoppedId(cluster)) }),
+  }),
+  exchange(
+    'node',
+    'start of one controller, until it has caught up',
+    { from: 'oneStopped', to: 'filled', startsController: true },
+    (cluster) => async () => {
+      const id = stoppedId(cluster);
+      cluster.controllers.start(id);
+      await cluster.untilCaughtUp();
+      return () => [id];
+    },
+  ),
+];
+
 export const FILES: readonly Case[] = [
   command('snapshot save saved'),
   command('snapshot status :file', withSavedFile()),
@@ -65,6 +105,7 @@ export const FILES: readonly Case[] = [
   command('metadata shell ls /image/topics/byName', { prints: ['\n', topicCount] }),
   command('metadata shell --snapshot :file tree /image', { ...withSavedFile(), prints: ['\n', topicCount] }),
   ...about(['topics'], [command('metadata shell find /image/topics', { prints: ['\n', topicCount] })]),
+  ...ONE_CONTROLLER,
   exchange(
     'node',
     'kill -9 of all controllers',
@@ -76,15 +117,14 @@ export const FILES: readonly Case[] = [
     },
   ),
   command('storage info -c :config', OF_STOPPED),
-  command('storage repair -c :config --dry-run', OF_STOPPED),
   command('log verify -c :config', OF_STOPPED),
   command('log dump -c :config', OF_STOPPED),
   command('log dump -c :config --unfold', OF_STOPPED),
   command('quorum recover -c :config --dry-run', OF_STOPPED),
   exchange(
     'node',
-    'start after kill -9, until a change is committed',
-    { from: 'stopped', to: 'filled', endsLeadership: true },
+    'start of all after kill -9, until a change is committed',
+    { from: 'stopped', to: 'filled', endsLeadership: true, startsController: true },
     (cluster) => async () => {
       for (const id of cluster.controllers.ids) cluster.controllers.start(id);
       await cluster.untilWritable();

@@ -6,7 +6,7 @@ import { batches } from '../batches.ts';
 import { about, type Case } from '../case.ts';
 import type { SizedCluster } from '../cluster/sized-cluster.ts';
 import { command } from '../command.ts';
-import { exchange, kafka, library, page } from '../interfaces.ts';
+import { exchange, kafka, library, method, page } from '../interfaces.ts';
 import { sumOf } from '../results.ts';
 import { VIEWER } from '../shapes.ts';
 import { partitionCount, topicCount, totalOf, visibleTopicCount } from './counts.ts';
@@ -45,8 +45,8 @@ export const TOPIC_READS: readonly Case[] = [
   ...about(
     ['topics', 'brokers'],
     [
-      library('ListTopics', () => [{}], { expects: [topicCount, ({ topics }) => topics.length] }),
-      library('DescribeTopics', () => [{ topics: null }], {
+      method('ListTopics', (admin) => admin.listTopics(), { expects: [topicCount, ({ topics }) => topics.length] }),
+      method('DescribeTopics', (admin) => admin.describeTopics(), {
         what: 'all',
         expects: [partitionCount, describedPartitions],
       }),
@@ -58,10 +58,14 @@ export const TOPIC_READS: readonly Case[] = [
   ...about(
     ['topics'],
     [
-      library('DescribeTopics', (cluster) => nameLists(cluster).map((topics) => ({ topics })), {
-        what: 'by name',
-        expects: [partitionCount, describedPartitions],
-      }),
+      method(
+        'DescribeTopics',
+        (admin, { content }) => admin.describeTopics(content.topics.map(({ name }) => ({ name }))),
+        {
+          what: 'by name',
+          expects: [partitionCount, describedPartitions],
+        },
+      ),
       kafka(
         'Metadata',
         (cluster) =>
@@ -92,8 +96,11 @@ export const TOPIC_READS: readonly Case[] = [
   ...about(
     ['acls'],
     [
-      library('ListTopics', () => [{}], { user: VIEWER, expects: [visibleTopicCount, ({ topics }) => topics.length] }),
-      library('DescribeTopics', () => [{ topics: null }], {
+      method('ListTopics', (admin) => admin.listTopics(), {
+        user: VIEWER,
+        expects: [visibleTopicCount, ({ topics }) => topics.length],
+      }),
+      method('DescribeTopics', (admin) => admin.describeTopics(), {
         user: VIEWER,
         expects: [visibleTopicCount, ({ topics }) => topics.length],
       }),

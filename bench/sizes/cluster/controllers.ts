@@ -147,6 +147,10 @@ export class Controllers implements Quorum {
       .map(({ pid }) => pid);
   }
 
+  get hasCrashed(): boolean {
+    return this.pids.length < this.#running.size;
+  }
+
   /** It returns at once, so that it can run when the benchmark is interrupted. */
   destroy(): void {
     for (const child of this.#running.values()) child.kill('SIGKILL');

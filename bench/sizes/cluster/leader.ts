@@ -12,6 +12,9 @@ export const DESCRIBE_QUORUM: RequestFields<'DescribeQuorum'> = {
   topics: [{ topicName: METADATA_TOPIC, partitions: [{ partitionIndex: 0 }] }],
 };
 
+/** Kafka's controllers may first have to start, and to load a large cluster. */
+const ELECTION_TIMEOUT_MS = 180_000;
+
 export interface Quorum {
   /** Controller 1 is the first. */
   readonly addresses: readonly string[];
@@ -57,6 +60,6 @@ export async function findLeader(quorum: Quorum, last: Leader | null): Promise<L
     else connection.close();
     return found.length > 0;
   };
-  await until(askNext, 'an active controller');
+  await until(askNext, 'an active controller', ELECTION_TIMEOUT_MS);
   return must(found[0], 'it was found');
 }
