@@ -17,6 +17,11 @@ import { runIfWorthwhile } from './worthwhile.ts';
 
 /** A move for one goal may allow one for another. This limits the time; hardly any plan needs half as many. */
 const MAX_ROUNDS = 12;
+/**
+ * A new broker must get its share of each topic, but with a rack for leaders it may be too heavy then. The rounds undo
+ * each other, at the cost of further copies. They end if so many have passed, and their moves do not get fewer.
+ */
+const ROUNDS_TO_SETTLE = 3;
 
 /** null: there is no such load. */
 type Gauges = Readonly<Record<Measure, Gauge | null>>;
@@ -48,6 +53,7 @@ function* balanceInRounds(draft: Draft, gauges: Gauges, movesAny: boolean, margi
   const keepsWrites = (exchange: Exchange): boolean =>
     writes?.staysEven(exchange.from, exchange.to, (1 + margin) * netWeight(writes, exchange)) ?? true;
 
+  let lastMoves = Number.POSITIVE_INFINITY;
   for (let round = 0; round < (movesAny ? MAX_ROUNDS : 1); round++) {
     const { edits } = draft;
     // Moves for sizes come first, because they take a part of everything. That leaves little to do for the writes.
@@ -61,6 +67,10 @@ function* balanceInRounds(draft: Draft, gauges: Gauges, movesAny: boolean, margi
     if (large !== null) yield* exchangeReplicas(draft, large, MIN_BYTES_YIELD + margin, movesAny, keepsWrites);
     if (draft.edits === edits) return;
     yield* movesAny ? spreadTopics(draft) : spreadNewReplicas(draft);
+    const moves = draft.edits - edits;
+    const isStuck = round >= ROUNDS_TO_SETTLE && moves >= Math.max(lastMoves, draft.targets.length);
+    if (isStuck && !draft.ranks.isEmpty) return;
+    lastMoves = moves;
   }
 }
 

@@ -95,7 +95,7 @@ function findExchange(
   let tried = 0;
   for (const to of holdings.receiversOf(index, loads)) {
     const gap = loads.of(from) - loads.of(to);
-    if (gap < 2 * minGain || tried === MAX_RECEIVERS) break;
+    if (gap < 2 * minGain || tried === MAX_RECEIVERS || !(isTooHeavy || gauge.mayLack(loads.of(to), AIM))) break;
     if (!(isTooHeavy || gauge.excessOf(to) < -AIM) || !holdings.canMove(index, from, to)) continue;
     tried++;
     // The gain is by how much the heavier of the two gets lighter.

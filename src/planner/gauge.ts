@@ -11,11 +11,13 @@ export class Gauge {
   /** By broker number; 0 for a broker that is not a target. */
   readonly shares: Float64Array;
   readonly weightOf: (index: number) => number;
+  readonly #maxShare: number;
 
   constructor(loads: Loads, shares: Float64Array, weightOf: (index: number) => number) {
     this.loads = loads;
     this.shares = shares;
     this.weightOf = weightOf;
+    this.#maxShare = shares.reduce((max, share) => Math.max(max, share), 0);
   }
 
   get meanShare(): number {
@@ -36,6 +38,11 @@ export class Gauge {
   excessOf(broker: number): number {
     const share = this.shares[broker] as number;
     return share === 0 ? 0 : this.surplusOf(broker) / share;
+  }
+
+  /** Whether any broker would lack this part of its share with this load. */
+  mayLack(load: number, part: number): boolean {
+    return load <= this.#maxShare * (1 - part);
   }
 
   isWithin(part: number): boolean {
