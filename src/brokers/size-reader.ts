@@ -73,17 +73,20 @@ export function diskReports(
 }
 
 export async function diskReport(broker: BrokerConnection, wanted: ReadonlySet<string> | null): Promise<DiskReport> {
-  const reported = await describeLogDirs(broker, null);
-  const working = reported.filter(isWorking);
-  const futures = futuresIn(working);
-  const paths = reported.map(({ logDir }) => logDir);
-  return {
-    brokerId: broker.brokerId,
-    directories: await withConfigs(broker, paths, logDirectories(broker, working)),
-    replicas: replicasIn(working, wanted),
-    ...(futures.size > 0 && { futures }),
-    ...(working.length < reported.length && { hasFailedDirectory: true }),
-  };
+  // The response has all replicas of the broker. It must not stay in memory during the next request.
+  const { paths, ...report } = await describeLogDirs(broker, null).then((reported) => {
+    const working = reported.filter(isWorking);
+    const futures = futuresIn(working);
+    return {
+      paths: reported.map(({ logDir }) => logDir),
+      brokerId: broker.brokerId,
+      directories: logDirectories(broker, working),
+      replicas: replicasIn(working, wanted),
+      ...(futures.size > 0 && { futures }),
+      ...(working.length < reported.length && { hasFailedDirectory: true as const }),
+    };
+  });
+  return { ...report, directories: await withConfigs(broker, paths, report.directories) };
 }
 
 /** The free space of the one broker of the login. A request for no partitions makes it measure no log. */
@@ -198,7 +201,9 @@ function futuresIn(directories: readonly ReportedDirectory[]): ReadonlyMap<strin
 }
 
 function bytesOf({ topics }: ReportedDirectory): number {
-  return topics.flatMap(({ partitions }) => partitions).reduce((sum, { partitionSize }) => sum + partitionSize, 0);
+  let bytes = 0;
+  for (const { partitions } of topics) for (const { partitionSize } of partitions) bytes += partitionSize;
+  return bytes;
 }
 
 function nameOf({ topic, partition }: Partition): string {

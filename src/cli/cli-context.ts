@@ -43,7 +43,7 @@ export class CliContext {
   };
 
   /** Prints the result of a command. `text` returns the lines for people; without lines, nothing is printed. */
-  readonly print = (data: unknown, text: () => Iterable<string>): void => {
+  readonly print = (data: unknown, text: () => Iterable<LongLine>): void => {
     if (this.format === 'yaml') this.#write(this.#yamlPieces(data));
     else if (this.format === 'json') this.io.out(linesText(JSON.stringify(data)));
     else this.#write(this.#shown(text()));
@@ -71,10 +71,14 @@ export class CliContext {
   };
 
   /** Scripts get each line whole. */
-  *#shown(lines: Iterable<string>): Generator<string, void> {
+  *#shown(lines: Iterable<LongLine>): Generator<string, void> {
     const columns = this.io.columns();
-    for (const line of lines)
-      yield `${columns === null ? visibleLine(line) : wrapLine(visibleLine(line), columns).join('\n')}\n`;
+    for (const line of lines) {
+      const pieces = typeof line === 'string' ? [line] : line;
+      if (columns !== null) yield wrapLine(visibleLine([...pieces].join('')), columns).join('\n');
+      else for (const piece of pieces) yield visibleLine(piece);
+      yield '\n';
+    }
   }
 
   #write(pieces: Iterable<string>): void {
@@ -114,3 +118,6 @@ export function errLines(io: Pick<CliIo, 'err'>, lines: Lines): void {
 function visibleLine(line: string): string {
   return visibleText(line, '\t');
 }
+
+/** A line, whole or in pieces. */
+type LongLine = string | Iterable<string>;

@@ -1,5 +1,5 @@
 /** Writes new files, and never overwrites existing ones. */
-import { existsSync, statSync, writeFileSync } from 'node:fs';
+import { closeSync, existsSync, openSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { stateError, usageError } from '../base/common-errors.ts';
 import { messageOf, QuorateError, systemCodeOf } from '../base/error.ts';
@@ -8,9 +8,14 @@ import { randomUuid } from '../base/uuid.ts';
 import { isNoSpace, NodeDisk } from '../engine/storage/node-disk.ts';
 
 /** Throws INVALID_ARGUMENT if the file exists or cannot be written. */
-export function writeNewFile(file: string, text: string): void {
+export function writeNewFile(file: string, text: string | Iterable<string>): void {
   try {
-    writeFileSync(file, text, { flag: 'wx' });
+    const descriptor = openSync(file, 'wx');
+    try {
+      for (const piece of typeof text === 'string' ? [text] : text) writeFileSync(descriptor, piece);
+    } finally {
+      closeSync(descriptor);
+    }
   } catch (thrown) {
     const code = systemCodeOf(thrown);
     if (code === 'EEXIST') throw usageError(`${file} already exists: choose another name`);

@@ -56,3 +56,10 @@ test('rejects a request that repeats a large config until the response is too la
   const topics = Array.from({ length: 50 }, () => ({ name: 'a' }));
   expect(world.run({ kind: 'DescribeTopics', topics }).reply).toMatchObject({ code: 'MESSAGE_TOO_LARGE' });
 });
+
+test("counts neither configs nor directories for Kafka's Metadata, which has a larger limit", () => {
+  const all = { kind: 'DescribeTopics', topics: null } as const;
+  expect(cluster(130).run(all).reply).toMatchObject({ code: 'MESSAGE_TOO_LARGE' });
+  expect(cluster(130).run({ ...all, ignoresConfigs: true }).reply).toMatchObject({ topics: { length: 2 } });
+  expect(cluster(100).run({ ...all, ignoresConfigs: true }).reply).toMatchObject({ code: 'MESSAGE_TOO_LARGE' });
+});

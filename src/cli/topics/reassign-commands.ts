@@ -11,7 +11,6 @@ import {
   comingPartitions,
   generateReassignment,
 } from '../../client/partitions/reassign-generate.ts';
-import { writeNewFile } from '../../directories/new-file.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
@@ -27,6 +26,7 @@ import {
   readTopicsToMove,
   reassignmentData,
   reassignmentJson,
+  saveReassignment,
 } from './reassignment-file.ts';
 import { parseBrokerList } from './replica-lists.ts';
 import { matchingTopics } from './topic-names.ts';
@@ -49,7 +49,7 @@ export const REASSIGN_COMMANDS = group(
   command('cancel', 'cancel moves: partitions keep their old brokers', CANCEL, cancelReassignments),
 );
 
-async function generate({ io, print }: CliContext, options: GenerateOptions): Promise<void> {
+async function generate({ io, print, format }: CliContext, options: GenerateOptions): Promise<void> {
   const { topicsToMoveJsonFile: file, topic } = options;
   if ((file === undefined) === (topic === undefined)) {
     throw usageError('give --topics-to-move-json-file or --topic');
@@ -65,8 +65,8 @@ async function generate({ io, print }: CliContext, options: GenerateOptions): Pr
     const sources = { admin, disksOf: diskRequests(io, admin, options), notices: printedNotices(io) };
     return { current: coming, proposed: await generateReassignment(sources, coming, choice) };
   });
-  if (options.save !== undefined) writeNewFile(options.save, `${reassignmentJson(proposed)}\n`);
-  const data = { current: reassignmentData(current), proposed: reassignmentData(proposed) };
+  if (options.save !== undefined) saveReassignment(options.save, proposed);
+  const data = format !== 'text' && { current: reassignmentData(current), proposed: reassignmentData(proposed) };
   print(data, () => [CURRENT_HEADING, reassignmentJson(current), '', PROPOSED_HEADING, reassignmentJson(proposed)]);
   io.err(`${summary(current, proposed)}\n`);
 }

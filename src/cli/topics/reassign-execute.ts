@@ -19,7 +19,6 @@ import { type Difference, nameOf, type PartitionReplicas } from '../../client/pa
 import { type CheckSources, checkReassignment } from '../../client/partitions/reassign-checks.ts';
 import { checkPlacements, type Misplaced, type Placement } from '../../client/partitions/reassign-directories.ts';
 import { startReassignment } from '../../client/partitions/reassign-start.ts';
-import { writeNewFile } from '../../directories/new-file.ts';
 import { diskMove } from '../../metadata/moves/move-tables.ts';
 import { type CliContext, errLines } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
@@ -31,12 +30,14 @@ import { rate } from '../moves/job-options.ts';
 import { option } from '../options.ts';
 import { differenceTable, directoryTable, printedNotices } from './reassign-text.ts';
 import {
+  byName,
   CURRENT_HEADING,
   IGNORE_LOG_DIRS,
   PLAN_FILE,
   type Reassignment,
   readReassignment,
   reassignmentJson,
+  saveReassignment,
 } from './reassignment-file.ts';
 
 export const EXECUTE = [
@@ -105,7 +106,7 @@ export async function executeReassignment({ io, print }: CliContext, options: Ex
     await confirm(io, options, confirmationOf(what, job?.plan ?? null).what);
 
     const rollbackFile = options.rollbackFile ?? unusedFile(file);
-    writeNewFile(rollbackFile, `${reassignmentJson(before, places)}\n`);
+    saveReassignment(rollbackFile, before, places);
     io.err(`note: to undo this: quorate partitions reassign execute --reassignment-json-file ${rollbackFile}\n`);
     const jobId = await startChanges(io, admin, options, changes);
     const names = differences.map(nameOf);
@@ -145,11 +146,10 @@ async function checkChanges(io: CliIo, admin: Admin, options: ExecuteOptions, pl
 
 /** The present replicas of the partitions that change. */
 function partitionsBefore({ partitions }: Reassignment, { differences, misplaced }: Changes): PartitionReplicas[] {
-  const replicasBefore = new Map(differences.map((one) => [nameOf(one), one.from]));
-  const changing = new Set([...differences, ...misplaced].map(nameOf));
-  return partitions
-    .filter((one) => changing.has(nameOf(one)))
-    .map((one) => ({ ...one, replicas: replicasBefore.get(nameOf(one)) ?? one.replicas }));
+  const before = differences.map(({ topic, partition, from }) => ({ topic, partition, replicas: from }));
+  if (misplaced.length === 0) return before;
+  const inPlace = new Set(misplaced.map(nameOf)).difference(new Set(differences.map(nameOf)));
+  return [...before, ...partitions.filter((one) => inPlace.has(nameOf(one)))].sort(byName);
 }
 
 /**

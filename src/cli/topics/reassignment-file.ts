@@ -7,6 +7,7 @@ import { usageError } from '../../base/common-errors.ts';
 import { MAX_INT32 } from '../../base/ids.ts';
 import { nameOf, type PartitionReplicas, type TopicPartition } from '../../client/partitions/described-partitions.ts';
 import type { Placement } from '../../client/partitions/reassign-directories.ts';
+import { writeNewFile } from '../../directories/new-file.ts';
 import type { OptionsOf } from '../command.ts';
 import { listOf, readJsonFile } from '../json-file.ts';
 import { option } from '../options.ts';
@@ -32,8 +33,9 @@ const MOVE = z.object({
   replicas: listOf(ID),
   log_dirs: listOf(z.string(), 0).optional(),
 });
-const REASSIGNMENT = z.object({ version: VERSION, partitions: listOf(MOVE) });
 const REASSIGNMENT_EXAMPLE = '{"version":1,"partitions":[{"topic":"t","partition":0,"replicas":[1,2]}]}';
+
+const PARTITIONS_PER_PIECE = 500;
 
 /** The headings in the output of `generate` and `execute`, which are those of Kafka's tool. */
 export const CURRENT_HEADING = 'Current partition replica assignment';
@@ -54,20 +56,28 @@ export interface Reassignment {
 }
 
 export function readReassignment(file: string, options: OptionsOf<[typeof IGNORE_LOG_DIRS]>): Reassignment {
-  const { partitions } = readJsonFile(file, REASSIGNMENT, REASSIGNMENT_EXAMPLE, planIn);
+  // Each entry is made small at once, and those of a topic share its name, because there may be a million.
+  const names = new Map<string, string>();
+  const withDirectories: z.infer<typeof MOVE>[] = [];
+  const entry = MOVE.transform((move): PartitionReplicas => {
+    if (move.log_dirs?.some((path) => path !== 'any') === true) withDirectories.push(move);
+    const { topic, partition, replicas } = move;
+    return { topic: names.getOrInsert(topic, topic), partition, replicas: replicas.slice() };
+  });
+  const schema = z.object({ version: VERSION, partitions: listOf(entry) });
+  const { partitions } = readJsonFile(file, schema, REASSIGNMENT_EXAMPLE, planIn);
   checkOnce(file, partitions);
-  for (const { replicas, ...partition } of partitions) {
-    const twice = firstDuplicate(replicas);
-    if (twice !== undefined) throw usageError(`${file}: partition ${nameOf(partition)} has broker ${twice} twice`);
+  for (const one of partitions) {
+    const twice = firstDuplicate(one.replicas);
+    if (twice !== undefined) throw usageError(`${file}: partition ${nameOf(one)} has broker ${twice} twice`);
   }
   return {
-    partitions: partitions.map(({ topic, partition, replicas }) => ({ topic, partition, replicas })).sort(byName),
-    placements: options.ignoreLogDirs === true ? [] : partitions.flatMap((move) => placementsOf(file, move)),
+    partitions: partitions.sort(byName),
+    placements: options.ignoreLogDirs === true ? [] : withDirectories.flatMap((move) => placementsOf(file, move)),
   };
 }
 
 function placementsOf(file: string, { topic, partition, replicas, log_dirs = [] }: z.infer<typeof MOVE>): Placement[] {
-  if (log_dirs.every((path) => path === 'any')) return [];
   const where = `${file}: partition ${nameOf({ topic, partition })}`;
   if (log_dirs.length !== replicas.length)
     throw usageError(`${where} has ${replicas.length} replica(s) but ${log_dirs.length} log_dirs; give one for each`);
@@ -98,8 +108,12 @@ export function readPartitions(file: string): readonly TopicPartition[] {
 }
 
 function checkOnce(file: string, partitions: readonly TopicPartition[]): void {
-  const twice = firstDuplicate(partitions.map(nameOf));
-  if (twice !== undefined) throw usageError(`${file} names partition ${twice} twice`);
+  const seen = new Map<string, Set<number>>();
+  for (const one of partitions) {
+    const numbers = seen.getOrInsertComputed(one.topic, () => new Set());
+    if (numbers.has(one.partition)) throw usageError(`${file} names partition ${nameOf(one)} twice`);
+    numbers.add(one.partition);
+  }
 }
 
 /** Sorts by topic name, then by partition number. */
@@ -107,26 +121,39 @@ export function byName(a: TopicPartition, b: TopicPartition): number {
   return a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1;
 }
 
-/** One line, as Kafka's tool prints it. */
-export function reassignmentJson(
+/** One line, as Kafka's tool prints it. It comes in pieces, because a million partitions take 150 MB. */
+export function* reassignmentJson(
   partitions: readonly PartitionReplicas[],
   placements: readonly Placement[] = [],
-): string {
-  return JSON.stringify(reassignmentData(partitions, placements));
+): Generator<string, void> {
+  const entryOf = entriesWith(placements);
+  yield '{"version":1,"partitions":[';
+  for (let at = 0; at < partitions.length; at += PARTITIONS_PER_PIECE) {
+    const entries = JSON.stringify(partitions.slice(at, at + PARTITIONS_PER_PIECE).map(entryOf));
+    yield `${at === 0 ? '' : ','}${entries.slice(1, -1)}`;
+  }
+  yield ']}';
 }
 
-export function reassignmentData(
+/** Throws if the file exists. */
+export function saveReassignment(
+  file: string,
   partitions: readonly PartitionReplicas[],
   placements: readonly Placement[] = [],
-): unknown {
+): void {
+  writeNewFile(file, Iterator.concat(reassignmentJson(partitions, placements), ['\n']));
+}
+
+export function reassignmentData(partitions: readonly PartitionReplicas[]): unknown {
+  return { version: 1, partitions: partitions.map(entriesWith([])) };
+}
+
+function entriesWith(placements: readonly Placement[]): (partition: PartitionReplicas) => object {
+  const topics = new Set(placements.map(({ topic }) => topic));
   const paths = new Map(placements.map((one) => [`${nameOf(one)} ${one.brokerId}`, one.path]));
-  return {
-    version: 1,
-    partitions: partitions.map(({ topic, partition, replicas }) => ({
-      topic,
-      partition,
-      replicas,
-      log_dirs: replicas.map((brokerId) => paths.get(`${nameOf({ topic, partition })} ${brokerId}`) ?? 'any'),
-    })),
+  return ({ topic, partition, replicas }) => {
+    const pathOf = (brokerId: number): string | undefined =>
+      topics.has(topic) ? paths.get(`${nameOf({ topic, partition })} ${brokerId}`) : undefined;
+    return { topic, partition, replicas, log_dirs: replicas.map((id) => pathOf(id) ?? 'any') };
   };
 }

@@ -19,8 +19,8 @@ import { inRequests, PARTITIONS_PER_REQUEST } from './in-requests.ts';
 
 export type Forecast = TopicPartition & ElectionForecast;
 
-/** Maximum number of partitions in one Explain command. */
-const AT_ONCE = 500;
+/** The partitions in one Explain command, which the controller answers in one step. */
+const AT_ONCE = 100;
 
 /** `partitions` null: all partitions that need this election. */
 export async function forecastsOf(

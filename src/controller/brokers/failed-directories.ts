@@ -21,8 +21,10 @@ export class FailedDirectories {
       if (!partitions.isLive(row)) continue;
       const count = partitions.replicaCountOf(row);
       // Such a replica leaves the ISR, unless it is the last one. Then the partition has no leader.
-      if (maskSize(partitions.isrMaskOf(row)) === count && partitions.leaderOf(row) !== NO_LEADER) continue;
+      const serving = partitions.leaderOf(row) === NO_LEADER ? 0 : partitions.isrMaskOf(row);
+      if (maskSize(serving) === count) continue;
       for (let at = 0; at < count; at++) {
+        if (((serving >>> at) & 1) === 1) continue;
         const broker = brokers.get(partitions.replicaAt(row, at));
         if (broker === undefined || broker.fenced) continue;
         if (isDirectoryOnline(broker.logDirs, partitions.directoryAt(row, at))) continue;

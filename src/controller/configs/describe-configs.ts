@@ -46,7 +46,7 @@ export function listConfigResources(context: ReadContext, { types }: ListConfigR
     keyOf: ({ resourceName }) => resourceName,
     textsOf: ({ resourceName }) => [resourceName],
     itemOf: ({ resourceType, resourceName }) => ({ resourceType, resourceName }),
-    cost: 0,
+    cost: DESCRIBE,
   });
   return inParts(items, (resources) => ({ kind: 'ListConfigResources', resources }));
 }

@@ -1,5 +1,7 @@
 /** Responses in Kafka's protocol that a controller makes in many steps. */
+
 import { expect, test, vi } from 'vitest';
+import { ERROR_NUMBERS, failure } from '../../../src/base/error.ts';
 import { ZERO_UUID } from '../../../src/base/uuid.ts';
 import type { ResponseBody } from '../../../src/net/kafka/wire/apis.ts';
 import { encodeResponse, responseList } from '../../../src/net/kafka/wire/frames.ts';
@@ -68,4 +70,19 @@ test('an item that cannot be encoded fails the response, but not the step that p
   const list = responseList<typeof topic>({ api: 'Metadata', apiVersion: 1 }, 'topics');
   list.add([topic]);
   expect(() => encodeResponse('Metadata', 1, 0, { brokers: [], topics: list.asField() })).toThrow('40000 bytes');
+});
+
+test.each([0, 1, 12, 13])('Metadata version %i never gives an empty list in place of an error', (version) => {
+  const driver = cluster.driver(1);
+  const submit = driver.submit.bind(driver);
+  using _ = vi.spyOn(driver, 'submit').mockImplementation((command, done, ...rest) => {
+    if (command.kind !== 'DescribeTopics') submit(command, done, ...rest);
+    else done({ kind: 'failed', failure: failure('REQUEST_TIMED_OUT', 'too late'), leader: null });
+  });
+  const named = [{ name: 't1000', topicId: ZERO_UUID }];
+  const refused = [{ name: 't1000', errorCode: ERROR_NUMBERS.REQUEST_TIMED_OUT }];
+  expect(ask(cluster, 'Metadata', version, { topics: named }).topics).toMatchObject(refused);
+  expect(() => ask(cluster, 'Metadata', version, { topics: version === 0 ? [] : null })).toThrow('was closed');
+  expect(ask(cluster, 'DescribeTopicPartitions', 0, { topics: named }).topics).toMatchObject(refused);
+  expect(() => ask(cluster, 'DescribeTopicPartitions', 0, { topics: [] })).toThrow('was closed');
 });
