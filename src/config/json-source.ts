@@ -17,8 +17,7 @@ export function parseJson(text: string, maxValues: number = MAX_VALUES): unknown
     else if (code === COMMA || code === OPEN_LIST || code === OPEN_MAP) {
       if (code !== COMMA && ++depth > MAX_NESTING)
         throw new Error(`it is nested more deeply than the limit of ${MAX_NESTING} levels`);
-      if (++values > maxValues)
-        throw new Error(`it has more values than the limit of ${maxValues.toLocaleString('en')}; split it`);
+      if (++values > maxValues) throw new Error(`it has more values than the limit of ${maxValues}; split it`);
     }
   }
   return JSON.parse(text);

@@ -29,7 +29,7 @@ const MAX_TOKENS = 4 * MAX_VALUES;
 const LAYOUT: readonly unknown[] = ['space', 'newline', 'comment', 'scalar'];
 
 const TOO_DEEP = `it is nested more deeply than the limit of ${MAX_NESTING} levels`;
-const TOO_MANY = `it has more keys and values than the limit of ${MAX_VALUES.toLocaleString('en')}`;
+const TOO_MANY = `it has more keys and values than the limit of ${MAX_VALUES}`;
 
 export interface YamlProblem {
   readonly offset: number;

@@ -97,7 +97,7 @@ describe('YAML', () => {
   });
 
   test.each([
-    ['aliases that double', doubling, /^cluster.yaml:\d+:\d+ with its aliases expanded, .* limit of 200,000$/],
+    ['aliases that double', doubling, /^cluster.yaml:\d+:\d+ with its aliases expanded, .* limit of 200000$/],
     ['an alias of itself', 'timers: &t { x: *t }', /^cluster.yaml:1:17 this alias is part of the value/],
     ['a chain of aliases', `a0: &a0 []\n${lines(70, (n) => `a${n + 1}: &a${n + 1} [*a${n}]`)}`, /limit of 64 levels/],
     ['deep lists', '['.repeat(1_000_000), /^cluster.yaml:1:\d+ .* limit of 64 levels$/],
@@ -107,7 +107,7 @@ describe('YAML', () => {
   });
 
   test('has the same limits in a variable', () => {
-    expect(readVariable('security', 'map', doubling)).toEqual({ problem: expect.stringContaining('limit of 200,000') });
+    expect(readVariable('security', 'map', doubling)).toEqual({ problem: expect.stringContaining('limit of 200000') });
   });
 
   test('shows only its first 50 problems', () => {
