@@ -20,7 +20,7 @@ import { DRY_RUN, option } from '../options.ts';
 import { ACCEPT_NO_SPARE_OPTION, gatherIds, MIN_INSYNC_REPLICAS_OPTION, stopCheckPorts } from './ok-to-stop-command.ts';
 import { isTransient } from './wait-option.ts';
 
-const POLL_MS = 500;
+const POLL_MS = 250;
 const NOTE_INTERVAL_MS = 10_000;
 const RAISES_LEVEL = 'The first restart raises quorate.version, so Quorate 0.3.0 can no longer run this cluster';
 

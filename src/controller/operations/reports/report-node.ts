@@ -55,8 +55,11 @@ function isOfAnotherNode(
 }
 
 /** A node that sees nothing wrong must still get its orders soon. */
-function intervalMsFor({ state, sickness, now }: Decision, { nodeId, hasBroker }: ReportNodeCommand): number {
+function intervalMsFor({ state, sickness, runs, now }: Decision, { nodeId, hasBroker }: ReportNodeCommand): number {
   if (hasBroker && sickness.expectsOrders(now.monotonicMs)) return hurriedIntervalMs(state.brokers);
-  const hasTurn = runningRestart(state)?.nodes.some((node) => node.nodeId === nodeId && node.stage === 'CURRENT');
-  return hasTurn ? 0 : reportIntervalMs(state.brokers);
+  const nodes = runningRestart(state)?.nodes ?? [];
+  const nextGroup = nodes.find(({ stage }) => stage === 'PENDING')?.group;
+  const own = nodes.find((node) => node.nodeId === nodeId);
+  const hasTurnNowOrNext = own !== undefined && (own.stage === 'CURRENT' || own.group === nextGroup);
+  return hasTurnNowOrNext || runs.isNextToCheck(nodeId, now.monotonicMs) ? 0 : reportIntervalMs(state.brokers);
 }

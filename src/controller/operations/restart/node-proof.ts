@@ -17,6 +17,12 @@ export const MAX_ERROR_MS = 60_000;
 /** For a node that is ready, but whose listeners get no verdict. */
 export const MAX_UNPROVEN_MS = 300_000;
 
+/** As a clause; null: the node is ready. */
+export function whyUnready({ state: { brokers } }: Decision, nodeId: number, run: NodeRun): string | null {
+  const isFenced = brokers.get(nodeId) !== undefined && !brokers.isActive(nodeId);
+  return run.problem ?? (isFenced ? 'the broker is fenced' : null);
+}
+
 export class NodeProof {
   readonly #nodeId: number;
   /** Since when the broker has logged errors, without a further replica coming into sync. */
@@ -29,13 +35,13 @@ export class NodeProof {
 
   /** `run`: the node's new one. */
   step(decision: Decision, run: NodeRun): ListenerProof {
-    const { state, now } = decision;
+    const { now } = decision;
     const nodeId = this.#nodeId;
     if (run.hasFailedStart) return { kind: 'fail', problem: `node ${nodeId} does not start: ${run.problem}` };
-    const isFenced = state.brokers.get(nodeId) !== undefined && !state.brokers.isActive(nodeId);
-    if (run.problem !== null || isFenced) {
+    const unready = whyUnready(decision, nodeId, run);
+    if (unready !== null) {
       this.#unprovenSinceMs = null;
-      return this.awaitProgress(decision, run.problem ?? 'the broker is fenced');
+      return this.awaitProgress(decision, unready);
     }
     const proof = proveListeners(decision, nodeId);
     this.#unprovenSinceMs = proof.kind === 'wait' ? (this.#unprovenSinceMs ?? now.monotonicMs) : null;

@@ -28,6 +28,8 @@ const LATE_REPORT_MS = 5_000;
 const ORDER_MS = 1_000;
 const MAX_RUN_ID_LENGTH = 64;
 const MAX_CHANGES = 8;
+/** Of the nodes that wait for their check, so many report often. All of them would be too many reports. */
+const NEXT_TO_CHECK = 2;
 const NOT_COMPARED =
   'the old and new settings were not compared, because one of the releases cannot do that: change them in a later restart';
 
@@ -45,6 +47,8 @@ export class NodeRuns {
   readonly #checks = new Map<number, CheckOrder>();
   /** The nodes that have been sent a request for a check, and have not reported its result. */
   readonly #checking = new Set<number>();
+  /** Those that wait for another rack to finish, in the order of their first reports. */
+  readonly #waiting = new Set<number>();
   readonly #orders = new Map<number, { readonly runId: string; readonly untilMs: number }>();
   readonly #activeSinceMs: number;
 
@@ -60,10 +64,19 @@ export class NodeRuns {
     const [check, order] = [this.#checks.get(nodeId), this.#orders.get(nodeId)];
     const isDue = check !== undefined && check.checkId !== run.check?.checkId && !run.isStopping;
     if (!isDue) this.#checking.delete(nodeId);
+    const mayCheck = isDue && this.#tryBeginCheck(nodeId, nowMs);
+    if (isDue && !mayCheck) this.#waiting.add(nodeId);
+    else this.#waiting.delete(nodeId);
     return {
-      ...(isDue && this.#tryBeginCheck(nodeId, nowMs) && { checkId: check.checkId, checkTerms: check.checkTerms }),
+      ...(mayCheck && { checkId: check.checkId, checkTerms: check.checkTerms }),
       ...(order?.runId === run.runId && nowMs <= order.untilMs && { restartRunId: order.runId }),
     };
+  }
+
+  /** Whether the node should report often, so that its check begins as soon as the one before it has ended. */
+  isNextToCheck(nodeId: number, nowMs: number): boolean {
+    const reporting = this.#waiting.values().filter((id) => this.overdueMs(id, nowMs) === 0);
+    return this.#waiting.has(nodeId) && reporting.take(NEXT_TO_CHECK).some((id) => id === nodeId);
   }
 
   /** Invariant 1. */

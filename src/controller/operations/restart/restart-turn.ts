@@ -6,15 +6,15 @@
  * 1. A broker is demoted only after its node has said in this turn that it could start again, and may stop.
  * 2. A node gets its order only after a yes to "may these nodes stop?" that was asked for after their leaderships had
  *    moved, and only while no node outside of the turn is stopping. The shell gets that answer from `check-stop.ts`.
- * 3. The turn is done only when each node reports a new run, has been proven for a while (`node-proof.ts`), and copies
- *    no log.
+ * 3. The turn is done only when each node reports a new run, has been ready for a while, is proven (`node-proof.ts`),
+ *    and copies no log. The time for which it is ready runs while its listeners and configs are checked.
  */
 import { counted } from '../../../base/text/sentences.ts';
 import type { MetadataRecord } from '../../../metadata/records.ts';
 import { idsOf, nodesText, type RestartedNode, type StopTerms } from '../../../metadata/restart-job.ts';
 import { CopyingBrokers } from '../../brokers/copying-brokers.ts';
 import type { Decision } from '../context.ts';
-import { NodeProof } from './node-proof.ts';
+import { NodeProof, whyUnready } from './node-proof.ts';
 import { demotionRecords } from './restart-marks.ts';
 
 /** A node is silent while it checks its files and loads the metadata. It reports while its broker stops or starts. */
@@ -23,6 +23,8 @@ export const MAX_SILENCE_MS = 300_000;
 const DRAIN_MS = 2_000;
 const STAY_READY_MS = 5_000;
 const ASK_INTERVAL_MS = 1_000;
+/** Leaderships usually move at once. So after a demotion, checks are at first this many times their duration apart. */
+const MOVING_GAP_FACTOR = 3;
 /** A check that took longer describes the past. */
 const MAX_CHECK_MS = 5_000;
 
@@ -61,8 +63,10 @@ export class RestartTurn {
   readonly #terms: StopTerms;
   readonly #proofs = new Map<number, NodeProof>();
   #query: StopQuery = { kind: 'idle', untilMs: 0 };
+  #demotedMs = Number.NEGATIVE_INFINITY;
   #drainedMs: number | null = null;
   #readyMs: number | null = null;
+  #isProven = false;
   #copying = new CopyingBrokers();
 
   constructor(terms: StopTerms) {
@@ -83,8 +87,12 @@ export class RestartTurn {
     const { runs, now } = decision;
     const unready = nodes.flatMap((node) => awaitReturn(decision, node, this.#proofOf(node.nodeId)) ?? []);
     const [first] = unready;
+    const hasLostProof = this.#isProven && first !== undefined;
+    this.#isProven = first === undefined;
+    if (hasLostProof || !nodes.every((node) => isBackAndReady(decision, node))) this.#readyMs = null;
+    else this.#readyMs ??= now.monotonicMs;
     if (first === undefined) return this.#awaitCatchUp(decision, idsOf(nodes));
-    this.#readyMs = null;
+    this.#copying = new CopyingBrokers();
     const failure = unready.find(({ kind }) => kind === 'fail');
     if (failure !== undefined) return failure;
     const running = nodes.filter(({ nodeId, runId }) => {
@@ -118,9 +126,14 @@ export class RestartTurn {
     if (records.length > 0 || result.movablePartitions > 0) this.#drainedMs = null;
     if (records.length > 0) {
       this.#query = { kind: 'idle', untilMs: nowMs };
+      this.#demotedMs = nowMs;
       return { kind: 'demote', records };
     }
-    if (result.movablePartitions > 0) return wait(`moving ${counted(result.movablePartitions, 'leadership')} away`);
+    if (result.movablePartitions > 0) {
+      const gapMs = Math.min(ASK_INTERVAL_MS, MOVING_GAP_FACTOR * (endedMs - sentMs));
+      if (nowMs - this.#demotedMs < ASK_INTERVAL_MS) this.#query = { kind: 'idle', untilMs: sentMs + gapMs };
+      return wait(`moving ${counted(result.movablePartitions, 'leadership')} away`);
+    }
     this.#drainedMs ??= sentMs;
     const hasBroker = nodeIds.some((nodeId) => decision.state.brokers.get(nodeId) !== undefined);
     if (hasBroker && sentMs - this.#drainedMs < DRAIN_MS) {
@@ -133,12 +146,8 @@ export class RestartTurn {
 
   #awaitCatchUp(decision: Decision, nodeIds: readonly number[]): TurnStep {
     const nowMs = decision.now.monotonicMs;
-    if (this.#readyMs === null) {
-      this.#readyMs = nowMs;
-      this.#copying = new CopyingBrokers();
-    }
     const copying = this.#copying;
-    if (nowMs - this.#readyMs < STAY_READY_MS) return wait('catching up');
+    if (this.#readyMs === null || nowMs - this.#readyMs < STAY_READY_MS) return wait('catching up');
     if (!copying.tryFinish(decision)) return wait(null);
     this.#copying = new CopyingBrokers();
     const steps = nodeIds
@@ -156,6 +165,11 @@ export class RestartTurn {
 
 function wait(activity: string | null): TurnStep {
   return { kind: 'wait', activity };
+}
+
+function isBackAndReady(decision: Decision, { nodeId, runId }: RestartedNode): boolean {
+  const run = decision.runs.of(nodeId, decision.now.monotonicMs);
+  return run !== null && run.runId !== runId && !run.isStopping && whyUnready(decision, nodeId, run) === null;
 }
 
 /** null: the node has started again, and is proven. */

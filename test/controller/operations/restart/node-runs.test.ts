@@ -25,7 +25,7 @@ function requestedChecks() {
   };
   report();
   for (const id of IDS) runs.requestCheck(id, { monotonicMs: 0, wallMs: 1 }, []);
-  return { reported, report, finish };
+  return { runs, reported, report, finish };
 }
 
 test('lets one rack check at a time, and a node without a rack alone', () => {
@@ -53,4 +53,14 @@ test('a node that falls silent or stops during its check holds up no other', () 
   expect(report([2, 4, 5], 60_000)).toEqual([2]);
   reported.set(2, { ...RUN, isStopping: true });
   expect(report([2, 4, 5], 60_000)).toEqual([4]);
+});
+
+test('only the next two of the nodes that wait for their check report often', () => {
+  const { runs, report, finish } = requestedChecks();
+  const hurried = (nowMs = 0): readonly number[] => IDS.filter((id) => runs.isNextToCheck(id, nowMs));
+  for (const id of report()) finish(id);
+  expect(hurried()).toEqual([2, 4]);
+  expect(report([2])).toEqual([2]);
+  expect(hurried()).toEqual([4, 5]);
+  expect(hurried(60_000)).toEqual([]);
 });
