@@ -6,7 +6,7 @@
 import { assertNever } from '../../base/assert.ts';
 import { isSecretConfig } from '../../base/secret-configs.ts';
 import { isHarmless, isSecretValue } from '../../base/settings/shown-value.ts';
-import { sortedByKey } from '../../base/text/text-order.ts';
+import { compareText } from '../../base/text/text-order.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
 import { MIN_INSYNC_REPLICAS } from '../../metadata/min-isr.ts';
 import type { ConfigResourceType } from '../../metadata/records.ts';
@@ -33,6 +33,8 @@ import { TOPIC_CONFIGS } from './topic-configs.ts';
 type Context = Pick<ReadContext, 'state' | 'options'>;
 /** null: all configs. */
 type Names = readonly string[] | null;
+/** The descriptions of the configs that a topic does not set. All topics of a response share them. */
+type Defaults = Map<string, ConfigDescription>;
 
 const UNKNOWN: Omit<ConfigDefinition, 'what'> = { values: TEXT, defaultValue: null, brokerConfig: null };
 
@@ -62,11 +64,12 @@ function* describedResources(
 ): Items<DescribeConfigsReply['resources'][number]> {
   const budget = new ResponseSizeBudget(context.options.maxResponseBytes);
   const work = new StepWork(context.options);
+  const defaults: Defaults = new Map();
   for (const { resourceType, resourceName, names: asked } of command.resources) {
     const resource = { resourceType, resourceName };
     const names = command.onlyOwn && resourceType === 'TOPIC' ? ownNames(context, resourceName, asked) : asked;
     const problem = resourceProblem(context, resource);
-    const all = problem === null ? configsOf(context, resource, names) : [];
+    const all = problem === null ? configsOf(context, resource, names, defaults) : [];
     const documented = command.includeDocumentation === true;
     const configs = (names === null ? all : all.filter(({ name }) => names.includes(name))).map((config) =>
       documented ? withDocumentation(resource.resourceType, config) : config,
@@ -84,10 +87,15 @@ function ownNames({ state }: Context, topic: string, asked: Names): Names {
 }
 
 /** Contains at least those of `names` that the resource has. */
-function configsOf(context: Context, resource: ConfigResource, names: Names): readonly ConfigDescription[] {
+function configsOf(
+  context: Context,
+  resource: ConfigResource,
+  names: Names,
+  defaults: Defaults,
+): readonly ConfigDescription[] {
   switch (resource.resourceType) {
     case 'TOPIC':
-      return topicConfigs(context, resource.resourceName, names);
+      return topicConfigs(context, resource.resourceName, names, defaults);
     case 'BROKER':
       return brokerConfigs(context, resource.resourceName);
     case 'GROUP':
@@ -102,31 +110,37 @@ function configsOf(context: Context, resource: ConfigResource, names: Names): re
 /** The effective configs of a topic without configs of its own. */
 export function defaultTopicConfigs(context: Context): readonly ConfigDescription[] {
   // No topic has an empty name.
-  return topicConfigs(context, '', null);
+  return topicConfigs(context, '', null, new Map());
 }
 
-function topicConfigs(context: Context, topic: string, names: Names): ConfigDescription[] {
-  const { configs, brokers } = context.state;
-  const known = topicConfigsFor(brokers);
+function topicConfigs(context: Context, topic: string, names: Names, defaults: Defaults): ConfigDescription[] {
+  const known = topicConfigsFor(context.state.brokers);
+  const own = context.state.configs.configsOf('TOPIC', topic);
   // Those of the application, and what a cluster has brought along from Kafka's controllers.
-  const others = [...configs.configsOf('TOPIC', topic).keys()].filter((name) => !known.has(name));
-  const wanted = [...known.keys()]
-    .concat(others)
-    .filter((name) => names === null || names.includes(name))
-    .map((name): [string, ConfigDefinition | undefined] => [name, known.get(name) ?? FORMER_TOPIC_CONFIGS.get(name)]);
-  const sorted = others.length === 0 ? wanted : sortedByKey(wanted);
-  return sorted.map(([name, { values, defaultValue, brokerConfig } = UNKNOWN]) => {
-    const source = brokerConfig ?? name;
-    const own = configs.valueOf('TOPIC', topic, name);
-    const isSensitive = own !== null && isSecretValue('TOPIC', name, own, brokers.clusterKind());
-    const dynamic = brokerConfig === null ? null : configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, brokerConfig);
-    return described(name, values.type, isSensitive, [
-      { name, value: own, source: 'DYNAMIC_TOPIC_CONFIG' },
-      { name: source, value: dynamic, source: 'DYNAMIC_DEFAULT_BROKER_CONFIG' },
-      { name: source, value: ownFile(context, name), source: 'STATIC_BROKER_CONFIG' },
-      { name: source, value: defaultValue, source: 'DEFAULT_CONFIG' },
-    ]);
-  });
+  const others = [...own.keys()].filter((name) => !known.has(name));
+  const wanted = [...known.keys(), ...others].filter((name) => names === null || names.includes(name));
+  if (others.length > 0) wanted.sort(compareText);
+  const describe = (name: string): ConfigDescription =>
+    topicConfig(context, name, own.get(name) ?? null, known.get(name) ?? FORMER_TOPIC_CONFIGS.get(name));
+  return wanted.map((name) => (own.has(name) ? describe(name) : defaults.getOrInsertComputed(name, describe)));
+}
+
+function topicConfig(
+  context: Context,
+  name: string,
+  own: string | null,
+  { values, defaultValue, brokerConfig }: Omit<ConfigDefinition, 'what'> = UNKNOWN,
+): ConfigDescription {
+  const { configs, brokers } = context.state;
+  const source = brokerConfig ?? name;
+  const isSensitive = own !== null && isSecretValue('TOPIC', name, own, brokers.clusterKind());
+  const dynamic = brokerConfig === null ? null : configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, brokerConfig);
+  return described(name, values.type, isSensitive, [
+    { name, value: own, source: 'DYNAMIC_TOPIC_CONFIG' },
+    { name: source, value: dynamic, source: 'DYNAMIC_DEFAULT_BROKER_CONFIG' },
+    { name: source, value: ownFile(context, name), source: 'STATIC_BROKER_CONFIG' },
+    { name: source, value: defaultValue, source: 'DEFAULT_CONFIG' },
+  ]);
 }
 
 /** The default for a topic's config in this controller's configuration; null: Kafka's default. */
