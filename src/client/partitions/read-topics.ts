@@ -21,7 +21,8 @@ import { queryOptionsOf } from '../../schema/commands/query.ts';
 import type { Admin } from '../admin.ts';
 import { type FindMinimums, TopicFilter } from './topic-filter.ts';
 
-/** The topics of a list or the partitions of a description in one page, and the names in one request. */
+/** The topics in a page of a list, the partitions in a page of a description, and the names in one request. */
+const LIST_PAGE = 20_000;
 const PAGE = 5_000;
 const MAX_NAMES = 1_000;
 
@@ -64,7 +65,7 @@ async function* listed(admin: Reader, query: ListQuery): AsyncGenerator<ListTopi
   let cursor: TopicCursor | undefined;
   do {
     const from = cursor?.topic ?? '';
-    const { nextCursor, ...page } = await admin.execute({ ...query, limit: PAGE, ...(cursor && { cursor }) });
+    const { nextCursor, ...page } = await admin.execute({ ...query, limit: LIST_PAGE, ...(cursor && { cursor }) });
     yield { ...page, topics: page.topics.filter(({ name }) => name >= from) };
     cursor = nextCursor;
   } while (cursor !== undefined);

@@ -25,6 +25,7 @@ import { refusalOfForwarder } from './authorize-request.ts';
 import type { AccessState, Client } from './client.ts';
 import { tokenFilter } from './hidden-tokens.ts';
 import { withoutHidden } from './hidden-topics.ts';
+import { namesFrom } from './plugin-rights.ts';
 import { denialsOf, denialText, LOGIN_ENDED, type Rights, refuse } from './rights.ts';
 import { rightsOf } from './rights-of.ts';
 import { missingRoleFor, wrongBroker } from './role-rights.ts';
@@ -66,7 +67,8 @@ export function* authorizeInSteps(
     return rights.retry ?? part;
   }
   // A command that names its topics has a verdict on each. An explanation of a broker can also name others.
-  const maySee = rest === null || command.kind === 'Explain' ? rights.visibleTopics(command.kind) : null;
+  const from = command.kind === 'ListTopics' || command.kind === 'DescribeTopics' ? command.cursor?.topic : undefined;
+  const maySee = rest === null || command.kind === 'Explain' ? rights.visibleTopics(command.kind, from) : null;
   const maySeeConfigs =
     command.kind === 'DescribeTopics' && command.ignoresConfigs !== true
       ? rights.topicsWith('DESCRIBE_CONFIGS', () => describedNames(command, state))
@@ -118,9 +120,9 @@ function* firstDenied<C extends Command>(
   return denied;
 }
 
-function describedNames(command: DescribeTopicsCommand, { topics }: AccessState): readonly string[] {
-  if (command.topics === null) return Array.from(topics.all(), ({ name }) => name);
-  return onTopics('DESCRIBE', command.topics, topics).flatMap(({ resourceName }) => resourceName ?? []);
+function describedNames(command: DescribeTopicsCommand, state: AccessState): readonly string[] {
+  if (command.topics === null) return namesFrom(state, command.cursor?.topic ?? '');
+  return onTopics('DESCRIBE', command.topics, state.topics).flatMap(({ resourceName }) => resourceName ?? []);
 }
 
 function withFilter({ command, completion }: AllowedPart, filter: <R extends Reply>(reply: R) => R): AllowedPart {

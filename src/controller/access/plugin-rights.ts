@@ -55,10 +55,10 @@ export class PluginRights implements Rights {
     );
   }
 
-  visibleTopics(kind: Command['kind']): ((topic: string) => boolean) | null {
+  visibleTopics(kind: Command['kind'], from = ''): ((topic: string) => boolean) | null {
     if (kind === 'ListKeptTopics') return this.topicsWith('DESCRIBE', () => this.#state.keptNames?.() ?? []);
     if (kind !== 'ListTopics' && kind !== 'DescribeTopics' && kind !== 'PreviewChange') return null;
-    return this.topicsWith('DESCRIBE', () => Array.from(this.#state.topics.all(), ({ name }) => name));
+    return this.topicsWith('DESCRIBE', () => namesFrom(this.#state, from));
   }
 
   topicsWith(operation: Need['operation'], names: () => Iterable<string>): (topic: string) => boolean {
@@ -78,4 +78,9 @@ export class PluginRights implements Rights {
     if (verdict === null) this.#isUndecided = true;
     return verdict ?? true;
   }
+}
+
+/** The topics that a page can have, if it begins at this name. */
+export function namesFrom({ topics }: AccessState, from: string): readonly string[] {
+  return Array.from(topics.all(), ({ name }) => name).filter((name) => name >= from);
 }

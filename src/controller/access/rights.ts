@@ -18,8 +18,8 @@ export interface Rights {
   denies(need: Need): boolean;
   /** Those of a command's needs that must be checked. */
   relevant(needs: readonly Need[]): readonly Need[];
-  /** Which topics the reply to a command may list; null: all. */
-  visibleTopics(kind: Command['kind']): ((topic: string) => boolean) | null;
+  /** Which topics the reply to a command may list; null: all. `from`: no name in the reply is below it. */
+  visibleTopics(kind: Command['kind'], from?: string): ((topic: string) => boolean) | null;
   /** On which topics the client has this right. `names` are those that the result will be asked about. */
   topicsWith(operation: Need['operation'], names: () => Iterable<string>): (topic: string) => boolean;
   /** The rule that denies a need, for the log. */

@@ -123,6 +123,14 @@ test('asks a Java authorizer only about the topics that a command names', () => 
     expect(authorizeCommand(who, accessState(), command)).toMatchObject({ command });
 });
 
+test('asks a Java authorizer nothing about the topics before a page', () => {
+  const who = client('alice', { rules: plugin((action) => !action.endsWith(' orders') || null) });
+  for (const query of [LIST, { kind: 'DescribeTopics', topics: null } as const]) {
+    const command = { ...query, cursor: { topic: 'p', partition: 0 } };
+    expect(run(guardedWith([]), command, who)).toMatchObject({ topics: [{ name: 'salaries' }] });
+  }
+});
+
 test('shows the configs of a topic only to a client that may describe them', () => {
   const guarded = guardedWith([allow('DESCRIBE', '*'), allow('DESCRIBE_CONFIGS', 'orders')]);
   const topics = [{ configs: [{ name: 'retention.ms' }] }, { configs: [], areConfigsHidden: true }];
