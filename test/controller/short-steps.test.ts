@@ -2,8 +2,9 @@
 
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../src/base/random.ts';
+import { PROTECTED_TOPICS } from '../../src/base/settings/protected-topics.ts';
 import { randomUuid, type Uuid } from '../../src/base/uuid.ts';
-import type { Command } from '../../src/schema/commands/commands.ts';
+import type { Command, ElectLeadersReply } from '../../src/schema/commands/commands.ts';
 import { processorMs } from '../fixtures/processor-time.ts';
 import { heartbeat, registration, topic, worldOf } from './requests.ts';
 import { activeWorld } from './world.ts';
@@ -37,6 +38,32 @@ test('ends a batch after 1,000 records, and sooner if it removes large topics', 
   const large = ['a', 'b', 'c'].map((name) => topic(name, { partitions: 2_000, replicationFactor: 1 }));
   world.run({ kind: 'CreateTopics', topics: large, validateOnly: false });
   expect(sizesOf({ kind: 'DeleteTopics', topics: large.map(({ name }) => ({ name })) })).toEqual([2, 1]);
+});
+
+test('looks at the protected topics in steps when a default changes', () => {
+  const world = worldOf('native');
+  const configs = [{ name: 'retention.ms', value: '5' }];
+  const topics = CREATION.slice(0, 3_000).map((each) => ({ ...each, configs }));
+  world.run({ kind: 'CreateTopics', topics, validateOnly: false });
+  const setting = (name: string, value: string): Command => ({
+    kind: 'IncrementalAlterConfigs',
+    resources: [{ resourceType: 'BROKER', resourceName: '', configs: [{ name, operation: 'SET', value }] }],
+    validateOnly: false,
+  });
+  world.run(setting(PROTECTED_TOPICS, '*'));
+  const { outcome, reply } = world.run(setting('log.retention.ms', '1'));
+  expect([outcome.kind, reply]).toMatchObject(['transaction', { resources: [{ failure: null }] }]);
+});
+
+test('explains only the first 1,000 elections that are not needed, so that the reply stays small', () => {
+  const world = worldOf('native');
+  world.run({ kind: 'CreateTopics', topics: [topic('wide', { partitions: 1_001 })], validateOnly: false });
+  const partitions = Array.from({ length: 1_001 }, (_, partition) => ({ topic: 'wide', partition }));
+  const reply = world.run({ kind: 'ElectLeaders', electionType: 'PREFERRED', partitions }).reply as ElectLeadersReply;
+  expect(reply.partitions.slice(999).map(({ failure }) => failure)).toEqual([
+    { code: 'ELECTION_NOT_NEEDED', message: expect.stringContaining('wide-999') },
+    { code: 'ELECTION_NOT_NEEDED', message: 'no election is needed' },
+  ]);
 });
 
 test('handles a heartbeat with thousands of offline directories in one step', () => {

@@ -49,7 +49,7 @@ import { unknownRackProblem } from './leader-racks.ts';
 import { groupConflict, groupRangeOf, otherConfigProblem } from './other-configs.ts';
 import { elrEnabled, UNCLEAN_LEADER_ELECTION } from './replication-rules.ts';
 import { newTopicConfigProblem } from './topic-configs.ts';
-import { topicConfigConflict } from './topic-conflicts.ts';
+import { TopicConflicts } from './topic-conflicts.ts';
 
 type Alteration = AlterConfigsCommand | IncrementalAlterConfigsCommand;
 type AlteredResource = (AlterConfigsReply | IncrementalAlterConfigsReply)['resources'][number];
@@ -82,6 +82,7 @@ class ConfigAlteration {
   readonly #written = new Map<string, readonly ConfigRecord[]>();
   readonly #topicDefinitions: ConfigDefinitions;
   readonly #protection: TopicProtection;
+  readonly #conflicts: TopicConflicts;
   #changesMinIsr = false;
 
   constructor(decision: Decision, command: Alteration) {
@@ -89,6 +90,7 @@ class ConfigAlteration {
     this.#command = command;
     this.#builder = new BatchBuilder(decision.options);
     this.#protection = new TopicProtection(decision);
+    this.#conflicts = new TopicConflicts(decision);
     this.#topicDefinitions = topicConfigsFor(decision.state.brokers);
   }
 
@@ -128,7 +130,8 @@ class ConfigAlteration {
         ? failure('INVALID_REQUEST', `the request names ${resourceType} '${resourceName}' twice`)
         : twice(resource.configs);
       const wanted = problem ?? wantedOf(resource);
-      const records = isFailure(wanted) ? wanted : this.#records(resource, wanted);
+      const valid = isFailure(wanted) ? wanted : this.#records(resource, wanted);
+      const records = isFailure(valid) ? valid : ((yield* this.#protection.admit(resource, valid)) ?? valid);
       const warning = isFailure(records) ? undefined : this.#trialOf(resource)?.warning;
       const result = { resourceType, resourceName, failure: isFailure(records) ? records : null };
       this.results.push(warning === undefined ? result : { ...result, warning });
@@ -213,12 +216,7 @@ class ConfigAlteration {
     const isWritten = (name: string): boolean => records.some((record) => record.name === name);
     if (before.has(MINIMUM_FROM_FILE) && isWritten(MIN_INSYNC_REPLICAS) && !isWritten(MINIMUM_FROM_FILE))
       records.push({ kind: 'Config', resourceType, resourceName, name: MINIMUM_FROM_FILE, value: null });
-    return (
-      this.#conflict(resource, before, records) ??
-      this.#verdictOn(resource, wanted) ??
-      this.#protection.admit(resource, records) ??
-      records
-    );
+    return this.#conflict(resource, before, records) ?? this.#verdictOn(resource, wanted) ?? records;
   }
 
   /** Kafka's policy sees neither what AlterConfigs leaves out, nor unchanged values, except those of brokers. */
@@ -240,7 +238,7 @@ class ConfigAlteration {
   ): Failure | null {
     switch (resourceType) {
       case 'TOPIC':
-        return topicConfigConflict(this.#decision, before, records);
+        return this.#conflicts.of(before, records);
       case 'BROKER':
         return this.#trialOf({ resourceType, resourceName })?.failure ?? null;
       case 'GROUP':

@@ -37,6 +37,34 @@ interface KnownBroker {
   readonly file: DefaultsInFile;
 }
 
+type Changes = readonly Pick<ConfigRecord, 'name' | 'value'>[];
+
+/**
+ * Checks the topics of one request. They mostly have the same configs and get the same changes, which are then checked
+ * once. That matters with tiered storage, where the file of each broker counts.
+ */
+export class TopicConflicts {
+  readonly #context: Context;
+  #valid: { readonly before: ReadonlyMap<string, string>; readonly changes: Changes } | null = null;
+
+  constructor(context: Context) {
+    this.#context = context;
+  }
+
+  /** Whether exactly this had no conflict the last time. */
+  isKnownValid(before: ReadonlyMap<string, string>, changes: Changes): boolean {
+    const valid = this.#valid;
+    if (valid?.before !== before || valid.changes.length !== changes.length) return false;
+    return valid.changes.every(({ name, value }, at) => name === changes[at]?.name && value === changes[at].value);
+  }
+
+  of(before: ReadonlyMap<string, string>, changes: Changes): Failure | null {
+    const conflict = this.isKnownValid(before, changes) ? null : topicConfigConflict(this.#context, before, changes);
+    if (conflict === null) this.#valid = { before, changes };
+    return conflict;
+  }
+}
+
 /**
  * Returns why these changes conflict with each other or with the topic's configs `before`, or null. Any broker may get
  * a replica, so they must fit the defaults of each one whose file is known.
@@ -44,7 +72,7 @@ interface KnownBroker {
 export function topicConfigConflict(
   context: Context,
   before: ReadonlyMap<string, string>,
-  changes: readonly Pick<ConfigRecord, 'name' | 'value'>[],
+  changes: Changes,
 ): Failure | null {
   const ownOf = (name: string): string | null | undefined => {
     const change = changes.findLast((each) => each.name === name);

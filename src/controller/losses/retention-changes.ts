@@ -88,7 +88,7 @@ export class RetentionChanges {
     for (const write of writes) this.add(write);
   }
 
-  /** Only before the first query. */
+  /** The write of a broker must come before the first query, because their defaults are remembered. */
   add(write: ConfigWrite): void {
     if (!concernsRetention(write)) return;
     const { resourceType, resourceName, name } = write;

@@ -24,6 +24,10 @@ type Election = ElectLeadersReply['partitions'][number];
 /** The cost of an election and its line in the reply, in units of rows scanned. */
 const VISIT_COST = 400;
 
+/** Further ones get a short message, so that the reply for 100,000 partitions can be sent. */
+const MAX_EXPLAINED_UNNEEDED = 1_000;
+const NOT_NEEDED = failure('ELECTION_NOT_NEEDED', 'no election is needed');
+
 /** Decides elections. */
 export function electLeaders(decision: Decision, command: ElectLeadersCommand): Outcome {
   if (command.electionType === 'DESIGNATED' && command.partitions === null) {
@@ -42,6 +46,7 @@ class LeaderElections {
   readonly #builder: BatchBuilder;
   readonly #elections: RowElections;
   readonly #acceptable: AcceptableReplicas;
+  #unneeded = 0;
 
   constructor(decision: Decision, type: ElectionType) {
     this.#decision = decision;
@@ -113,6 +118,7 @@ class LeaderElections {
     if (this.#isNeeded(row)) {
       return this.#type === 'DESIGNATED' ? this.#designate(topic, row, name, leader) : this.#elect(topic, row, name);
     }
+    if (++this.#unneeded > MAX_EXPLAINED_UNNEEDED) return NOT_NEEDED;
     const leads = this.#decision.state.partitions.leaderOf(row);
     const why = this.#type === 'PREFERRED' ? 'the preferred replica is already the leader' : `broker ${leads} leads`;
     return failure('ELECTION_NOT_NEEDED', `partition ${name} needs no election: ${why}`);

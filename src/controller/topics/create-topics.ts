@@ -11,7 +11,7 @@ import { BatchBuilder } from '../batch-builder.ts';
 import { defaultTopicConfigs } from '../configs/describe-configs.ts';
 import { topicConfigsFor } from '../configs/former-topic-configs.ts';
 import { newTopicConfigProblem, type TopicConfigDefinition } from '../configs/topic-configs.ts';
-import { topicConfigConflict } from '../configs/topic-conflicts.ts';
+import { TopicConflicts } from '../configs/topic-conflicts.ts';
 import type { Decision } from '../context.ts';
 import { checkedUnit, type Deciding, type Outcome, type Steps } from '../outcome.ts';
 import { lastBatch } from '../partitions/row-scan.ts';
@@ -77,7 +77,7 @@ class TopicCreation {
   readonly #definitions: ReadonlyMap<string, TopicConfigDefinition>;
   readonly #namePolicy: (name: string) => Failure | null;
   readonly #reserved: readonly Reservation[];
-  #lastValidConfigs: NewTopic['configs'] = [];
+  readonly #conflicts: TopicConflicts;
 
   constructor(decision: Decision, command: CreateTopicsCommand) {
     this.#decision = decision;
@@ -86,6 +86,7 @@ class TopicCreation {
     this.#files = new FileBudget(decision);
     this.#definitions = topicConfigsFor(decision.state.brokers);
     this.#namePolicy = topicNamePolicy(decision.options.policies);
+    this.#conflicts = new TopicConflicts(decision);
     this.#reserved = reservations(decision.state);
     this.allowance = allowanceOf(decision, command);
   }
@@ -146,15 +147,18 @@ class TopicCreation {
     return this.allowance.take(count) ?? { partitions: count, replicationFactor, replicasOf };
   }
 
-  /** The topics of a request mostly have the same configs, which are then checked once. */
-  #configsProblem(topic: NewTopic): Failure | null {
-    const valid = this.#lastValidConfigs;
-    const isSame = ({ name, value }: NewTopic['configs'][number], at: number): boolean =>
-      name === valid[at]?.name && value === valid[at].value;
-    if (topic.configs.length === valid.length && topic.configs.every(isSame)) return null;
-    const problem = configsProblem(topic, this.#decision, this.#definitions);
-    if (problem === null) this.#lastValidConfigs = topic.configs;
-    return problem;
+  #configsProblem({ configs }: NewTopic): Failure | null {
+    // Only configs that have passed the checks below get to the one for conflicts.
+    if (configs.length === 0 || this.#conflicts.isKnownValid(NO_CONFIGS, configs)) return null;
+    const kind = this.#decision.state.brokers.clusterKind();
+    const seen = new Set<string>();
+    for (const { name, value } of configs) {
+      if (seen.has(name)) return failure('INVALID_CONFIG', `the config '${name}' is given twice`);
+      seen.add(name);
+      const problem = newTopicConfigProblem(kind, name, value, this.#definitions);
+      if (problem !== null) return problem;
+    }
+    return this.#conflicts.of(NO_CONFIGS, configs);
   }
 
   /** As in Kafka, the policy for configs checks those of a new topic too. */
@@ -231,20 +235,4 @@ class TopicCreation {
     const placer = this.#brokers.placerFor(topic.name, replicationFactor);
     return { partitions, replicationFactor, replicasOf: (_, out, at) => placer.place(replicationFactor, out, at) };
   }
-}
-
-function configsProblem(
-  topic: NewTopic,
-  decision: Decision,
-  definitions: ReadonlyMap<string, TopicConfigDefinition>,
-): Failure | null {
-  const kind = decision.state.brokers.clusterKind();
-  const seen = new Set<string>();
-  for (const { name, value } of topic.configs) {
-    if (seen.has(name)) return failure('INVALID_CONFIG', `the config '${name}' is given twice`);
-    seen.add(name);
-    const problem = newTopicConfigProblem(kind, name, value, definitions);
-    if (problem !== null) return problem;
-  }
-  return topic.configs.length === 0 ? null : topicConfigConflict(decision, NO_CONFIGS, topic.configs);
 }

@@ -11,6 +11,13 @@
  *    policy deletes or compacts messages, it keeps them for at least as long as before.
  */
 
+import {
+  eachInSteps,
+  HEAVY_ITEMS_PER_STEP,
+  LIGHT_ITEMS_PER_STEP,
+  PAUSE,
+  type Pausing,
+} from '../../base/collections/steps.ts';
 import { type Failure, failure } from '../../base/error.ts';
 import { LOSSLESS_TOPICS } from '../../base/lossless-topics.ts';
 import { isTrue, itemsOf } from '../../base/settings/config-values.ts';
@@ -47,6 +54,8 @@ export class TopicProtection {
   /** What the request has changed so far (invariant 2). */
   readonly #ofBrokers: ConfigWrite[] = [];
   readonly #ofTopics: ConfigWrite[] = [];
+  /** One for all topics, so that the defaults of the brokers are collected once. A request names each topic once. */
+  #forTopics: RetentionChanges | null = null;
 
   constructor(context: Context) {
     const { state, options } = context;
@@ -68,7 +77,7 @@ export class TopicProtection {
   }
 
   /** Returns why the records of a resource must not be written. Otherwise they count for the next resources. */
-  admit({ resourceType, resourceName }: ConfigResource, records: readonly ConfigRecord[]): Failure | null {
+  *admit({ resourceType, resourceName }: ConfigResource, records: readonly ConfigRecord[]): Pausing<Failure | null> {
     if (this.#protection.patterns.length === 0) return null;
     const isOfTopic = resourceType === 'TOPIC';
     if (isOfTopic && !isProtected(this.#protection, resourceName)) return null;
@@ -83,17 +92,19 @@ export class TopicProtection {
         resourceName,
       );
     const unclean = all.find(({ name }) => name === UNCLEAN_LEADER_ELECTION);
-    const refusal = unclean === undefined ? null : this.#uncleanProblem(unclean);
+    const refusal = unclean === undefined ? null : yield* this.#uncleanProblem(unclean);
     if (refusal !== null) return refusal;
     const writes = all.filter(concernsRetention);
     if (writes.length === 0) return null;
-    const problem = isOfTopic ? this.#topicProblem(resourceName, writes) : this.#defaultsProblem(writes);
-    if (problem === null) (isOfTopic ? this.#ofTopics : this.#ofBrokers).push(...writes);
-    return problem;
+    const problem = isOfTopic ? this.#topicProblem(resourceName, writes) : yield* this.#defaultsProblem(writes);
+    if (problem !== null) return problem;
+    (isOfTopic ? this.#ofTopics : this.#ofBrokers).push(...writes);
+    if (!isOfTopic) this.#forTopics = null;
+    return null;
   }
 
   /** An unclean election cuts off the messages that the new leader lacks. */
-  #uncleanProblem({ resourceType, resourceName, name, value }: ConfigWrite): Failure | null {
+  *#uncleanProblem({ resourceType, resourceName, name, value }: ConfigWrite): Pausing<Failure | null> {
     const { state, options } = this.#context;
     const ownOf = (topic: string): string | null => state.configs.valueOf('TOPIC', topic, name);
     const inFile = String(options.uncleanLeaderElection);
@@ -105,19 +116,28 @@ export class TopicProtection {
     }
     const isForAll = resourceType === 'BROKER' && resourceName === DEFAULT_BROKER_RESOURCE;
     if (!isForAll || !isTrue(value ?? inFile) || isTrue(ofAll)) return null;
-    const usesDefault = (topic: string): boolean => isProtected(this.#protection, topic) && ownOf(topic) === null;
-    if (![...state.topics.all()].some((topic) => usesDefault(topic.name))) return null;
-    return violation(`a protected topic uses this default, and ${harm}. First give each its own ${name}`, "'*'");
+    let seen = 0;
+    for (const topic of state.topics.all()) {
+      if (++seen % LIGHT_ITEMS_PER_STEP === 0) yield PAUSE;
+      if (isProtected(this.#protection, topic.name) && ownOf(topic.name) === null)
+        return violation(`a protected topic uses this default, and ${harm}. First give each its own ${name}`, "'*'");
+    }
+    return null;
   }
 
   #topicProblem(topic: string, writes: readonly ConfigWrite[]): Failure | null {
-    const harm = harmTo(topic, new RetentionChanges(this.#context, [...this.#ofBrokers, ...writes]));
+    this.#forTopics ??= new RetentionChanges(this.#context, this.#ofBrokers);
+    for (const write of writes) this.#forTopics.add(write);
+    const harm = harmTo(topic, this.#forTopics);
     return harm === null ? null : violation(`topic '${topic}' is protected, and ${harmText(harm)}`, topic);
   }
 
-  #defaultsProblem(writes: readonly ConfigWrite[]): Failure | null {
-    const changes = new RetentionChanges(this.#context, [...this.#ofBrokers, ...this.#ofTopics, ...writes]);
+  *#defaultsProblem(writes: readonly ConfigWrite[]): Pausing<Failure | null> {
+    const changes = new RetentionChanges(this.#context, [...this.#ofBrokers, ...writes]);
+    yield* eachInSteps(this.#ofTopics, (write) => changes.add(write));
+    let seen = 0;
     for (const topic of changes.ofDefaults().some(mayHarm) ? changes.candidates() : changes.namedTopics) {
+      if (++seen % HEAVY_ITEMS_PER_STEP === 0) yield PAUSE;
       const harm = isProtected(this.#protection, topic) ? harmTo(topic, changes) : null;
       if (harm === null) continue;
       const cure = `First give each protected topic its own ${harm.config}`;

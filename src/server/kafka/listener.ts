@@ -69,8 +69,6 @@ type OfConnection = Pick<
 >;
 
 const MAX_CONNECTIONS = 10_000;
-/** A leader that reports new ISRs of 100,000 partitions needs less. Decoding a request takes many times its size. */
-const MAX_REQUEST_BYTES = 8 * 1024 * 1024;
 /** Far more than a quorum has. */
 const MAX_KAFKA_CONTROLLERS = 100;
 const TIMEOUT_MS = 30_000;
@@ -132,8 +130,7 @@ export class KafkaListener {
       refused: log.refused,
       isSecure: 'encrypted' in socket,
     });
-    const maxRequestBytes = Math.min(MAX_REQUEST_BYTES, this.#options.maxRequestBytes);
-    const handler = new FrameHandler(context, account, maxRequestBytes, log);
+    const handler = new FrameHandler(context, account, this.#options.maxRequestBytes, log);
     const timeoutMs = this.#options.timeoutMs ?? TIMEOUT_MS;
     const cancelLoginTimeout = turns.after(timeoutMs, () => {
       if (session === null || session.caller.isKnown) return;

@@ -29,7 +29,7 @@ import { WireWriter } from './writer.ts';
 
 /**
  * Limit for the elements of all arrays in one request. A leader that reports new ISRs of 100,000 partitions needs
- * fewer. A frame full of empty names would block the controller for seconds.
+ * fewer. A frame full of empty names would take gigabytes once it is decoded.
  */
 const MAX_ELEMENTS = 500_000;
 const ANY_SIZE: RequestSize = { items: MAX_ELEMENTS, elements: MAX_ELEMENTS, textBytes: Number.POSITIVE_INFINITY };
