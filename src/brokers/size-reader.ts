@@ -1,8 +1,10 @@
 /** Asks Kafka's brokers how large their replicas are, and how full their disks. */
 import { isAbsolute } from 'node:path/posix';
+import { LIGHT_ITEMS_PER_STEP, PAUSE, type Pausing, withoutPauses } from '../base/collections/steps.ts';
 import { QuorateError } from '../base/error.ts';
 import { filledItemsOf } from '../base/settings/config-values.ts';
 import { CORDONED_LOG_DIRS } from '../metadata/configs.ts';
+import { awaitSteps } from '../net/kafka/awaited-steps.ts';
 import type { ResponseBody } from '../net/kafka/wire/apis.ts';
 import type { DiskReport, DiskTotals, LogDirectory, StoredReplica } from '../planner/broker-space.ts';
 import type { BrokerConnection, BrokerConnections } from './broker-connections.ts';
@@ -26,7 +28,7 @@ export async function replicaSizes(
   const byBroker = Map.groupBy(places, ({ brokerId }) => brokerId);
   const responses = await brokers.all(async (broker) => {
     const reported = await describeLogDirs(broker, byBroker.get(broker.brokerId) ?? []);
-    return [broker.brokerId, { current: replicasIn(reported), future: futuresIn(reported) }] as const;
+    return [broker.brokerId, { current: await awaitSteps(replicasIn(reported)), future: futuresIn(reported) }] as const;
   });
   const stored = new Map(responses);
   return places.map(
@@ -43,7 +45,7 @@ export async function disks({ first: broker }: BrokerConnections, _: null): Prom
     return {
       path,
       hasFailed: errorCode !== 0,
-      replicas: replicasIn([directory]).size,
+      replicas: withoutPauses(replicasIn([directory])).size,
       bytes: bytesOf(directory),
       volume,
     };
@@ -74,14 +76,14 @@ export function diskReports(
 
 export async function diskReport(broker: BrokerConnection, wanted: ReadonlySet<string> | null): Promise<DiskReport> {
   // The response has all replicas of the broker. It must not stay in memory during the next request.
-  const { paths, ...report } = await describeLogDirs(broker, null).then((reported) => {
+  const { paths, ...report } = await describeLogDirs(broker, null).then(async (reported) => {
     const working = reported.filter(isWorking);
     const futures = futuresIn(working);
     return {
       paths: reported.map(({ logDir }) => logDir),
       brokerId: broker.brokerId,
       directories: logDirectories(broker, working),
-      replicas: replicasIn(working, wanted),
+      replicas: await awaitSteps(replicasIn(working, wanted)),
       ...(futures.size > 0 && { futures }),
       ...(working.length < reported.length && { hasFailedDirectory: true as const }),
     };
@@ -171,15 +173,17 @@ async function configLists(broker: BrokerConnection, names: readonly string[]): 
 }
 
 /** By name, without the copies that are on their way between directories. `wanted` null: all. */
-function replicasIn(
+function* replicasIn(
   directories: readonly ReportedDirectory[],
   wanted: ReadonlySet<string> | null = null,
-): ReadonlyMap<string, StoredReplica> {
+): Pausing<ReadonlyMap<string, StoredReplica>> {
   const stored = new Map<string, StoredReplica>();
   if (wanted?.size === 0) return stored;
+  let seen = 0;
   for (const [directory, { topics }] of directories.entries()) {
     for (const { name: topic, partitions } of topics) {
       for (const { partitionIndex: partition, partitionSize: bytes, isFutureKey } of partitions) {
+        if (++seen % LIGHT_ITEMS_PER_STEP === 0) yield PAUSE;
         const name = nameOf({ topic, partition });
         if (!isFutureKey && (wanted?.has(name) ?? true)) stored.set(name, { bytes, directory });
       }

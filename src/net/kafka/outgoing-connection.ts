@@ -8,9 +8,10 @@ import type { Socket } from 'node:net';
 import { QuorateError } from '../../base/error.ts';
 import { type ChannelTls, hostOf } from '../channel/channel-tls.ts';
 import { authenticateOn } from '../sasl/authenticate-socket.ts';
+import { awaitSteps } from './awaited-steps.ts';
 import { type PeerProgram, programOf } from './peer-program.ts';
 import { KNOWN_APIS, type KnownApiName, type RequestFields, type ResponseBody } from './wire/apis.ts';
-import { decodeResponse, encodeRequest } from './wire/frames.ts';
+import { decodeResponse, decodeResponseInSteps, encodeRequest } from './wire/frames.ts';
 
 const SIZE_BYTES = 4;
 /** Kafka's own limit for a request. Its controllers send at most 8 MiB of records at a time. */
@@ -135,7 +136,7 @@ export class OutgoingConnection {
     if (theirs === undefined || version < Math.max(versions[0], theirs.minVersion))
       throw new QuorateError('UNSUPPORTED_VERSION', `the other side serves no version of ${api} that Quorate knows`);
     const frame = await this.exchange(encodeRequest(api, version, ++this.#count, this.#clientId, body));
-    return decodeResponse(api, version, frame).body;
+    return (await awaitSteps(decodeResponseInSteps(api, version, frame))).body;
   }
 
   /** Sends a request as it is, and returns the response. Both have their header, but not the four bytes of size. */

@@ -32,7 +32,7 @@ beforeEach(async () => {
     service: cluster.driver(1),
     node: ownNode(),
     listenerName: 'CONTROLLER',
-    maxRequestBytes: 1 << 30,
+    maxRequestBytes: 8 * 1024 * 1024,
     log: (_level, _event, detail) => lines.push(String(detail.message)),
     maxConnections: 50,
     timeoutMs: TIMEOUT_MS,

@@ -192,21 +192,40 @@ export function responseList<T>(
   return new EncodedList(elementCoder(response, path, apiVersion, flexible ?? Number.POSITIVE_INFINITY));
 }
 
+interface DecodedResponse<A extends KnownApiName> {
+  readonly correlationId: number;
+  readonly body: ResponseBody<A>;
+}
+
 /** Reads the response to a request of that version. Throws {@link WireError}. */
 export function decodeResponse<A extends KnownApiName>(
   api: A,
   apiVersion: number,
   bytes: Uint8Array,
-): { readonly correlationId: number; readonly body: ResponseBody<A> } {
+): DecodedResponse<A> {
+  return withoutPauses(decodeResponseInSteps(api, apiVersion, bytes));
+}
+
+/** The same in steps. */
+export function decodeResponseInSteps<A extends KnownApiName>(
+  api: A,
+  apiVersion: number,
+  bytes: Uint8Array,
+): Pausing<DecodedResponse<A>> {
   const coder = messageCoder(api, 'response', apiVersion, null);
-  return naming(`${api} response, version ${apiVersion}`, null, () => {
-    const reader = new WireReader(bytes);
-    const correlationId = reader.int32();
-    if (hasResponseTags(api, apiVersion)) skipTags(reader);
+  const reader = new WireReader(bytes);
+  reader.pauses = new Pauses();
+  let correlationId = 0;
+  const read = (): DecodedResponse<A> => {
+    if (reader.position === 0) {
+      correlationId = reader.int32();
+      if (hasResponseTags(api, apiVersion)) skipTags(reader);
+    }
     const body = coder.read(reader) as ResponseBody<A>;
     if (reader.left > 0) reader.fail(`${reader.left} bytes are left over`);
     return { correlationId, body };
-  });
+  };
+  return untilUnpaused(() => naming(`${api} response, version ${apiVersion}`, null, read));
 }
 
 function readHeader(reader: WireReader): RequestHeader {
