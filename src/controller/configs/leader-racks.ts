@@ -4,8 +4,11 @@ import { LEADER_RACKS, LeaderRacks, rackInConfig } from '../../base/settings/lea
 import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 
+const NO_PREFERENCE = new LeaderRacks(null);
+
 export function leaderRacksOf({ configs }: ReadonlyState): LeaderRacks {
-  return new LeaderRacks(configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, LEADER_RACKS));
+  const value = configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, LEADER_RACKS);
+  return value === null ? NO_PREFERENCE : new LeaderRacks(value);
 }
 
 /** A rack that is stored already may stay after its last broker has gone, so that it prevents no other change. */
