@@ -28,25 +28,23 @@ export function readJsonFile<T>(
   throw usageError(`${file}: ${where}${issue?.message ?? 'the content is not valid'}; write ${example}`);
 }
 
-/** A list that is checked only up to its first wrong item. `z.array` would keep an error for each of a million. */
-export function listOf<T>(item: ZodType<T>, minLength = 1): ZodType<T[]> {
-  return z
-    .array(z.unknown())
-    .min(minLength)
-    .transform((items, context) => {
-      const checked: T[] = [];
-      for (const one of items) {
-        const { data, error } = item.safeParse(one);
-        if (error === undefined) {
-          checked.push(data);
-          continue;
-        }
-        for (const { message, path } of error.issues)
-          context.addIssue({ code: 'custom', message, path: [checked.length, ...path] });
-        break;
-      }
-      return checked;
-    });
+/**
+ * A list that is checked only up to its first wrong item, and is not copied. `z.array` would keep an error or a copy
+ * for each of a million. So the items keep their unknown keys.
+ */
+export function listOf<T>(item: ZodType<T, T>, minLength = 1): ZodType<T[], T[]> {
+  let compiled: ZodType<T, T> | undefined;
+  const isWrong = (one: unknown): boolean => {
+    compiled ??= z.compile(item);
+    return !compiled.validate(one);
+  };
+  return z.custom<T[]>().check(({ value, issues }) => {
+    const wrong = Array.isArray(value) ? value.findIndex(isWrong) : -1;
+    if (wrong < 0 && Array.isArray(value) && value.length >= minLength) return;
+    const { error } = wrong < 0 ? z.array(item).min(minLength).safeParse(value) : item.safeParse(value[wrong]);
+    for (const { message, path } of error?.issues ?? [])
+      issues.push({ code: 'custom', input: value, message, path: wrong < 0 ? path : [wrong, ...path] });
+  });
 }
 
 function pathText(path: readonly PropertyKey[]): string {

@@ -75,6 +75,10 @@ describe('JSON', () => {
     expect(() => parseJson('[1,2,[3,4]]', 4)).toThrow('more values than the limit of 4');
   });
 
+  test.each(['{}', '{"partitions":[]}', '{"partitions":{"length":1}}'])('is refused without a list: %s', (text) => {
+    expect(() => readReassignment(fileOf(text), {})).toThrow(/input: partitions: .*array/);
+  });
+
   test('is refused with the place of its first wrong item', () => {
     const partitions = [[1], [1, 'x', 'y'], []].map((replicas, partition) => ({ topic: 't', partition, replicas }));
     expect(() => readReassignment(fileOf(JSON.stringify({ partitions })), {})).toThrow('partitions[1].replicas[1]: ');

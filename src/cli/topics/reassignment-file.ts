@@ -104,7 +104,7 @@ function planIn(text: string): string {
 export function readPartitions(file: string): readonly TopicPartition[] {
   const { partitions } = readJsonFile(file, PARTITIONS, PARTITIONS_EXAMPLE);
   checkOnce(file, partitions);
-  return partitions;
+  return partitions.map(({ topic, partition }) => ({ topic, partition }));
 }
 
 function checkOnce(file: string, partitions: readonly TopicPartition[]): void {
