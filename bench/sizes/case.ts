@@ -38,8 +38,8 @@ export const STATES = {
   fenced: (cluster) => !isInSomeIsr(cluster),
   /** The broker is unfenced again, but in no ISR. */
   lagging: isOutOfSync,
-  /** The broker is in its ISRs again, but others lead in its place. */
-  displaced: (cluster) => !isOutOfSync(cluster),
+  /** The broker's partitions have other preferred leaders than their present ones. */
+  displaced: hasPartition(({ replicas, leader }) => leader !== replicas[0]),
   demoted: UNSEEN,
   /** The broker's replicas are being reassigned. */
   moving: isMoving,
@@ -65,7 +65,7 @@ export interface Traits {
   readonly endsLeadership?: true;
   /** A process that starts serves nobody yet, so its stalls delay nothing. */
   readonly startsController?: true;
-  /** Kafka's controllers serve the request, but not in this form at this size. */
+  /** It is not compared with Kafka's controllers, although they list its request. */
   readonly isBeyondKafka?: true;
 }
 
@@ -104,9 +104,17 @@ export function labelOf({ via, name }: Case): string {
   return `${via} ${name}`;
 }
 
-/** The fewest cases that lead from one state to another; null: none do. Requests in Kafka's protocol are preferred. */
+/** Whether it needs nothing of Quorate's own, so that it can run on Kafka's controllers. */
+export function isPortable({ via }: Case): boolean {
+  return via === 'kafka' || via === 'node';
+}
+
+/** The fewest cases that lead from one state to another, if possible only portable ones; null: none do. */
 export function route(cases: readonly Case[], from: State, to: State): readonly Case[] | null {
-  const steps = cases.toSorted((a, b) => Number(b.via === 'kafka') - Number(a.via === 'kafka'));
+  return shortestRoute(cases.filter(isPortable), from, to) ?? shortestRoute(cases, from, to);
+}
+
+function shortestRoute(steps: readonly Case[], from: State, to: State): readonly Case[] | null {
   const routes = new Map<State, readonly Case[]>([[from, []]]);
   for (const [state, before] of routes)
     for (const step of steps) if (step.from === state && !routes.has(step.to)) routes.set(step.to, [...before, step]);

@@ -12,6 +12,7 @@ import type { SizedCluster } from './cluster/sized-cluster.ts';
 import { fillIn, type Given, type Words, wordsOf } from './interfaces.ts';
 
 const TIMEOUT_MS = 150_000;
+const QUOTED_BYTES = 250;
 
 export interface CommandDetails extends Traits {
   readonly user?: string;
@@ -60,11 +61,11 @@ export function command(line: string, details: CommandDetails = {}): Case {
       const [code, signal] = await ended;
       const check = (): void => {
         if (code !== exitCode)
-          throw new Error(`it has ended with ${code ?? signal}: ${endOf(errors) || endOf(output)}`);
+          throw new Error(`it has ended with ${code ?? signal}: ${endOf(errors) || startOf(output)}`);
         if (times === 0) throw new Error('there was nothing to show');
         const found = prints === undefined ? times : printed();
         if (found < times)
-          throw new Error(`it has printed "${text}" ${found} times instead of ${times}: ${endOf(output)}`);
+          throw new Error(`it has printed "${text}" ${found} times instead of ${times}: ${startOf(output)}`);
       };
       return existsSync(usageFile) ? { check, usage: JSON.parse(readFileSync(usageFile, 'utf8')) as Usage } : { check };
     };
@@ -81,6 +82,10 @@ function occurrences(text: string, bytes: Buffer): number {
   return count;
 }
 
+function startOf(file: string): string {
+  return readFileSync(file).subarray(0, QUOTED_BYTES).toString().trim();
+}
+
 function endOf(file: string): string {
-  return readFileSync(file).subarray(-250).toString().trim();
+  return readFileSync(file).subarray(-QUOTED_BYTES).toString().trim();
 }

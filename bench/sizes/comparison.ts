@@ -3,7 +3,7 @@ import { APIS, type ApiName } from '../../src/net/kafka/wire/apis.ts';
 import type { Controllers } from '../options.ts';
 import { ms, quantile } from '../table.ts';
 import { KAFKA_MAX_RECORDS } from './batches.ts';
-import type { Case } from './case.ts';
+import { type Case, isPortable } from './case.ts';
 import { commonVersion } from './interfaces.ts';
 import { casesFor, type SizeOptions } from './options.ts';
 import { errorText } from './results.ts';
@@ -25,9 +25,7 @@ export async function compareWithKafka(options: SizeOptions): Promise<number> {
   let missed = 0;
   console.log('| operation | size | Quorate | Kafka | ratio |\n|---|---|---|---|---|');
   for (const shape of options.shapes) {
-    const cases = casesFor(shape, options).filter(
-      ({ via, isBeyondKafka }) => ['kafka', 'node'].includes(via) && !isBeyondKafka,
-    );
+    const cases = casesFor(shape, options).filter((one) => isPortable(one) && !one.isBeyondKafka);
     if (cases.length === 0) continue;
     const kafka = new Map(await Array.fromAsync(timesOf('kafka', shape, cases, options, null)));
     if (kafka.size === 0) continue;

@@ -1,7 +1,7 @@
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { describe, expect, it } from 'vitest';
 import { batches } from '../../bench/sizes/batches.ts';
-import { labelOf, newCase, route } from '../../bench/sizes/case.ts';
+import { isPortable, labelOf, newCase, route } from '../../bench/sizes/case.ts';
 import { CASES } from '../../bench/sizes/cases/all.ts';
 import { rowOf } from '../../bench/sizes/growth.ts';
 import type { Figures } from '../../bench/sizes/measure.ts';
@@ -48,6 +48,13 @@ describe('the cases of the benchmark of sizes', () => {
 
   it('can each run alone on a filled cluster', () => {
     expect(CASES.filter(({ from }) => route(CASES, 'filled', from) === null).map(labelOf)).toEqual([]);
+  });
+
+  it("can be repeated on Kafka's controllers without a step that only Quorate has", () => {
+    const needsQuorate = CASES.filter(isPortable).filter(({ from, to }) =>
+      [route(CASES, 'filled', from), route(CASES, to, from)].some((steps) => !steps?.every(isPortable)),
+    );
+    expect(needsQuorate.map(labelOf)).toEqual([]);
   });
 
   it('have different names', () => {

@@ -18,6 +18,8 @@ import { aclCount, totalOf } from './counts.ts';
 
 /** In Kafka's protocol, this number matches every value. */
 const ANY = 1;
+/** Both kinds of controllers remove at most so many ACLs for one request. */
+const MAX_REMOVED = 10_000;
 const ALL: AclFilter = {
   ...{ resourceType: null, resourceName: null, patternType: null },
   ...{ principal: null, host: null, operation: null, permissionType: null },
@@ -39,7 +41,7 @@ function aclLists(cluster: SizedCluster, acls: readonly Acl[]): readonly (readon
 
 function principalFilters(cluster: SizedCluster): readonly (readonly AclFilter[])[] {
   const groups = Map.groupBy(cluster.content.acls, ({ principal }) => principal);
-  return batches(cluster, groups, ([, acls]) => ({ bytes: 50, records: acls.length })).map((some) =>
+  return batches({ maxRecords: MAX_REMOVED }, groups, ([, acls]) => ({ bytes: 50, records: acls.length })).map((some) =>
     some.map(([principal]) => ({ ...ALL, principal })),
   );
 }

@@ -1,6 +1,7 @@
 /** Queries about brokers, and a broker's way out of the cluster and back. */
 import { must } from '../../../src/base/assert.ts';
 import { newUuid } from '../../../src/embedded/new-uuid.ts';
+import type { RequestFields } from '../../../src/net/kafka/wire/apis.ts';
 import { batches } from '../batches.ts';
 import { about, type Case } from '../case.ts';
 import { byTopic, type CopiedPartition } from '../cluster/metadata-copy.ts';
@@ -13,7 +14,12 @@ import { brokerCount, one, replicaCount, replicasOfBroker, totalOf } from './cou
 
 const FENCES = { what: 'that fences', to: 'fenced' } as const;
 const UNFENCES = { what: 'that unfences', from: 'fenced', to: 'lagging', afterwards: startHeartbeats } as const;
-const REJOINS = { what: 'for all replicas of a broker', from: 'lagging', to: 'displaced' } as const;
+const REJOINS = {
+  what: 'for all replicas of a broker',
+  from: 'lagging',
+  to: 'filled',
+  afterwards: returnLeaderships,
+} as const;
 const ELECTS = { from: 'displaced', to: 'filled', afterwards: requirePreferredLeaders } as const;
 const UNREGISTERS = { to: 'unregistered' } as const;
 const REGISTERS = { from: 'unregistered', to: 'fenced', afterwards: keepEpoch } as const;
@@ -40,8 +46,21 @@ function keepEpoch({ broker }: SizedCluster, [response]: readonly { readonly bro
   broker.epoch = must(response, 'the broker has registered').brokerEpoch;
 }
 
-function displaced({ copy, broker }: SizedCluster): readonly CopiedPartition[] {
-  return copy.partitionsWhere(({ replicas, leader }) => replicas[0] === broker.id && leader !== broker.id);
+function displaced(cluster: SizedCluster): readonly CopiedPartition[] {
+  return replicasOfBroker(cluster).filter(({ replicas, leader }) => leader !== replicas[0]);
+}
+
+function elections(cluster: SizedCluster): readonly RequestFields<'ElectLeaders'>[] {
+  return partitionLists(cluster, displaced(cluster)).map((some) => ({
+    topicPartitions: byTopic(some, ({ name }, own) => ({ topic: name, partitions: own.map(({ index }) => index) })),
+  }));
+}
+
+/** Quorate does this by itself after some seconds. So an election may not be needed any more, and cannot be timed. */
+async function returnLeaderships(cluster: SizedCluster): Promise<void> {
+  await cluster.updateCopy();
+  for (const request of elections(cluster)) await cluster.leader.connection.request('ElectLeaders', request);
+  await requirePreferredLeaders(cluster);
 }
 
 async function requirePreferredLeaders(cluster: SizedCluster): Promise<void> {
@@ -136,7 +155,28 @@ const QUERIES: readonly Case[] = [
   command('cluster restart --dry-run', { exitCode: 10, prints: ['Turn ', brokerCount] }),
 ];
 
-/** Each group takes the broker once around: fenced, unfenced, in sync again, and leading again. */
+const ELECTIONS: readonly Case[] = [
+  kafka(
+    'AlterPartitionReassignments',
+    (cluster) =>
+      partitionLists(cluster, replicasOfBroker(cluster)).map((some) => ({
+        topics: byTopic(some, ({ name }, own) => ({
+          name,
+          partitions: own.map(({ index, replicas }) => ({
+            partitionIndex: index,
+            replicas: [...replicas.slice(1), ...replicas.slice(0, 1)],
+          })),
+        })),
+      })),
+    { what: 'that only reorders', to: 'displaced' },
+  ),
+  kafka('ElectLeaders', elections, { ...ELECTS, what: 'for the partitions of a broker' }),
+  library('ElectLeaders', () => [{ electionType: 'PREFERRED' as const, partitions: null }], { ...ELECTS, what: 'all' }),
+  command('partitions elect --type preferred --all --yes', ELECTS),
+  change('elect-leaders', () => ({ topic: null, partition: null }), ELECTS),
+];
+
+/** Each group takes the broker out of the cluster, and back into its ISRs. */
 const OUTAGES: readonly Case[] = [
   kafka(
     'BrokerHeartbeat',
@@ -164,14 +204,6 @@ const OUTAGES: readonly Case[] = [
       })),
     REJOINS,
   ),
-  kafka(
-    'ElectLeaders',
-    (cluster) =>
-      partitionLists(cluster, displaced(cluster)).map((some) => ({
-        topicPartitions: byTopic(some, ({ name }, own) => ({ topic: name, partitions: own.map(({ index }) => index) })),
-      })),
-    { ...ELECTS, what: 'for the partitions of a broker' },
-  ),
 
   library(
     'BrokerHeartbeat',
@@ -183,7 +215,6 @@ const OUTAGES: readonly Case[] = [
     expects: [one, ({ isFenced }) => Number(!isFenced)],
   }),
   library('AlterPartition', isrChanges, REJOINS),
-  library('ElectLeaders', () => [{ electionType: 'PREFERRED' as const, partitions: null }], { ...ELECTS, what: 'all' }),
 
   kafka('UnregisterBroker', async (cluster) => [await stopHeartbeats(cluster)], UNREGISTERS),
   kafka(
@@ -191,7 +222,6 @@ const OUTAGES: readonly Case[] = [
     ({ broker, controllers, leader }) => [registrationOf(broker, controllers.clusterId, leader.connection)],
     REGISTERS,
   ),
-  command('partitions elect --type preferred --all --yes', ELECTS),
 
   library('UnregisterBroker', async (cluster) => [await stopHeartbeats(cluster)], UNREGISTERS),
   library(
@@ -214,7 +244,6 @@ const OUTAGES: readonly Case[] = [
     REGISTERS,
   ),
   command('brokers unregister :broker --yes', { from: 'fenced', to: 'unregistered' }),
-  change('elect-leaders', () => ({ topic: null, partition: null }), ELECTS),
 
   controlledShutdown,
   kafka('UnregisterBroker', ({ broker }) => [{ brokerId: broker.id }], {
@@ -272,5 +301,5 @@ const DIRECTORIES: readonly Case[] = [
 
 export const BROKERS: readonly Case[] = about(
   ['topics', 'brokers'],
-  [...QUERIES, ...OUTAGES, ...DEMOTIONS, ...DIRECTORIES],
+  [...QUERIES, ...ELECTIONS, ...OUTAGES, ...DEMOTIONS, ...DIRECTORIES],
 );

@@ -67,7 +67,9 @@ async function tokenWords(cluster: SizedCluster): Promise<Words> {
 }
 
 const PASSWORDS: readonly Case[] = [
+  // Kafka's controllers list this request, but never respond to it.
   kafka('DescribeUserScramCredentials', () => [{ users: null }], {
+    isBeyondKafka: true,
     expects: [userCount, ({ results }) => results.length],
   }),
   library('DescribeUserScramCredentials', () => [{ users: null }], {
