@@ -18,7 +18,8 @@ import { TopicProtection } from './topic-protection.ts';
 
 type Deletion = DeleteTopicsReply['topics'][number];
 
-/** The removal of so many partitions takes about as long as one ordinary record. */
+/** How long a removal takes, in ordinary records. Every controller also notes the topic for a restore. */
+const RECORDS_PER_TOPIC = 3;
 const PARTITIONS_PER_RECORD = 4;
 
 /** Decides the deletion of topics. */
@@ -58,7 +59,10 @@ function* deletion(decision: Decision, command: DeleteTopicsCommand): Deciding {
     if (keptForMs > 0 && isTrue(state.configs.valueOf('TOPIC', topic.name, TIERED)))
       tiered.push(selectorText(selector));
     if (builder.isFull) yield builder.take();
-    builder.add({ kind: 'RemoveTopic', topicId: topic.id }, 1 + topic.partitionCount / PARTITIONS_PER_RECORD);
+    builder.add(
+      { kind: 'RemoveTopic', topicId: topic.id },
+      RECORDS_PER_TOPIC + topic.partitionCount / PARTITIONS_PER_RECORD,
+    );
   }
   yield* lastBatch(builder);
   const isKept = keptForMs > 0 && results.some((result) => result.failure === null);

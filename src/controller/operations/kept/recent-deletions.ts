@@ -2,6 +2,8 @@
  * What the metadata said about the topics that were deleted lately. Every controller notes that as it applies the log,
  * so the nodes learn it even if the active controller dies right after a deletion. Later, only the nodes remember it.
  */
+
+import { must } from '../../../base/assert.ts';
 import { isTrue } from '../../../base/settings/config-values.ts';
 import type { Uuid } from '../../../base/uuid.ts';
 import { isDirectoryOnline } from '../../../metadata/partitions/directory-table.ts';
@@ -27,6 +29,9 @@ export class RecentDeletions {
   readonly #state: ReadonlyState;
   /** The oldest first. A deletion that was rolled back stays here, so check that its topic is gone. */
   readonly #deletions = new Map<Uuid, Deletion>();
+  /** One for all time, because a new one would first skip the place of each deletion that was forgotten. */
+  readonly #inOrder = this.#deletions.values();
+  #lastTaken: Deletion | undefined;
   #partitions = 0;
   #version = 0;
 
@@ -54,7 +59,8 @@ export class RecentDeletions {
     if (topic === undefined || keepMs(state) === 0 || state.brokers.clusterKind() !== 'kafka') return;
     this.#forget(topicId);
     if (topic.partitionCount > MAX_PARTITIONS.ofOneTopic) return;
-    for (const { topic: oldest, appliedMs } of this.#deletions.values()) {
+    while (this.#deletions.size > 0) {
+      const { topic: oldest, appliedMs } = this.#oldest();
       const isFull = areTooMany(state, this.#deletions.size + 1, this.#partitions + topic.partitionCount);
       if (!isFull && monotonicMs - appliedMs < REMEMBERED_MS) break;
       this.#forget(oldest.topicId);
@@ -71,6 +77,13 @@ export class RecentDeletions {
     };
     this.#deletions.set(topicId, { topic: deleted, appliedMs: monotonicMs, version: ++this.#version });
     this.#partitions += topic.partitionCount;
+  }
+
+  /** There must be one. */
+  #oldest(): Deletion {
+    while (this.#lastTaken === undefined || this.#deletions.get(this.#lastTaken.topic.topicId) !== this.#lastTaken)
+      this.#lastTaken = must(this.#inOrder.next().value, 'all deletions before the iterator are forgotten');
+    return this.#lastTaken;
   }
 
   #forget(topicId: Uuid): void {
