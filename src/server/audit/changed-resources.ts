@@ -63,7 +63,9 @@ const DESCRIBERS: Describers = {
     for (const { name, topicId } of topics) yield { resource: topicResource(name), detail: `id ${topicId}` };
   },
   *CreatePartitions(command, { topics }, changes) {
-    for (const [at, { name, failure }] of topics.entries()) {
+    // Refused topics are skipped within one step, so the loop creates nothing for them.
+    for (let at = 0; at < topics.length; at++) {
+      const { name, failure } = topics[at] as (typeof topics)[number];
       if (failure !== null) continue;
       const effects = effectsOf(changes?.ofPartitions(name), () => null);
       yield { resource: topicResource(name), detail: `partitions ${command.topics[at]?.count}`, ...effects };
