@@ -37,7 +37,8 @@ function newRetention(
   }));
   return batches(cluster, resources, ({ resourceName, configs }) => ({
     bytes: resourceName.length + 10 + 40 * configs.length,
-    records: configs.length,
+    // Kafka may add a record that clears the ELRs.
+    records: configs.length + Number(keepsOthers),
   }));
 }
 

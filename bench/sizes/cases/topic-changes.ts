@@ -27,7 +27,8 @@ function newTopics(cluster: SizedCluster): readonly (readonly Topic[])[] {
   const topics = cluster.content.topics.map((topic) => ({ ...topic, partitions: Math.min(topic.partitions, WIDEST) }));
   return batches(cluster, topics, ({ name, partitions, configs }) => ({
     bytes: name.length + 20 + 40 * configs.length,
-    records: 1 + partitions + configs.length,
+    // With a minimum of replicas in sync, Kafka also writes a record that clears the ELRs.
+    records: 2 + partitions + configs.length,
     newPartitions: partitions,
   }));
 }
