@@ -9,7 +9,7 @@ export function isOfNode(command: Command): boolean {
   return isBrokerCommand(command) || command.kind === 'ReportNode';
 }
 
-/** Such a command changes no broker's registration, and can be decided again after its records were rolled back. */
+/** Such a command can be decided again after its records were rolled back. */
 export function mayGiveWay(command: Command): boolean {
   return !isOfNode(command) && !NEVER_GIVE_WAY.has(command.kind);
 }

@@ -6,7 +6,7 @@
  * 1. Records are applied and encoded before they are appended; if that fails, nothing is appended and the node resigns.
  * 2. No other records are written between those of a transaction.
  * 3. `stableOffset` never goes back while active; the state can always be rolled back to it.
- * 4. No heartbeat that is accepted waits for an administrator's transaction, as long as that gives way.
+ * 4. A heartbeat that changes nothing waits for no open transaction, unless that concerns its broker.
  */
 
 import { assert, assertNever } from '../../base/assert.ts';
@@ -330,11 +330,11 @@ export class ActiveController {
   }
 
   /**
-   * Responses wait until the log is committed up to here. An administrator's transaction is left out: the only
-   * responses within it are to queries that began before it, and to heartbeats, which it does not concern.
+   * Responses wait until the log is committed up to here. An open transaction is left out: the only
+   * responses within it are to queries that began before it, and to heartbeats that it does not concern.
    */
   get #awaitedOffset(): Offset {
-    return this.#transactions.administratorsStartOffset ?? this.#context.raft.logEndOffset;
+    return this.#transactions.startOffset ?? this.#context.raft.logEndOffset;
   }
 
   /** Answers a command once the log that it is based on is committed, and this node's leadership is confirmed. */
@@ -348,8 +348,8 @@ export class ActiveController {
   }
 
   /**
-   * Heartbeats that change nothing are answered even between the steps of a transaction. The others wait for its end,
-   * and so do refused ones, because a part of the transaction's ACLs may be the cause.
+   * Heartbeats that change nothing are answered even between the steps of a transaction. The others wait for its end.
+   * So do those whose reply may rest on its records: of a broker that it concerns, or refused by a part of its ACLs.
    */
   #heartbeatStep(): boolean {
     const { isOpen } = this.#transactions;
@@ -358,15 +358,15 @@ export class ActiveController {
     if (next === undefined) return false;
     const outcome = this.#execute(next, this.#context.now());
     const writes = outcome.kind === 'transaction' || (outcome.kind === 'records' && outcome.records.length > 0);
-    if (!isOpen || (!writes && outcome.kind !== 'failed')) {
+    const brokerId = next.command.kind === 'BrokerHeartbeat' ? next.command.brokerId : -1;
+    if (!isOpen || (!writes && outcome.kind !== 'failed' && !this.#transactions.concerns(brokerId))) {
       this.#perform(outcome, next);
       return true;
     }
     sometimes('driver: heartbeat held by a transaction');
     this.#heldHeartbeats.offer(next);
     this.#hasHeldChange ||= writes;
-    if (writes && next.command.kind === 'BrokerHeartbeat')
-      this.#controller.noteContact(next.command.brokerId, this.#context.now().monotonicMs);
+    if (writes) this.#controller.noteContact(brokerId, this.#context.now().monotonicMs);
     return true;
   }
 

@@ -129,6 +129,15 @@ test('a change no longer gives way when half of its time has passed', () => {
   expect(node.driver.inspect().state.partitions.assignedTo(102)).toBe(PARTITIONS / 2);
 });
 
+test('a fencing holds up the heartbeats of its own broker, and no others', () => {
+  const { node, first, second } = scene();
+  node.run(create('large', PARTITIONS));
+  const fenced = begin(node, { ...first, wantFence: true });
+  const [own, other] = [node.submit(first), node.submit(second)];
+  node.settleWithoutDisk();
+  expect([fenced, own, other].map(([result]) => codeOf(result))).toEqual(['nothing yet', 'nothing yet', 'reply']);
+});
+
 test('a fencing gives way to nothing', () => {
   const { node, first, second } = scene();
   node.run(create('large', PARTITIONS));

@@ -47,7 +47,8 @@ interface RunningTransaction {
   readonly startOffset: Offset;
   /** Where each of its batches begins, so that it can be rolled back in steps. */
   readonly batchOffsets: Offset[];
-  /** It changes no broker's registration, and its command may be decided again. */
+  readonly brokerIds: Set<number>;
+  /** Its command may be decided again. */
   readonly isOfAdministrator: boolean;
   /** A batch that was refused because the uncommitted tail was full. It is retried when the tail has shrunk. */
   blocked: readonly MetadataRecord[] | null;
@@ -84,9 +85,14 @@ export class Transactions {
     return (this.#running?.aborting ?? null) !== null;
   }
 
-  /** Where the open transaction begins, if it is an administrator's. Otherwise null. */
-  get administratorsStartOffset(): Offset | null {
-    return this.#running?.isOfAdministrator === true ? this.#running.startOffset : null;
+  /** Where the open transaction begins. Without one, null. */
+  get startOffset(): Offset | null {
+    return this.#running?.startOffset ?? null;
+  }
+
+  /** Whether the open transaction's command, or one of its records so far, is about this broker. */
+  concerns(brokerId: number): boolean {
+    return this.#running?.brokerIds.has(brokerId) === true;
   }
 
   /** When the caller's command times out. */
@@ -97,13 +103,15 @@ export class Transactions {
 
   begin({ name, before = [], steps }: TransactionOutcome<unknown>, caller: Caller | null): void {
     const { write, raft } = this.#context;
+    const command = caller?.waiting.command;
     const refusedBefore = write(before, false);
-    const transaction = {
+    const transaction: RunningTransaction = {
       name,
       steps,
       startOffset: raft.logEndOffset,
       batchOffsets: [],
-      isOfAdministrator: caller !== null && mayGiveWay(caller.waiting.command),
+      brokerIds: new Set(command !== undefined && 'brokerId' in command ? [command.brokerId] : []),
+      isOfAdministrator: command !== undefined && mayGiveWay(command),
       blocked: null,
       aborting: null,
       caller,
@@ -133,6 +141,7 @@ export class Transactions {
     const refusal = this.#context.write(records, true);
     if (refusal === null) {
       transaction.batchOffsets.push(baseOffset);
+      for (const record of records) if ('brokerId' in record) transaction.brokerIds.add(record.brokerId);
       return true;
     }
     if (refusal.code === 'UNCOMMITTED_TAIL_FULL') sometimes('driver: transaction waits for its tail to commit');
