@@ -2,12 +2,12 @@
 
 const DECODER = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 const ENCODER = new TextEncoder();
-const LONE_SURROGATE = /\p{Surrogate}/u;
-const SHORT = 32;
+const SHORT_TO_READ = 32;
+const SHORT_TO_WRITE = 50;
 
 /** The text of `bytes[start, end)`, or null if they are not UTF-8. */
 export function readUtf8(bytes: Uint8Array, start: number, end: number): string | null {
-  if (end - start < SHORT) {
+  if (end - start < SHORT_TO_READ) {
     let text = '';
     let i = start;
     for (; i < end; i++) {
@@ -29,17 +29,16 @@ export function readUtf8(bytes: Uint8Array, start: number, end: number): string 
  * bytes, or -1 if the text contains half of a surrogate pair, which has no UTF-8.
  */
 export function writeUtf8(text: string, out: Uint8Array, start: number): number {
-  let position = start;
-  for (let i = 0; i < text.length; i++) {
-    const code = text.charCodeAt(i);
-    if (code > 127) {
-      const rest = text.slice(i);
-      if (LONE_SURROGATE.test(rest)) return -1;
-      return position + ENCODER.encodeInto(rest, out.subarray(position)).written;
+  if (text.length < SHORT_TO_WRITE) {
+    let i = 0;
+    for (; i < text.length; i++) {
+      const code = text.charCodeAt(i);
+      if (code > 127) break;
+      out[start + i] = code;
     }
-    out[position++] = code;
+    if (i === text.length) return start + i;
   }
-  return position;
+  return text.isWellFormed() ? start + ENCODER.encodeInto(text, out.subarray(start)).written : -1;
 }
 
 /** The length of `text` in UTF-8. Half a surrogate pair counts as three bytes. */
@@ -56,7 +55,7 @@ export function utf8Length(text: string): number {
 
 /** `text`, cut to at most `maxBytes` of UTF-8. Half a surrogate pair becomes U+FFFD. */
 export function fitUtf8(text: string, maxBytes: number): string {
-  if (text.length * 3 <= maxBytes && !LONE_SURROGATE.test(text)) return text;
+  if (text.length * 3 <= maxBytes && text.isWellFormed()) return text;
   const bytes = new Uint8Array(maxBytes);
   return DECODER.decode(bytes.subarray(0, ENCODER.encodeInto(text, bytes).written));
 }

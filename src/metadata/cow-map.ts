@@ -114,11 +114,15 @@ export class CowMap<V> extends Shards<V> {
   }
 }
 
+const SHORT_KEY = 8;
+
 /** One record looks up the same name several times, also in different maps. */
 let lastKey = '';
 let lastShard = hashOf(lastKey);
 
 function shardOf(key: string): number {
+  // Lookups of a topic's config alternate with those of the brokers' default, which must not displace the topic.
+  if (key.length <= SHORT_KEY) return hashOf(key);
   if (key !== lastKey) {
     lastKey = key;
     lastShard = hashOf(key);

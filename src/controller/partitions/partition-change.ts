@@ -276,8 +276,9 @@ export function changeBetween(before: PartitionRecord, after: PartitionAfter): P
 }
 
 function isNoChange(change: PartitionChangeRecord): boolean {
-  const { kind: _, topicId: _topicId, partition: _partition, ...fields } = change;
-  return Object.values(fields).every((field) => field === null);
+  const { isr, leader, replicas, removingReplicas, addingReplicas, leaderRecoveryState, directories } = change;
+  const ofReplicas = replicas ?? removingReplicas ?? addingReplicas ?? directories;
+  return (isr ?? leader ?? leaderRecoveryState ?? ofReplicas ?? change.elr ?? change.lastKnownElr) === null;
 }
 
 function inReplicaOrder(members: readonly number[], replicas: readonly number[]): readonly number[] {
