@@ -91,10 +91,6 @@ export const FILES: readonly Case[] = [
   command('snapshot save saved'),
   command('snapshot status :file', withSavedFile()),
   command(
-    'snapshot restore :file -c :config',
-    withSavedFile(({ controllers }) => ({ config: controllers.writeConfig(1, 'restored') })),
-  ),
-  command(
     'snapshot export :file :dir --yes',
     withSavedFile((cluster) => ({ dir: formatForKafka(cluster, 'exported') })),
   ),
@@ -110,12 +106,20 @@ export const FILES: readonly Case[] = [
     'node',
     'kill -9 of all controllers',
     { to: 'stopped', endsLeadership: true, isBeyondKafka: true },
-    (cluster) => async () => {
-      await cluster.closeClients();
-      await Promise.all(cluster.controllers.ids.map((id) => cluster.controllers.kill(id)));
-      return () => cluster.controllers.ids;
+    async (cluster) => {
+      // A restore needs the file, and is refused while the quorum works.
+      if (cluster.controllers.kind === 'quorate') await savedFile(cluster);
+      return async () => {
+        await cluster.closeClients();
+        await Promise.all(cluster.controllers.ids.map((id) => cluster.controllers.kill(id)));
+        return () => cluster.controllers.ids;
+      };
     },
   ),
+  command('snapshot restore :file -c :config', {
+    ...withSavedFile(({ controllers }) => ({ config: controllers.writeConfig(1, 'restored') })),
+    from: 'stopped',
+  }),
   command('storage info -c :config', OF_STOPPED),
   command('log verify -c :config', OF_STOPPED),
   command('log dump -c :config', OF_STOPPED),
