@@ -21,8 +21,8 @@ describe('--consistency', () => {
   const NOTE = 'note: state of controller 3 at offset 118; it last heard from the leader 40 ms ago\n';
 
   test.each([
-    ['topics list', { kind: 'ListTopics', consistency: 'local' }],
-    ['topics describe', { kind: 'DescribeTopics', topics: null, consistency: 'local' }],
+    ['topics list', { kind: 'ListTopics', consistency: 'local', limit: 20_000 }],
+    ['topics describe', { kind: 'DescribeTopics', topics: null, consistency: 'local', limit: 5_000 }],
     ['tokens list', { kind: 'DescribeDelegationToken', owners: null, consistency: 'local' }],
     ['brokers list', { kind: 'DescribeBrokers', brokerIds: null, consistency: 'local' }],
     ['brokers describe --id 101', { kind: 'DescribeBrokers', brokerIds: [101], consistency: 'local' }],

@@ -242,9 +242,9 @@ test('names a client by the mapping rules of the listener that it uses', { timeo
 
 test('disconnects a client that announces an oversized request, and goes on serving', async () => {
   const { port, messages } = await start(OPEN);
-  const socket: Socket = connect(port, '127.0.0.1', () => socket.write(Uint8Array.of(1, 0, 0, 0)));
+  const socket: Socket = connect(port, '127.0.0.1', () => socket.write(Uint8Array.of(1, 0, 0, 1)));
   await once(socket.resume(), 'close');
-  expect(messages).toContainEqual(expect.stringContaining('a request has 16777216 bytes'));
+  expect(messages).toContainEqual(expect.stringContaining('a request has 16777217 bytes'));
   expect(await heartbeatAt(port)).toBe(0);
 });
 
