@@ -150,7 +150,8 @@ Brokers:    3 registered, 0 fenced
     const kafka = new FakeKafka();
     createTopics(kafka.world, [topic('large', { partitions: 10_000 })]);
     const freeze = vi.spyOn(kafka.world.state, 'freeze');
-    const { topics } = await clientOf((await servedShadow(kafka)).address).describeTopics([{ name: 'large' }]);
+    const client = clientOf((await servedShadow(kafka)).address);
+    const { topics } = await client.execute({ kind: 'DescribeTopics', topics: [{ name: 'large' }] });
     expect(topics).toMatchObject([{ name: 'large', partitions: { length: 10_000 } }]);
     expect(freeze).toHaveBeenCalledOnce();
   });
