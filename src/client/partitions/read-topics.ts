@@ -5,6 +5,7 @@
  * 1. Each topic comes once and whole, in the order of the query's list, or else of the names. A topic that is created
  *    or deleted meanwhile may be missing, but partitions of two topics with one name are never joined.
  * 2. The result is the same with a controller that ignores cursors, limits and filters, as 0.9.0 does.
+ * 3. A controller that repeats a page ends the read with an error.
  */
 import { isFailure, QuorateError } from '../../base/error.ts';
 import { needsMinIsr } from '../../metadata/partitions/partition-filters.ts';
@@ -66,6 +67,7 @@ async function* listed(admin: Reader, query: ListQuery): AsyncGenerator<ListTopi
   do {
     const from = cursor?.topic ?? '';
     const { nextCursor, ...page } = await admin.execute({ ...query, limit: LIST_PAGE, ...(cursor && { cursor }) });
+    if (!isBeyond(nextCursor, cursor)) throw noProgress();
     yield { ...page, topics: page.topics.filter(({ name }) => name >= from) };
     cursor = nextCursor;
   } while (cursor !== undefined);
@@ -101,6 +103,17 @@ async function* described(admin: Reader, query: DescribeQuery): AsyncGenerator<D
       for (const topic of topics) if (!isFailure(topic) && topic.areConfigsHidden) onHiddenMinimum?.(topic.name);
     yield { ...rest, ...listing, topics: await filter.kept(topics) };
   } while (!place.isAtEnd);
+}
+
+/** Invariant 3. */
+function isBeyond(next: TopicCursor | undefined, asked: TopicCursor | undefined): boolean {
+  if (next === undefined || asked === undefined) return true;
+  return next.topic === asked.topic ? next.partition > asked.partition : next.topic > asked.topic;
+}
+
+function noProgress(): QuorateError {
+  const what = 'the controller has sent a page of topics that does not lead beyond the previous one';
+  return new QuorateError('UNKNOWN_SERVER_ERROR', `${what}; check that the address is that of a controller`);
 }
 
 /** Where a reader is, with the pieces of the topic in which its last page has ended. */
@@ -154,6 +167,8 @@ class Place {
     const isInside = nextCursor !== undefined && nextCursor.partition > 0;
     // Refusals may follow the topic that is not complete. They come again after it.
     const end = isInside ? topics.findLastIndex((topic) => !isFailure(topic)) : topics.length;
+    const staysInList = asked !== null && nextCursor !== undefined && !isInside && end === 0;
+    if (!isBeyond(nextCursor, cursor) || staysInList || end < 0) throw noProgress();
     const complete = topics.slice(0, end);
     const [head] = complete;
     if (head !== undefined && !isFailure(head) && this.#pieces.length > 0) {

@@ -13,6 +13,7 @@ import { createTopics, heartbeat, startBroker, topic } from '../../controller/re
 import { activeWorld, type World } from '../../controller/world.ts';
 
 const ALL = { kind: 'DescribeTopics', topics: null } as const;
+const ONE = { kind: 'DescribeTopics', topics: [{ name: 'plain' }] } as const;
 const ALICE = client('alice');
 
 function placed(name: string, lists: readonly (readonly number[])[], minIsr?: number): ReturnType<typeof topic> {
@@ -172,3 +173,16 @@ test('fails if an old release cannot describe even one topic', async () => {
   const admin = adminOf(cluster({ maxResponseBytes: 150 }), asOldRelease);
   await expect(readAllTopics(admin, ALL)).rejects.toMatchObject({ code: 'MESSAGE_TOO_LARGE' });
 });
+
+test.each([0, 1].flatMap((partition) => [{ kind: 'ListTopics' }, ALL, ONE].map((query) => ({ query, partition }))))(
+  'ends with an error if the controller repeats a page: %j',
+  async ({ query, partition }) => {
+    let requests = 0;
+    const execute = async (): Promise<object> => {
+      if (++requests > 10) throw new Error('the reader goes on for ever');
+      return { kind: query.kind, topics: [], nextCursor: { topic: 'plain', partition } };
+    };
+    const read = readAllTopics({ execute } as Pick<Admin, 'execute'>, query as DescribeQuery);
+    await expect(read).rejects.toThrow('does not lead beyond the previous one');
+  },
+);
