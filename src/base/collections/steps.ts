@@ -1,6 +1,6 @@
 /**
- * Work on the items of a large request, in steps. The work is a generator that yields to pause. Whoever runs it decides
- * what happens in between, so pure code can use this too.
+ * Work on the items of a large request, in steps. The work is a generator that yields after each step. Its caller
+ * decides what happens in between, so pure code can use this too.
  */
 
 /** A step without a result. For the controller, that is an empty batch. */

@@ -14,7 +14,7 @@ export type PartitionFilter =
   'UNDER_REPLICATED' | 'UNAVAILABLE' | 'UNDER_MIN_ISR' | 'AT_MIN_ISR' | 'NOT_PREFERRED_LEADER' | 'WITH_OVERRIDES';
 
 export interface FilteredPartition {
-  /** −1: there is none, or it is fenced. */
+  /** It is −1 if the partition has no leader, or a fenced one. */
   readonly leader: number;
   readonly preferredLeader: number;
   readonly inSync: number;
