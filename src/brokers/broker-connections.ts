@@ -41,7 +41,7 @@ export class BrokerConnection {
     try {
       this.#opened ??= this.#open();
       const connection = await this.#opened;
-      return await this.#withTimeout(connection.request(api, body));
+      return await this.#withTimeout((onArrival) => connection.request(api, body, onArrival));
     } catch (thrown) {
       throw isLoginFailure(thrown) ? loginRejected() : notAvailable(thrown);
     }
@@ -59,7 +59,9 @@ export class BrokerConnection {
       for (const security of this.#attempts) {
         try {
           await prepareLogin(security.user);
-          return await this.#withTimeout(OutgoingConnection.open(security, address, CLIENT_ID, this.#ended.signal));
+          return await this.#withTimeout(() =>
+            OutgoingConnection.open(security, address, CLIENT_ID, this.#ended.signal),
+          );
         } catch (thrown) {
           // If a further listener cannot be reached, the rejection at the first one says more.
           if (!isLoginFailure(thrown) && address === this.#addresses[0]) throw thrown;
@@ -70,10 +72,11 @@ export class BrokerConnection {
     throw rejection;
   }
 
-  #withTimeout<T>(work: Promise<T>): Promise<T> {
+  #withTimeout<T>(work: (onArrival: () => void) => Promise<T>): Promise<T> {
     const late = `${this.#address} did not respond within ${TIMEOUT_MS} ms`;
     const timer = new PeerTimeout(TIMEOUT_MS, () => this.close(late));
-    return work.finally(() => timer.cancel());
+    const cancel = (): void => timer.cancel();
+    return work(cancel).finally(cancel);
   }
 }
 

@@ -1,10 +1,11 @@
 /** Asks Kafka's brokers how large their replicas are, and how full their disks. */
+
 import { isAbsolute } from 'node:path/posix';
-import { LIGHT_ITEMS_PER_STEP, PAUSE, type Pausing, withoutPauses } from '../base/collections/steps.ts';
+import { LIGHT_ITEMS_PER_STEP, PAUSE, type Pausing } from '../base/collections/steps.ts';
 import { QuorateError } from '../base/error.ts';
+import { inTurns } from '../base/io/in-turns.ts';
 import { filledItemsOf } from '../base/settings/config-values.ts';
 import { CORDONED_LOG_DIRS } from '../metadata/configs.ts';
-import { awaitSteps } from '../net/kafka/awaited-steps.ts';
 import type { ResponseBody } from '../net/kafka/wire/apis.ts';
 import type { DiskReport, DiskTotals, LogDirectory, StoredReplica } from '../planner/broker-space.ts';
 import type { BrokerConnection, BrokerConnections } from './broker-connections.ts';
@@ -28,7 +29,7 @@ export async function replicaSizes(
   const byBroker = Map.groupBy(places, ({ brokerId }) => brokerId);
   const responses = await brokers.all(async (broker) => {
     const reported = await describeLogDirs(broker, byBroker.get(broker.brokerId) ?? []);
-    return [broker.brokerId, { current: await awaitSteps(replicasIn(reported)), future: futuresIn(reported) }] as const;
+    return [broker.brokerId, { current: await inTurns(replicasIn(reported)), future: futuresIn(reported) }] as const;
   });
   const stored = new Map(responses);
   return places.map(
@@ -38,27 +39,28 @@ export async function replicaSizes(
 
 /** The log directories of the one broker of the login, and the replicas in them. */
 export async function disks({ first: broker }: BrokerConnections, _: null): Promise<DiskUsage> {
-  const reported = await describeLogDirs(broker, null);
-  const directories = reported.map((directory) => {
-    const { logDir: path, errorCode, totalBytes, usableBytes: freeBytes } = directory;
-    const volume = totalBytes > 0 ? { totalBytes, freeBytes } : null;
-    return {
-      path,
-      hasFailed: errorCode !== 0,
-      replicas: withoutPauses(replicasIn([directory])).size,
-      bytes: bytesOf(directory),
-      volume,
-    };
-  });
+  return inTurns(usageOf(await describeLogDirs(broker, null)));
+}
+
+function* usageOf(reported: readonly ReportedDirectory[]): Pausing<DiskUsage> {
   const futures = futuresIn(reported);
-  const replicas = reported.flatMap(({ logDir: directory, topics }) =>
-    topics.flatMap(({ name: topic, partitions }) =>
-      partitions.flatMap(({ partitionIndex: partition, partitionSize: bytes, isFutureKey }) => {
+  const directories: DiskUsage['directories'][number][] = [];
+  const replicas: DiskUsage['replicas'][number][] = [];
+  for (const directory of reported) {
+    const { logDir: path, errorCode, totalBytes, usableBytes: freeBytes } = directory;
+    const before = replicas.length;
+    for (const { name: topic, partitions } of directory.topics) {
+      for (const { partitionIndex: partition, partitionSize: bytes, isFutureKey } of partitions) {
+        if (isFutureKey) continue;
         const movingTo = reported[futures.get(nameOf({ topic, partition }))?.directory ?? -1]?.logDir ?? null;
-        return isFutureKey ? [] : { topic, partition, bytes, directory, movingTo };
-      }),
-    ),
-  );
+        if (replicas.push({ topic, partition, bytes, directory: path, movingTo }) % LIGHT_ITEMS_PER_STEP === 0)
+          yield PAUSE;
+      }
+    }
+    const volume = totalBytes > 0 ? { totalBytes, freeBytes } : null;
+    const hasFailed = errorCode !== 0;
+    directories.push({ path, hasFailed, replicas: replicas.length - before, bytes: bytesOf(directory), volume });
+  }
   return { directories, replicas };
 }
 
@@ -83,7 +85,7 @@ export async function diskReport(broker: BrokerConnection, wanted: ReadonlySet<s
       paths: reported.map(({ logDir }) => logDir),
       brokerId: broker.brokerId,
       directories: logDirectories(broker, working),
-      replicas: await awaitSteps(replicasIn(working, wanted)),
+      replicas: await inTurns(replicasIn(working, wanted)),
       ...(futures.size > 0 && { futures }),
       ...(working.length < reported.length && { hasFailedDirectory: true as const }),
     };

@@ -4,11 +4,11 @@
  */
 
 import { must } from '../../base/assert.ts';
+import { inTurns } from '../../base/io/in-turns.ts';
 import type { ReplicaPlace } from '../../brokers/readings.ts';
 import type { Steps } from '../../planner/draft.ts';
 import { Layout, type LayoutPartition } from '../../planner/layout.ts';
 import type { PartitionDescription, TopicDescription } from '../../schema/commands/commands.ts';
-import { inTurns } from './in-turns.ts';
 
 /** Many, because each reading asks all brokers. */
 const SIZES_PER_READING = 10_000;

@@ -1,6 +1,7 @@
 /** Plans the job that moves all replicas out of some log directories, into the other ones of their broker. */
 
 import { QuorateError, succeeded } from '../../base/error.ts';
+import { inTurns } from '../../base/io/in-turns.ts';
 import { reportedPath } from '../../brokers/directory-names.ts';
 import { type DiskReport, shortageText } from '../../planner/broker-space.ts';
 import type { DirectoryMove } from '../../planner/disk-draft.ts';
@@ -12,7 +13,6 @@ import { type DisksOf, readReserve } from './cluster-space.ts';
 import { type Cordon, planCordon, storeCordon } from './cordon.ts';
 import { directoryChanges, jobMovesOf } from './disk-changes.ts';
 import { runningCopyText } from './even-disks.ts';
-import { inTurns } from './in-turns.ts';
 import { type PreparedJob, prepareDiskJob } from './prepare-job.ts';
 
 type Admin = Pick<AdminClient, 'execute'>;

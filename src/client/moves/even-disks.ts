@@ -1,6 +1,8 @@
 /** Plans the first part of a rebalance: the moves that even out the disks of each broker. */
+
 import { DELETION_MS } from '../../base/disk-reserve.ts';
 import { QuorateError } from '../../base/error.ts';
+import { inTurns } from '../../base/io/in-turns.ts';
 import type { DiskReport } from '../../planner/broker-space.ts';
 import { runningCopies } from '../../planner/copy-pace.ts';
 import type { DirectoryMove } from '../../planner/disk-draft.ts';
@@ -10,7 +12,6 @@ import { MAX_MOVES_PER_JOB } from '../../schema/commands/move-jobs.ts';
 import type { AdminClient } from '../admin-client.ts';
 import type { ClusterSpace, DisksOf } from './cluster-space.ts';
 import { type DirectoryChange, directoryChanges, jobMovesOf } from './disk-changes.ts';
-import { inTurns } from './in-turns.ts';
 
 /** The rest of a job is for moves between brokers. */
 const MAX_MOVES = MAX_MOVES_PER_JOB / 2;

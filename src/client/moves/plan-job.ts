@@ -4,6 +4,7 @@
  */
 
 import { QuorateError } from '../../base/error.ts';
+import { inTurns } from '../../base/io/in-turns.ts';
 import { counted } from '../../base/text/sentences.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import { acceptsNewReplicas } from '../../metadata/brokers.ts';
@@ -22,7 +23,6 @@ import { type Choose, ClusterLayout, type SizesOf } from './cluster-layout.ts';
 import { ClusterSpace, type DisksOf } from './cluster-space.ts';
 import type { DirectoryChange } from './disk-changes.ts';
 import { evenDisks, NO_DISK_MOVES } from './even-disks.ts';
-import { inTurns } from './in-turns.ts';
 import { leaderRacksIn, ledElsewhereNotes, rackLoadNotes, readLeaderPreference } from './leader-racks.ts';
 import { type MarkedBroker, markedBrokers } from './marked-brokers.ts';
 import { type WorstTopics, worstTopics } from './worst-topics.ts';

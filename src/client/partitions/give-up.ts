@@ -10,6 +10,7 @@
  */
 
 import { type Failure, failure, QuorateError } from '../../base/error.ts';
+import { inTurns } from '../../base/io/in-turns.ts';
 import { counted } from '../../base/text/sentences.ts';
 import { isLost, lastResortText, offlineReplicaIds } from '../../metadata/partitions/lost-partitions.ts';
 import { moveProblem } from '../../metadata/partitions/reassignment-checks.ts';
@@ -19,7 +20,6 @@ import type { PartitionDescription } from '../../schema/commands/commands.ts';
 import type { Admin } from '../admin.ts';
 import { isRunning } from '../health/broker-life.ts';
 import { ClusterLayout } from '../moves/cluster-layout.ts';
-import { inTurns } from '../moves/in-turns.ts';
 import { leaderRacksIn, readLeaderPreference } from '../moves/leader-racks.ts';
 import { type MarkedBroker, markedBrokers } from '../moves/marked-brokers.ts';
 import { whyNoTarget } from '../moves/plan-job.ts';

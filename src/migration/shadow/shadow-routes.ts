@@ -4,17 +4,16 @@ import type { QuorumDescription } from '../../schema/descriptions.ts';
 import { type ConsoleReader, replyOf, resultOf } from '../../server/console/console-client.ts';
 import type { ConsoleNode } from '../../server/console/console-node.ts';
 import { metadataRoutes } from '../../server/console/console-routes.ts';
-import type { Slices } from '../../server/console/slices.ts';
 import { ONLY_THE_ROLE, type Route } from '../../server/http/http-route.ts';
 import type { KafkaLink } from '../kafka-link.ts';
 import { migrationRoutes } from '../status/migration-route.ts';
 import type { FollowedView } from './followed-view.ts';
 import { adminOf, lacking, readOnly } from './shadow-service.ts';
 
-export function shadowRoutes(node: ConsoleNode, view: FollowedView, slices: Slices, link: KafkaLink): readonly Route[] {
+export function shadowRoutes(node: ConsoleNode, view: FollowedView, link: KafkaLink): readonly Route[] {
   const reader = readerOf(node, view);
   return [
-    ...metadataRoutes(reader, slices),
+    ...metadataRoutes(reader),
     ...migrationRoutes(reader, view.quorum, link),
     refused('GET', '/api/audit', lacking(view, 'audit log')),
     refused('GET', '/api/elections', lacking(view, 'history of elections')),

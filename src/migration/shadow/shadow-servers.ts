@@ -120,7 +120,7 @@ export class ShadowServers {
         ...routes,
         ...probeRoutes(this.#ready, this.#readiness),
         metricsRoute({ text: (compat) => this.#metricsText(compat ?? config.metrics.compat) }),
-        ...shadowRoutes(this.#consoleNode(log), view, this.service.slices, link),
+        ...shadowRoutes(this.#consoleNode(log), view, link),
         ...consolePage(),
       ].map((route) => (token === null ? route : behindToken(route, token))),
       names: namesOf(config),

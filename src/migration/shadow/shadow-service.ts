@@ -12,6 +12,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { type Failure, failure, isFailure } from '../../base/error.ts';
 import { offset } from '../../base/ids.ts';
+import { inTurns } from '../../base/io/in-turns.ts';
 import { SeededRandom } from '../../base/random.ts';
 import type { HealthAdmin } from '../../client/health/health-admin.ts';
 import { authorizeCommand } from '../../controller/access/authorize-command.ts';
@@ -41,7 +42,6 @@ import { type Command, type Consistency, isRead, type Reply } from '../../schema
 import type { CommandResult, FinalizedFeatures, NodeStatus, QuorumDescription } from '../../schema/descriptions.ts';
 import { failureOf } from '../../schema/refuse.ts';
 import { replyOf, resultOf } from '../../server/console/console-client.ts';
-import { Slices } from '../../server/console/slices.ts';
 import { PartitionSurvey } from '../../server/metrics/partition-survey.ts';
 import { systemClock } from '../../server/runtime/start-controller.ts';
 import type { KafkaLink } from '../kafka-link.ts';
@@ -54,7 +54,6 @@ const CATCH_UP_POLL_MS = 10;
 
 export class ShadowService implements ControllerService {
   readonly survey: PartitionSurvey;
-  readonly slices = new Slices();
   readonly #view: FollowedView;
   readonly #leader: KafkaLeader;
   readonly #fileMinimums: FileMinimums | null;
@@ -138,7 +137,7 @@ export class ShadowService implements ControllerService {
     const query = { command, client, parts };
     const short = runShortQuery(this.#core(state), query, now());
     if (short !== null) return this.#withPosition(short, state.appliedEndOffset);
-    const long = this.#lastLongQuery.then(() => this.slices.run(this.#longQuery(query)));
+    const long = this.#lastLongQuery.then(() => inTurns(this.#longQuery(query)));
     // The caller of the query gets its error.
     this.#lastLongQuery = Promise.allSettled([long]);
     return long;

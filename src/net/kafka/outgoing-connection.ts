@@ -4,11 +4,12 @@
  * 1. Every exchange settles: with its response, or when the connection ends.
  * 2. Responses come in the order of the requests. Anything else, or one above the size limit, ends the connection.
  */
+
 import type { Socket } from 'node:net';
 import { QuorateError } from '../../base/error.ts';
+import { inTurns } from '../../base/io/in-turns.ts';
 import { type ChannelTls, hostOf } from '../channel/channel-tls.ts';
 import { authenticateOn } from '../sasl/authenticate-socket.ts';
-import { awaitSteps } from './awaited-steps.ts';
 import { type PeerProgram, programOf } from './peer-program.ts';
 import { KNOWN_APIS, type KnownApiName, type RequestFields, type ResponseBody } from './wire/apis.ts';
 import { decodeResponse, decodeResponseInSteps, encodeRequest } from './wire/frames.ts';
@@ -16,6 +17,8 @@ import { decodeResponse, decodeResponseInSteps, encodeRequest } from './wire/fra
 const SIZE_BYTES = 4;
 /** Kafka's own limit for a request. Its controllers send at most 8 MiB of records at a time. */
 const MAX_RESPONSE_BYTES = 100 * 1024 * 1024;
+/** Such a response, like that to a probe, is decoded at once. */
+const SHORT_RESPONSE_BYTES = 2_048;
 /** The part of a login's lifetime in which requests are sent. Kafka closes a connection that is used after its end. */
 const USED_LIFETIME = 0.8;
 /** The first two bytes of a TLS alert. */
@@ -128,15 +131,24 @@ export class OutgoingConnection {
     throw new QuorateError('UNSUPPORTED_VERSION', 'the other side is too old: it does not list its features');
   }
 
-  /** Sends the newest version that both sides have. Rejects with UNSUPPORTED_VERSION if there is none. */
-  async request<A extends KnownApiName>(api: A, body: RequestFields<A>): Promise<ResponseBody<A>> {
+  /**
+   * Sends the newest version that both sides have. Rejects with UNSUPPORTED_VERSION if there is none. `onArrival` is
+   * called before the response is decoded, which may have to wait for other work.
+   */
+  async request<A extends KnownApiName>(
+    api: A,
+    body: RequestFields<A>,
+    onArrival: () => void = () => {},
+  ): Promise<ResponseBody<A>> {
     const { key, versions } = KNOWN_APIS[api];
     const theirs = this.versions.apiKeys.find(({ apiKey }) => apiKey === key);
     const version = Math.min(versions[1], theirs?.maxVersion ?? -1);
     if (theirs === undefined || version < Math.max(versions[0], theirs.minVersion))
       throw new QuorateError('UNSUPPORTED_VERSION', `the other side serves no version of ${api} that Quorate knows`);
     const frame = await this.exchange(encodeRequest(api, version, ++this.#count, this.#clientId, body));
-    return (await awaitSteps(decodeResponseInSteps(api, version, frame))).body;
+    onArrival();
+    if (frame.length <= SHORT_RESPONSE_BYTES) return decodeResponse(api, version, frame).body;
+    return (await inTurns(decodeResponseInSteps(api, version, frame))).body;
   }
 
   /** Sends a request as it is, and returns the response. Both have their header, but not the four bytes of size. */

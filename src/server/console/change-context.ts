@@ -5,14 +5,12 @@ import type { Command, Replies } from '../../schema/commands/commands.ts';
 import type { HttpRequest } from '../http/http-route.ts';
 import type { ChangeRequest } from './change-request.ts';
 import type { ConsoleClient } from './console-client.ts';
-import type { Slices } from './slices.ts';
 
 export type Change<K extends ChangeRequest['kind']> = Extract<ChangeRequest, { readonly kind: K }>;
 
 /** What is needed to make one change. */
 export interface ChangeContext {
   readonly client: ConsoleClient;
-  readonly slices: Slices;
   /** Who has requested the change. Kafka's brokers are asked with its login. */
   readonly session: HttpRequest;
   /** Runs a command with the rights of that user. */

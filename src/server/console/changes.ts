@@ -5,6 +5,7 @@
 
 import { assertNever } from '../../base/assert.ts';
 import { QuorateError, throwFailure } from '../../base/error.ts';
+import { inTurns } from '../../base/io/in-turns.ts';
 import { HIDDEN } from '../../base/secret-configs.ts';
 import { isHarmless } from '../../base/settings/shown-value.ts';
 import { counted, sentence } from '../../base/text/sentences.ts';
@@ -38,14 +39,12 @@ import { movePartition } from './maintenance/partition-move.ts';
 import { type LedByOthers, ledByOthers, type TopicPartition } from './preferred-leaders.ts';
 import { asUser } from './rights/user-readers.ts';
 import { viewerOf, visibleTexts, visibleTopics } from './rights/visible-topics.ts';
-import type { Slices } from './slices.ts';
 
 /** Maximum number of names in a sentence. The rest are counted. */
 const MAX_NAMES = 10;
 
 export async function makeChange(
   client: ConsoleClient,
-  slices: Slices,
   planner: JobPlanner,
   kafka: Pick<KafkaViews, 'disksOf' | 'groupsOf' | 'logsOf'>,
   request: HttpRequest,
@@ -63,7 +62,7 @@ export async function makeChange(
   const brokers = { groups: kafka.groupsOf(request), logs: kafka.logsOf(request), disksOf: kafka.disksOf(request) };
   const isPassedOn = !client.leads;
   try {
-    const result = await carryOut(change, { client, slices, session: request, execute, ...brokers, line }, planner);
+    const result = await carryOut(change, { client, session: request, execute, ...brokers, line }, planner);
     // A leader of release 0.5.0 or earlier logs only this controller as the client.
     if (isPassedOn && !change.dryRun)
       client.node.log('info', 'change-passed-on', { ...change, ...withoutSecrets(change), ...origin });
@@ -167,22 +166,21 @@ async function electLeaders(change: Change<'elect-leaders'>, context: ChangeCont
 
 /** Throws UNKNOWN_TOPIC_OR_PARTITION. */
 async function notPreferred(
-  { client, slices }: ChangeContext,
+  { client }: ChangeContext,
   { topic: name, partition }: Change<'elect-leaders'>,
 ): Promise<LedByOthers> {
   const sidelined = (await describeBrokers(client)).flatMap(({ brokerId, sickness }) =>
     sickness === undefined || sickness.stage === 'REPORTED' ? [] : [brokerId],
   );
   const { state } = client.node.driver.inspect();
-  if (name === null)
-    return slices.run(ledByOthers(state, sidelined, [{ firstRow: 0, count: state.partitions.rowEnd }]));
+  if (name === null) return inTurns(ledByOthers(state, sidelined, [{ firstRow: 0, count: state.partitions.rowEnd }]));
   const topic = state.topics.byName(name);
   const row = partition === null ? null : (topic?.rowOf(partition) ?? -1);
   if (topic === undefined || row === -1) {
     const what = topic === undefined ? `there is no topic '${name}'` : `topic ${name} has no partition ${partition}`;
     throw new QuorateError('UNKNOWN_TOPIC_OR_PARTITION', what);
   }
-  return slices.run(ledByOthers(state, sidelined, row === null ? topic.extents : [{ firstRow: row, count: 1 }]));
+  return inTurns(ledByOthers(state, sidelined, row === null ? topic.extents : [{ firstRow: row, count: 1 }]));
 }
 
 async function transferLeadership(

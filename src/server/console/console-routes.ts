@@ -35,7 +35,6 @@ import { Query } from './query.ts';
 import { quorumView } from './quorum-view.ts';
 import { asController, asUser } from './rights/user-readers.ts';
 import { viewerOf, visibleTexts } from './rights/visible-topics.ts';
-import { Slices } from './slices.ts';
 import { Ticks } from './ticks.ts';
 import { TopicOrder } from './topic-order.ts';
 import { TopicsView } from './topics-view.ts';
@@ -58,12 +57,11 @@ const OF_LOG: Needs = () => [onCluster('CLUSTER_ACTION')];
 
 export function consoleRoutes(node: ControllerNode): readonly Route[] {
   const client = new ConsoleClient(node, new OwnClient(node));
-  const slices = new Slices();
   const kafka = new KafkaViews(node);
   const planner = new JobPlanner(kafka);
   const pace = new JobPaceMeter(client, () => performance.now());
   return [
-    ...metadataRoutes(client, slices, kafka),
+    ...metadataRoutes(client, kafka),
     reading('/api/healing', ONLY_THE_ROLE, [], (_query, _named, request) => healingView(asUser(client, request))),
     reading('/api/job-pace', ONLY_THE_ROLE, [], async (_query, _named, request) => ({
       ...(await pace.measure(kafka.sizesOf(request))),
@@ -76,7 +74,7 @@ export function consoleRoutes(node: ControllerNode): readonly Route[] {
     auditRoute(client),
     reading('/api/elections', ONLY_THE_ROLE, ['from', 'to'], electionsView(client)),
     reading('/api/log', OF_LOG, ['before', 'after', 'limit', 'type', 'text', 'noOps'], (query, _, { rights }) =>
-      logPage(node, slices, query, rights),
+      logPage(node, query, rights),
     ),
     reading('/api/snapshot', ONLY_THE_ROLE, [], () => admin.snapshot(node)),
     {
@@ -85,7 +83,7 @@ export function consoleRoutes(node: ControllerNode): readonly Route[] {
       role: 'admin',
       // Each command of a change declares its own needs.
       needs: ONLY_THE_ROLE,
-      handle: async (request) => json(await makeChange(client, slices, planner, kafka, request)),
+      handle: async (request) => json(await makeChange(client, planner, kafka, request)),
     },
   ];
 }
@@ -93,15 +91,14 @@ export function consoleRoutes(node: ControllerNode): readonly Route[] {
 /** The routes that need only the current metadata and the leader, so that a shadow and a stand-in have them too. */
 export function metadataRoutes(
   client: ConsoleReader,
-  slices: Slices,
   kafka: KafkaViews = new KafkaViews(client.node),
 ): readonly Route[] {
-  const topics = new TopicsView(client.node, slices, new TopicOrder(client.node, slices));
+  const topics = new TopicsView(client.node, new TopicOrder(client.node));
   return [
     ...clusterRoutes(client, kafka),
-    ...topicRoutes(client, slices, topics),
+    ...topicRoutes(client, topics),
     ...adminRoutes(client, kafka),
-    ...kafkaRoutes(client, slices, topics, kafka),
+    ...kafkaRoutes(client, topics, kafka),
     // `quorate dev` handles this path itself. Other controllers have no lab.
     reading('/api/lab', ONLY_THE_ROLE, [], () => null),
   ];
@@ -138,9 +135,9 @@ function clusterRoutes(client: ConsoleReader, kafka: KafkaViews): readonly Route
   ];
 }
 
-function topicRoutes(client: ConsoleReader, slices: Slices, topics: TopicsView): readonly Route[] {
+function topicRoutes(client: ConsoleReader, topics: TopicsView): readonly Route[] {
   const { node } = client;
-  const map = partitionMap(node, slices, topics.order);
+  const map = partitionMap(node, topics.order);
   return [
     reading('/api/topics', ONLY_THE_ROLE, TOPICS, (query, _, request) => topics.list(query, viewerOf(node, request))),
     reading('/api/topics/:name', ofTopic('DESCRIBE'), ['only', ...PAGE], (query, { name = '' }, request) =>
@@ -148,7 +145,7 @@ function topicRoutes(client: ConsoleReader, slices: Slices, topics: TopicsView):
     ),
     reading('/api/partitions/map', ONLY_THE_ROLE, [], (_query, _named, request) => map(viewerOf(node, request))),
     reading('/api/replicas/:id', ONLY_THE_ROLE, PAGE, (query, { id = '' }, request) =>
-      replicasView(node, slices, brokerIdOf(id), query, viewerOf(node, request)),
+      replicasView(node, brokerIdOf(id), query, viewerOf(node, request)),
     ),
     reading(
       '/api/explain/partitions/:topic/:partition',
@@ -178,7 +175,7 @@ function adminRoutes(client: ConsoleReader, kafka: KafkaViews): readonly Route[]
   ];
 }
 
-function kafkaRoutes({ node }: ConsoleReader, slices: Slices, topics: TopicsView, kafka: KafkaViews): readonly Route[] {
+function kafkaRoutes({ node }: ConsoleReader, topics: TopicsView, kafka: KafkaViews): readonly Route[] {
   return [
     reading('/api/kafka/groups', ONLY_THE_ROLE, SEARCH, (query, _, request) => kafka.groups(query, request)),
     reading('/api/kafka/groups/:id', OF_GROUP, [], (_, { id = '' }, request) => kafka.group(id, request)),
@@ -190,7 +187,7 @@ function kafkaRoutes({ node }: ConsoleReader, slices: Slices, topics: TopicsView
     ),
     reading('/api/kafka/disks/:id', ONLY_THE_ROLE, PAGE, async (query, { id = '' }, request) => {
       const usage = await kafka.disks(brokerIdOf(id), request);
-      return disksView(node, slices, brokerIdOf(id), query, viewerOf(node, request), usage);
+      return disksView(node, brokerIdOf(id), query, viewerOf(node, request), usage);
     }),
     reading(
       '/api/kafka/messages/:topic/:partition',

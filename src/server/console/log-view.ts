@@ -3,6 +3,7 @@
  * limit, and says how far it got.
  */
 
+import { inTurns } from '../../base/io/in-turns.ts';
 import { readBatchHeader } from '../../schema/bytes/batch.ts';
 import { RECORDS } from '../../schema/bytes/metadata-records.ts';
 import type { RequestRights } from '../http/request-rights.ts';
@@ -12,7 +13,6 @@ import { offlineCommandLine } from './command-line.ts';
 import { asOf, type ControllerNode } from './console-node.ts';
 import { FoundRecords, type WantedRecords } from './found-records.ts';
 import { MAX_PAGE, type Query } from './query.ts';
-import type { Slices } from './slices.ts';
 
 const DEFAULT_LIMIT = 200;
 const TIMEOUT_MS = 100;
@@ -20,12 +20,7 @@ const BULK_AND_CONTROL = ['Partitions', 'PartitionChanges', 'LeaderChange', 'KRa
 const TYPES: readonly string[] = [...Object.keys(RECORDS), ...BULK_AND_CONTROL];
 
 /** Parameters `before`, `after`, `limit`, `type`, `text`, `noOps`. */
-export async function logPage(
-  node: ControllerNode,
-  slices: Slices,
-  query: Query,
-  rights: RequestRights,
-): Promise<LogPage> {
+export async function logPage(node: ControllerNode, query: Query, rights: RequestRights): Promise<LogPage> {
   const { log, stableOffset } = node.driver.inspect();
   const { startOffset: logStartOffset } = log;
   const to = Math.max(logStartOffset, Math.min(query.number('before') ?? stableOffset, stableOffset));
@@ -43,7 +38,7 @@ export async function logPage(
   let end = to > wanted.from ? await reader.endOfBatch(to - 1) : wanted.from;
   while (end > wanted.from && !found.isFull) {
     const batches = await reader.before(end);
-    await slices.run(found.take(batches, await rights.verdicts(() => found.needsOf(batches))));
+    await inTurns(found.take(batches, await rights.verdicts(() => found.needsOf(batches))));
     const [first] = batches;
     if (first !== undefined) end = readBatchHeader(first).baseOffset;
     // Only after a read, so that a slow machine does not return the same empty page again and again.

@@ -3,6 +3,7 @@
  * follow from the topics alone. Problems are counted in the order of the partition table, which is several times as
  * fast.
  */
+import { inTurns } from '../../base/io/in-turns.ts';
 import type { DefaultMinimums } from '../../metadata/min-isr.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { partitionOf, type Topic } from '../../metadata/topics.ts';
@@ -13,7 +14,6 @@ import { withCommandLine } from './command-line.ts';
 import type { ConsoleNode } from './console-node.ts';
 import { type Viewer, visibleTopics } from './rights/visible-topics.ts';
 import { shared } from './shared-result.ts';
-import type { Slices } from './slices.ts';
 import { currentTopic, type TopicOrder } from './topic-order.ts';
 
 const MAX_CELLS = 2_000;
@@ -33,18 +33,14 @@ interface Layout {
 }
 
 /** Only the users who see all topics share a map. */
-export function partitionMap(
-  node: ConsoleNode,
-  slices: Slices,
-  order: TopicOrder,
-): (viewer: Viewer) => Promise<PartitionMap> {
+export function partitionMap(node: ConsoleNode, order: TopicOrder): (viewer: Viewer) => Promise<PartitionMap> {
   const draw = async (maySee: NameFilter | null): Promise<PartitionMap> => {
     const all = await order.get();
     const { state } = node.driver.inspect();
     const { topics, rows } =
-      maySee === null ? { topics: all, rows: state.partitions.liveRows } : await slices.run(only(state, all, maySee));
-    const layout = await slices.run(layOut(state, topics, rows));
-    await slices.run(countProblems(state, node.metrics.survey.minimums(), layout));
+      maySee === null ? { topics: all, rows: state.partitions.liveRows } : await inTurns(only(state, all, maySee));
+    const layout = await inTurns(layOut(state, topics, rows));
+    await inTurns(countProblems(state, node.metrics.survey.minimums(), layout));
     const command = withCommandLine(node, 'topics', 'describe', '--unavailable-partitions');
     return { total: layout.total, cells: layout.cells, ...command };
   };

@@ -4,11 +4,11 @@
  * So among very many topics, a new one may appear late.
  */
 
+import { inTurns } from '../../base/io/in-turns.ts';
 import { naturalOrder } from '../../base/text/natural-order.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { Topic, TopicsView } from '../../metadata/topics.ts';
 import type { ConsoleNode } from './console-node.ts';
-import type { Slices } from './slices.ts';
 
 /** Number of topics that are sorted at once. */
 const RUN = 1_024;
@@ -27,14 +27,12 @@ interface Ordered {
 
 export class TopicOrder {
   readonly #node: Pick<ConsoleNode, 'driver'>;
-  readonly #slices: Slices;
   #last: Ordered | null = null;
   #next: Promise<Ordered> | null = null;
   #forget: NodeJS.Timeout | undefined;
 
-  constructor(node: Pick<ConsoleNode, 'driver'>, slices: Slices) {
+  constructor(node: Pick<ConsoleNode, 'driver'>) {
     this.#node = node;
-    this.#slices = slices;
   }
 
   async get(): Promise<readonly Topic[]> {
@@ -55,7 +53,7 @@ export class TopicOrder {
   async #order(state: ReadonlyState): Promise<Ordered> {
     const { additions } = state.topics;
     const startMs = performance.now();
-    const topics = await this.#slices.run(inOrder(state.topics.freeze()));
+    const topics = await inTurns(inOrder(state.topics.freeze()));
     const nowMs = performance.now();
     this.#last = { topics, state, additions, restsUntilMs: nowMs + REST * (nowMs - startMs) };
     return this.#last;

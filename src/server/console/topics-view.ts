@@ -1,5 +1,7 @@
 /** GET /api/topics and /api/topics/:name: pages of topics and partitions from this node's state. */
+
 import { QuorateError } from '../../base/error.ts';
+import { inTurns } from '../../base/io/in-turns.ts';
 import type { Topic } from '../../metadata/topics.ts';
 import type { NameFilter } from '../http/request-rights.ts';
 import { type PartitionProblem, PROBLEMS } from '../metrics/row-counts.ts';
@@ -8,7 +10,6 @@ import { withCommandLine } from './command-line.ts';
 import type { ConsoleNode } from './console-node.ts';
 import type { Query } from './query.ts';
 import { type Viewer, visibleTopics } from './rights/visible-topics.ts';
-import type { Slices } from './slices.ts';
 import { currentTopic, type TopicOrder } from './topic-order.ts';
 import { BY_WEIGHT, partitionRow, partitionsWith, topicRow } from './topic-rows.ts';
 
@@ -35,12 +36,10 @@ interface Fitting {
 
 export class TopicsView {
   readonly #node: ConsoleNode;
-  readonly #slices: Slices;
   readonly order: TopicOrder;
 
-  constructor(node: ConsoleNode, slices: Slices, order: TopicOrder) {
+  constructor(node: ConsoleNode, order: TopicOrder) {
     this.#node = node;
-    this.#slices = slices;
     this.order = order;
   }
 
@@ -59,9 +58,9 @@ export class TopicsView {
     const isAll = text === '' && only === null && filters[0] === null;
     const { topics, isLiteral } = isAll
       ? { topics: all, isLiteral: true }
-      : await this.#slices.run(this.#fitting(all, text, only, maySee));
-    const sorted = order === 'trouble' ? await this.#slices.run(this.#worstFirst(topics)) : topics;
-    const rows = await this.#slices.run(this.#rows(sorted.slice(offset, offset + limit)));
+      : await inTurns(this.#fitting(all, text, only, maySee));
+    const sorted = order === 'trouble' ? await inTurns(this.#worstFirst(topics)) : topics;
+    const rows = await inTurns(this.#rows(sorted.slice(offset, offset + limit)));
     const items = await withAllowedConfigs(rows, viewer);
     const flags = only === null ? [] : only === OVERRIDES ? ['--topics-with-overrides'] : PROBLEM_OF[only].flags;
     const named = text === '' ? [] : ['--topic', patternOf(text, isLiteral)];
@@ -77,10 +76,10 @@ export class TopicsView {
     const { state } = this.#node.driver.inspect();
     const found = state.topics.byName(name);
     if (found === undefined) throw new QuorateError('UNKNOWN_TOPIC_OR_PARTITION', `there is no topic '${name}'`);
-    const counted = await this.#slices.run(topicRow(state, defaults, found));
+    const counted = await inTurns(topicRow(state, defaults, found));
     const [row = counted] = await withAllowedConfigs([counted], viewer);
     const wanted = only === null ? null : PROBLEMS[PROBLEM_OF[only].problem];
-    const picked = wanted === null ? null : await this.#slices.run(partitionsWith(state, defaults, found, wanted));
+    const picked = wanted === null ? null : await inTurns(partitionsWith(state, defaults, found, wanted));
     // The topic may have been deleted while its partitions were counted. Its rows may belong to another topic now.
     const topic = state.topics.byName(name);
     if (topic?.id !== found.id) return this.describe(name, query, viewer);

@@ -4,7 +4,6 @@ import type { ConsoleNode } from '../../../src/server/console/console-node.ts';
 import { disksView } from '../../../src/server/console/maintenance/replicas-view.ts';
 import { Query } from '../../../src/server/console/query.ts';
 import type { Viewer } from '../../../src/server/console/rights/visible-topics.ts';
-import { Slices } from '../../../src/server/console/slices.ts';
 import { createTopic, worldWith } from '../../cli/world-admin.ts';
 
 const USAGE: DiskUsage = {
@@ -28,7 +27,7 @@ function viewOf(search: string): ReturnType<typeof disksView> {
   } as unknown as ConsoleNode;
   const rights = { filter: async () => (name: string) => name !== 'payroll' };
   const viewer = { rights, state: () => world.state } as unknown as Viewer;
-  return disksView(node, new Slices(), 1, new Query(new URLSearchParams(search), ['offset', 'limit']), viewer, USAGE);
+  return disksView(node, 1, new Query(new URLSearchParams(search), ['offset', 'limit']), viewer, USAGE);
 }
 
 test('lists the largest partitions of a broker first, with their directory, also across pages', async () => {

@@ -5,14 +5,13 @@ import { naturalOrder } from '../../../src/base/text/natural-order.ts';
 import { randomUuid } from '../../../src/base/uuid.ts';
 import { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { ConsoleNode } from '../../../src/server/console/console-node.ts';
-import { Slices } from '../../../src/server/console/slices.ts';
 import { currentTopic, TopicOrder } from '../../../src/server/console/topic-order.ts';
 
 const random = new SeededRandom(1);
 
 function orderOf(state: MetadataState): TopicOrder {
   const node = { driver: { inspect: () => ({ state }) } } as unknown as ConsoleNode;
-  return new TopicOrder(node, new Slices());
+  return new TopicOrder(node);
 }
 
 function create(state: MetadataState, name: string): void {

@@ -1,6 +1,10 @@
 /** GET /api/replicas/:id and /api/kafka/disks/:id: the partitions that have a replica on a broker. */
+
+import { eachInSteps, HEAVY_ITEMS_PER_STEP, mapInSteps, PAUSE, type Pausing } from '../../../base/collections/steps.ts';
+import { inTurns } from '../../../base/io/in-turns.ts';
 import type { DiskUsage } from '../../../brokers/readings.ts';
 import { nameOf, type TopicPartition } from '../../../client/partitions/described-partitions.ts';
+import { RunMerge } from '../../../metadata/run-merge.ts';
 import { partitionOf, rowOf } from '../../../metadata/topics.ts';
 import type { NameFilter } from '../../http/request-rights.ts';
 import type { BrokerReplica, Page } from '../api.ts';
@@ -9,7 +13,6 @@ import { asOf, type ConsoleNode } from '../console-node.ts';
 import type { BrokerDisks } from '../kafka/kafka-api.ts';
 import type { Query } from '../query.ts';
 import { type Viewer, visibleTopics } from '../rights/visible-topics.ts';
-import type { Slices } from '../slices.ts';
 import { partitionRow } from '../topic-rows.ts';
 
 const ROWS_AT_ONCE = 4_096;
@@ -17,13 +20,12 @@ const ROWS_AT_ONCE = 4_096;
 /** From this node's own state. Parameters `offset`, `limit`. */
 export async function replicasView(
   node: ConsoleNode,
-  slices: Slices,
   brokerId: number,
   query: Query,
   viewer: Viewer,
 ): Promise<Page<BrokerReplica>> {
   const { offset, limit } = query.page();
-  const all = await slices.run(scan(node, brokerId, await visibleTopics(viewer)));
+  const all = await inTurns(scan(node, brokerId, await visibleTopics(viewer)));
   const items = described(node, all.slice(offset, offset + limit));
   return { total: all.length, items, ...withCommandLine(node, 'topics', 'describe') };
 }
@@ -31,7 +33,6 @@ export async function replicasView(
 /** `usage`: what the broker reports, or why it does not. */
 export async function disksView(
   node: ConsoleNode,
-  slices: Slices,
   brokerId: number,
   query: Query,
   viewer: Viewer,
@@ -40,21 +41,38 @@ export async function disksView(
   const { offset, limit } = query.page();
   if (typeof usage === 'string')
     return { asOf: asOf(node), directories: [], replicas: [], largest: [], problem: usage };
-  const reported = new Map(usage.replicas.map((replica) => [nameOf(replica), replica]));
-  const all = await slices.run(scan(node, brokerId, await visibleTopics(viewer)));
-  const bySize = all
-    .map((replica) => ({ ...replica, bytes: reported.get(nameOf(replica))?.bytes ?? -1 }))
-    .sort((a, b) => b.bytes - a.bytes);
+  const reported = new Map<string, DiskUsage['replicas'][number]>();
+  await inTurns(eachInSteps(usage.replicas, (replica) => reported.set(nameOf(replica), replica)));
+  const all = await inTurns(scan(node, brokerId, await visibleTopics(viewer)));
+  const bySize = await inTurns(largest(all, offset + limit, (replica) => reported.get(nameOf(replica))?.bytes ?? -1));
   return {
     asOf: asOf(node),
     directories: usage.directories,
     replicas: all.slice(offset, offset + limit).flatMap((replica) => reported.get(nameOf(replica)) ?? []),
-    largest: described(node, bySize.slice(offset, offset + limit)).map((replica) => ({
+    largest: described(node, bySize.slice(offset)).map((replica) => ({
       ...replica,
       onDisk: reported.get(nameOf(replica)) ?? null,
     })),
     problem: null,
   };
+}
+
+/** Replicas of the same size keep their order. */
+function* largest(
+  replicas: readonly TopicPartition[],
+  count: number,
+  bytesOf: (replica: TopicPartition) => number,
+): Pausing<readonly TopicPartition[]> {
+  const sized = yield* mapInSteps(replicas, (replica, at) => ({ replica, at, bytes: bytesOf(replica) }));
+  const sorted = new RunMerge<(typeof sized)[number]>((a, b) => b.bytes - a.bytes || a.at - b.at);
+  for (let from = 0; from < sized.length; from += HEAVY_ITEMS_PER_STEP) {
+    sorted.add(sized.slice(from, from + HEAVY_ITEMS_PER_STEP));
+    yield PAUSE;
+  }
+  const first: TopicPartition[] = [];
+  for (let next = sorted.take(); next !== undefined && first.length < count; next = sorted.take())
+    if (first.push(next.replica) % HEAVY_ITEMS_PER_STEP === 0) yield PAUSE;
+  return first;
 }
 
 /** The state may change between the steps, so each partition is named in the step that finds it. */
