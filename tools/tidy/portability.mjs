@@ -49,6 +49,7 @@ const PORTABLE = [
 ];
 /** The adapters: the only files in portable folders that may use Node. */
 const ADAPTERS = [
+  'src/base/io/in-turns.ts',
   'src/base/io/user-file.ts',
   'src/base/platform.ts',
   'src/base/remove-tree.ts',

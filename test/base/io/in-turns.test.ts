@@ -11,31 +11,31 @@ function* busy(steps: number, onStep: () => void): Generator<void, void> {
   }
 }
 
-/** The most steps that ran between two turns of other work. */
-async function mostStepsInTurn(run: (onStep: () => void) => Promise<unknown>): Promise<number> {
-  let [steps, most, hasEnded] = [0, 0, false];
+/** The largest number of steps that ran between two turns of other work. */
+async function maxStepsInTurn(run: (onStep: () => void) => Promise<unknown>): Promise<number> {
+  let [steps, max, hasEnded] = [0, 0, false];
   const running = run(() => {
-    most = Math.max(most, ++steps);
+    max = Math.max(max, ++steps);
   }).finally(() => {
     hasEnded = true;
   });
   for (; !hasEnded; steps = 0) await nextTurn();
   await running;
-  return most;
+  return max;
 }
 
 test('many pieces of work at once share the time of a turn', async () => {
-  const most = await mostStepsInTurn((onStep) =>
+  const max = await maxStepsInTurn((onStep) =>
     Promise.all(Array.from({ length: 50 }, (_, n) => inTurns(busy(1 + (n % 5), onStep)))),
   );
-  expect(most).toBeLessThanOrEqual(4);
+  expect(max).toBeLessThanOrEqual(4);
 });
 
 test('short pieces of work one after the other share the time of a turn', async () => {
-  const most = await mostStepsInTurn(async (onStep) => {
+  const max = await maxStepsInTurn(async (onStep) => {
     for (let n = 0; n < 50; n++) await inTurns(busy(1, onStep));
   });
-  expect(most).toBeLessThanOrEqual(4);
+  expect(max).toBeLessThanOrEqual(4);
 });
 
 test('no work waits for the end of other work', async () => {

@@ -1,10 +1,9 @@
 /** GET /api/replicas/:id and /api/kafka/disks/:id: the partitions that have a replica on a broker. */
 
-import { eachInSteps, HEAVY_ITEMS_PER_STEP, mapInSteps, PAUSE, type Pausing } from '../../../base/collections/steps.ts';
+import { eachInSteps, LIGHT_ITEMS_PER_STEP, PAUSE, type Pausing } from '../../../base/collections/steps.ts';
 import { inTurns } from '../../../base/io/in-turns.ts';
 import type { DiskUsage } from '../../../brokers/readings.ts';
 import { nameOf, type TopicPartition } from '../../../client/partitions/described-partitions.ts';
-import { RunMerge } from '../../../metadata/run-merge.ts';
 import { partitionOf, rowOf } from '../../../metadata/topics.ts';
 import type { NameFilter } from '../../http/request-rights.ts';
 import type { BrokerReplica, Page } from '../api.ts';
@@ -63,16 +62,15 @@ function* largest(
   count: number,
   bytesOf: (replica: TopicPartition) => number,
 ): Pausing<readonly TopicPartition[]> {
-  const sized = yield* mapInSteps(replicas, (replica, at) => ({ replica, at, bytes: bytesOf(replica) }));
-  const sorted = new RunMerge<(typeof sized)[number]>((a, b) => b.bytes - a.bytes || a.at - b.at);
-  for (let from = 0; from < sized.length; from += HEAVY_ITEMS_PER_STEP) {
-    sorted.add(sized.slice(from, from + HEAVY_ITEMS_PER_STEP));
+  let first: { readonly replica: TopicPartition; readonly bytes: number }[] = [];
+  for (let from = 0; from < replicas.length; from += LIGHT_ITEMS_PER_STEP) {
+    const more = replicas
+      .slice(from, from + LIGHT_ITEMS_PER_STEP)
+      .map((replica) => ({ replica, bytes: bytesOf(replica) }));
+    first = [...first, ...more].sort((a, b) => b.bytes - a.bytes).slice(0, count);
     yield PAUSE;
   }
-  const first: TopicPartition[] = [];
-  for (let next = sorted.take(); next !== undefined && first.length < count; next = sorted.take())
-    if (first.push(next.replica) % HEAVY_ITEMS_PER_STEP === 0) yield PAUSE;
-  return first;
+  return first.map(({ replica }) => replica);
 }
 
 /** The state may change between the steps, so each partition is named in the step that finds it. */
