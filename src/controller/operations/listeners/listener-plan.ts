@@ -3,7 +3,7 @@
  *
  * Invariants:
  * 1. A broker is checked by its own node and by its two neighbours in the order of the ids, so its load does not grow
- *    with the cluster. Controllers without a broker check only the brokers of a small cluster that have no node.
+ *    with the cluster. Controllers without a broker check only those of their probed brokers that have no node.
  * 2. Each controller checks all controllers.
  * 3. A node forgets a listener only if it has left the cluster, or if an operator has excluded it. A broker's listener
  *    has not left while the broker binds it, or another broker advertises that name: clients need it on all brokers.
@@ -94,7 +94,9 @@ export class ListenerPlan {
     const controllers = node === null ? this.#controllers.filter(({ hasBroker }) => !hasBroker) : [];
     return [
       ...this.#around(nodeId).flatMap(({ brokerId }) => listeners.ofBroker(brokerId) ?? []),
-      ...controllers.filter((controller) => watchedBy(state.brokers, controller).length > 0),
+      ...controllers.filter((controller) =>
+        watchedBy(state.brokers, controller).some(({ brokerId }) => brokerId === nodeId),
+      ),
     ];
   }
 
