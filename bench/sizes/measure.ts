@@ -38,6 +38,7 @@ export async function measure(session: Session, one: Case, profileName: string |
     const [startMs, before] = [performance.now(), process.threadCpuUsage()];
     const outcome = await work(profileName && `${profileName}.command.cpuprofile`).catch(failedWith);
     const [wallMs, { user, system }] = [performance.now() - startMs, process.threadCpuUsage(before)];
+    if (one.to !== 'stopped') await cluster.findLeader();
     await cluster.untilIdle();
 
     const usages = await probeAll({ kind: 'read' });

@@ -2,6 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { must } from '../../../src/base/assert.ts';
 import { AdminClient } from '../../../src/client/admin-client.ts';
+import { BURST_MS } from '../../../src/engine/driver/snapshots/log-burst.ts';
 import type { KnownApiName, RequestFields, ResponseBody } from '../../../src/net/kafka/wire/apis.ts';
 import { until } from '../../../test/e2e/until.ts';
 import { processorMs } from '../../fixture.ts';
@@ -16,6 +17,8 @@ import { FIRST_BROKER_ID, heartbeatOf, MockBrokers, registrationOf } from './moc
 
 /** The controllers are idle if together they use less than this much of a processor for this long. */
 const IDLE = { share: 0.25, forMs: 100, timeoutMs: 20_000 };
+/** Fewer records are hardly a megabyte. */
+const BURST_OFFSETS = 5_000;
 
 export interface ClusterOptions extends ControllerOptions {
   /** How many records one request may cause. */
@@ -33,6 +36,7 @@ export class SizedCluster {
   readonly #onExit = (): void => this.controllers.destroy();
   #leader: Leader | null = null;
   #count = 0;
+  #idleAtOffset = 0;
 
   /** The brokers are registered. The other content is not there yet. */
   static async start(options: ClusterOptions, content: Content): Promise<SizedCluster> {
@@ -132,6 +136,10 @@ export class SizedCluster {
 
   /** Waits for the work that an operation leaves behind, such as that of followers, or a snapshot. */
   async untilIdle(): Promise<void> {
+    const before = this.#idleAtOffset;
+    this.#idleAtOffset = this.#leader?.highWatermark ?? 0;
+    // A snapshot begins only some time after a burst of changes.
+    if (this.#idleAtOffset - before > BURST_OFFSETS) await sleep(BURST_MS);
     const deadlineMs = performance.now() + IDLE.timeoutMs;
     for (let isIdle = false; !isIdle && performance.now() < deadlineMs;) {
       const { pids } = this.controllers;

@@ -11,6 +11,8 @@
  * 4. A new replica gets no snapshot that ends within a log that other controllers began: brokers may have partitions
  *    that are only in the rest of that log, and would delete them. The replica waits for a snapshot of an epoch that
  *    began here.
+ * 5. A snapshot that is due because the log has grown waits for the end of a burst, which it would slow down and which
+ *    would outdate it. It waits only while that part of the log is smaller than the last snapshot.
  */
 
 import { sometimes } from '../../../base/coverage.ts';
@@ -25,6 +27,7 @@ import { DISK_PAUSE_MS, MAX_WAITING_BYTES, type SnapshotFile, SnapshotWriter } f
 import type { DriverContext } from '../context.ts';
 import type { Machine } from '../machine.ts';
 import { SNAPSHOT_LOG_OFFSETS } from '../options.ts';
+import { LogBurst } from './log-burst.ts';
 import type { SnapshotStore } from './snapshot-store.ts';
 
 export interface SnapshotGeneratorDependencies
@@ -50,6 +53,7 @@ type Done = (snapshot: SnapshotFile | null) => void;
 export class SnapshotGenerator {
   readonly #context: SnapshotGeneratorDependencies;
   readonly #store: SnapshotStore;
+  readonly #burst = new LogBurst();
   #taking: Taking | null = null;
   #waiting: Done[] = [];
   /** When to check whether the disk has caught up enough to write on. */
@@ -86,19 +90,23 @@ export class SnapshotGenerator {
 
   /** When to check again if nothing else happens. */
   get nextDeadlineMs(): number {
-    return Math.min(this.#writeOnMs, this.#oldMs);
+    return Math.min(this.#writeOnMs, this.#oldMs, this.#burst.endMs);
   }
 
   /** Works until `untilMs`. Returns whether there is more to do at once. `atBatchEnd`: the state may be frozen now. */
   run(untilMs: number, stableOffset: Offset, atBatchEnd: boolean): boolean {
     const nowMs = this.#context.clock.monotonicMs();
     if (nowMs >= this.#oldMs) this.#grownOld(nowMs, true);
-    if (this.#taking === null && atBatchEnd && (this.#waiting.length > 0 || this.#isDue(stableOffset))) this.#begin();
+    const { log } = this.#context;
+    const newBytes = log.bytesFrom(this.#store.latest?.id.offset ?? log.startOffset);
+    this.#burst.note(newBytes, nowMs);
+    if (this.#taking === null && atBatchEnd && (this.#waiting.length > 0 || this.#isDue(stableOffset, newBytes)))
+      this.#begin();
     const taking = this.#taking;
     this.#writeOnMs = Number.POSITIVE_INFINITY;
     if (taking === null) return false;
     if (taking.phase === 'writing') return this.#write(taking, untilMs);
-    const lasting = Math.min(stableOffset, this.#context.log.durableEndOffset);
+    const lasting = Math.min(stableOffset, log.durableEndOffset);
     if (taking.phase === 'sealed' && taking.id.offset <= lasting) this.#publish(taking);
     return false;
   }
@@ -119,7 +127,8 @@ export class SnapshotGenerator {
     this.#isOld = isOld;
   }
 
-  #isDue(stableOffset: Offset): boolean {
+  /** `newBytes`: the size of the log since the last snapshot. */
+  #isDue(stableOffset: Offset, newBytes: number): boolean {
     const { log, clock, options } = this.#context;
     const from = this.#store.latest?.id.offset ?? log.startOffset;
     const nowMs = clock.monotonicMs();
@@ -127,12 +136,9 @@ export class SnapshotGenerator {
     if (stableOffset === from) return this.#store.latestIsBad;
     const { goneEndOffset } = log;
     if (goneEndOffset !== null && from < goneEndOffset && goneEndOffset <= stableOffset) return true;
-    return (
-      this.#isOld ||
-      this.#store.latestIsBad ||
-      stableOffset - from >= options.log.snapshotIntervalRecords ||
-      log.bytesFrom(from) >= options.log.snapshotIntervalBytes
-    );
+    if (this.#isOld || this.#store.latestIsBad) return true;
+    if (this.#burst.isUnderWay && newBytes < (this.#store.latest?.sizeBytes ?? 0)) return false; // invariant 5
+    return stableOffset - from >= options.log.snapshotIntervalRecords || newBytes >= options.log.snapshotIntervalBytes;
   }
 
   #begin(): void {

@@ -1,6 +1,7 @@
 /** When a snapshot is written, and when it is published. */
 import { expect, test } from 'vitest';
 import { type Epoch, epoch, offset } from '../../../../src/base/ids.ts';
+import { BURST_MS } from '../../../../src/engine/driver/snapshots/log-burst.ts';
 import { SnapshotGenerator } from '../../../../src/engine/driver/snapshots/snapshot-generator.ts';
 import { SnapshotStore } from '../../../../src/engine/driver/snapshots/snapshot-store.ts';
 import { LOG_DIRECTORY, snapshotPath } from '../../../../src/engine/storage/layout.ts';
@@ -13,6 +14,7 @@ import { defaultDependencies } from '../context.ts';
 const LOG_OPTIONS = { segmentBytes: 1 << 24, preallocateBytes: 1 << 16, tailCacheBytes: 1 << 24 };
 /** More log than a new broker is expected to read without a snapshot. */
 const LONG = offset(60_000);
+const MIB = 1024 * 1024;
 
 class Fixture {
   readonly disk: MemoryDisk = newDisk();
@@ -26,7 +28,7 @@ class Fixture {
   votersOffset = -1;
 
   /** `adoptedEpoch`: the last epoch of a log that Kafka's controllers wrote. */
-  constructor(adoptedEpoch = 0) {
+  constructor(adoptedEpoch = 0, snapshotIntervalBytes = 1 << 30) {
     this.disk.pump();
     const { log } = this.harness;
     const { disk } = this;
@@ -34,7 +36,7 @@ class Fixture {
       ...defaultDependencies({
         limits: { snapshotLogOffsets: 50_000 },
         log: {
-          snapshotIntervalBytes: 1 << 30,
+          snapshotIntervalBytes,
           snapshotIntervalRecords: 1 << 30,
           snapshotIntervalMs: Number.POSITIVE_INFINITY,
         },
@@ -248,4 +250,51 @@ test('takes exactly one new snapshot if the newest becomes unreadable', () => {
   fixture.state.advanceTo(fixture.harness.log.endOffset);
   turns();
   expect(fixture.store.latest?.id.offset).toBeLessThan(fixture.harness.log.endOffset);
+});
+
+/** A snapshot is due after each MiB of log. The last one had this size. */
+function afterSnapshotOf(sizeBytes: number): Fixture {
+  const fixture = new Fixture(0, MIB);
+  fixture.store.add({ id: { offset: offset(0), epoch: epoch(1) }, sizeBytes });
+  return fixture;
+}
+
+/** Lets the log grow by at least so many bytes within this time. */
+function grow(fixture: Fixture, bytes: number, withinMs: number): void {
+  const { log } = fixture.harness;
+  for (let added = 0; added < bytes;) added += fixture.harness.append(1000).length;
+  fixture.state.advanceTo(log.endOffset);
+  log.flush();
+  fixture.nowMs += withinMs;
+  fixture.settle();
+}
+
+test('a snapshot waits for the end of a burst', () => {
+  const fixture = afterSnapshotOf(10 * MIB);
+  for (let n = 0; n < 4; n++) grow(fixture, MIB, BURST_MS - 1);
+  expect(fixture.named).toEqual([]);
+  fixture.nowMs = fixture.generator.nextDeadlineMs;
+  fixture.settle();
+  expect(fixture.named).toHaveLength(1);
+  expect(fixture.nowMs).toBe(5 * BURST_MS - 4);
+});
+
+test('a snapshot does not wait for a burst that has outgrown the last one', () => {
+  const fixture = afterSnapshotOf(2.5 * MIB);
+  for (let n = 0; n < 3; n++) grow(fixture, MIB, 100);
+  expect(fixture.named).toHaveLength(1);
+});
+
+test('steady changes are no burst', () => {
+  const fixture = afterSnapshotOf(10 * MIB);
+  for (let n = 0; n < 4; n++) grow(fixture, MIB / 4, BURST_MS / 2);
+  expect(fixture.named).toHaveLength(1);
+});
+
+test('a new follower does not wait for the end of a burst', () => {
+  const fixture = afterSnapshotOf(10 * MIB);
+  grow(fixture, MIB, 100);
+  fixture.requestOfLongLog();
+  fixture.settle();
+  expect(fixture.named).toHaveLength(1);
 });
