@@ -12,11 +12,6 @@ const RUN = 512;
 const MAX_SCANNED = 300;
 const PLACE = 1_000;
 
-interface Keyed<V> {
-  readonly key: string;
-  readonly value: V;
-}
-
 /**
  * The values that `tryAdmit` accepts, sorted by key in code units. If `tryAdmit` returns a failure (there are too
  * many), this returns it.
@@ -27,13 +22,13 @@ export function* valuesInOrder<V>(
   tryAdmit: (value: V) => boolean | Failure,
   work: StepWork,
 ): Generator<null, readonly V[] | Failure, void> {
-  const order = new RunMerge<Keyed<V>>((a, b) => (a.key < b.key ? -1 : 1));
-  let run: Keyed<V>[] = [];
+  const order = new RunMerge(keyOf);
+  let run: V[] = [];
   for (const value of values) {
     if (work.spend(MAX_SCANNED)) yield null;
     const verdict = tryAdmit(value);
     if (typeof verdict === 'object') return verdict;
-    if (verdict) run.push({ key: keyOf(value), value });
+    if (verdict) run.push(value);
     if (run.length < RUN) continue;
     order.add(run);
     run = [];
@@ -41,7 +36,7 @@ export function* valuesInOrder<V>(
   order.add(run);
   const inOrder: V[] = [];
   for (let next = order.take(); next !== undefined; next = order.take()) {
-    inOrder.push(next.value);
+    inOrder.push(next);
     if (work.spend(PLACE)) yield null;
   }
   return inOrder;

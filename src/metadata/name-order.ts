@@ -34,7 +34,7 @@ export class NameOrder {
     if (version === this.#version) return this.#numbers;
     const [before, known] = [this.#byNumber, this.#numbers];
     const nameOf = (number: number): string => (byNumber[number] as Named).name;
-    const added = new RunMerge<number>((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1));
+    const added = new RunMerge(nameOf);
     for (let from = 0; from < byNumber.length; from += RUN) {
       const run: number[] = [];
       for (let number = from; number < Math.min(from + RUN, byNumber.length); number++)

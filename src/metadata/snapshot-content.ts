@@ -1,11 +1,18 @@
-import { compareText, sortedByKey } from '../base/text/text-order.ts';
+import { sortedByKey } from '../base/text/text-order.ts';
 import type { ResourceConfigs } from './configs.ts';
 import type { MapView } from './cow-map.ts';
+import { NO_VALUES } from './entity-tables.ts';
 import { METADATA_VERSION } from './features.ts';
 import { partitionView } from './image-readers.ts';
 import { ColumnSpace } from './partitions/column-space.ts';
 import { partitionRun } from './partitions/snapshot-partitions.ts';
-import { CONFIG_RESOURCE_TYPES, lengthOf, type MetadataRecord, offsetSpan } from './records.ts';
+import {
+  CONFIG_RESOURCE_TYPES,
+  type ConfigResourceType,
+  lengthOf,
+  type MetadataRecord,
+  offsetSpan,
+} from './records.ts';
 import { RunMerge } from './run-merge.ts';
 import type { TableName } from './state-parts.ts';
 import type { StateView } from './state-view.ts';
@@ -109,7 +116,7 @@ function* brokerSteps({ brokers }: StateView): Steps {
 }
 
 function* topicSteps(view: StateView, space: ColumnSpace): Steps {
-  const order = new RunMerge<Topic>((a, b) => compareText(a.id, b.id));
+  const order = new RunMerge<Topic>(({ id }) => id);
   yield* addShards(order, view.topics, (shard) => shard.values());
   for (let topic = order.take(); topic !== undefined; topic = order.take()) {
     yield { kind: 'Topic', name: topic.name, topicId: topic.id };
@@ -122,15 +129,22 @@ function* topicSteps(view: StateView, space: ColumnSpace): Steps {
 }
 
 function* configSteps({ configs }: StateView): Steps {
-  const order = new RunMerge<ResourceConfigs>(
-    (a, b) =>
-      CONFIG_RESOURCE_TYPES[a.resourceType] - CONFIG_RESOURCE_TYPES[b.resourceType] ||
-      compareText(a.resourceName, b.resourceName),
-  );
-  yield* addShards(order, configs, (shard) => shard.values());
-  for (let resource = order.take(); resource !== undefined; resource = order.take()) {
-    const { resourceType, resourceName, values } = resource;
-    for (const [name, value] of sortedByKey(values)) yield { kind: 'Config', resourceType, resourceName, name, value };
+  const orders = new Map<ConfigResourceType, RunMerge<ResourceConfigs>>();
+  const newOrder = (): RunMerge<ResourceConfigs> => new RunMerge(({ resourceName }) => resourceName);
+  for (let index = 0; index < configs.shardCount; index++) {
+    const shard = configs.shard(index);
+    for (const [type, resources] of Map.groupBy(shard.values(), ({ resourceType }) => resourceType))
+      orders.getOrInsertComputed(type, newOrder).add(resources);
+    if (shard.size > 1) yield null;
+  }
+  // Topics with the same configs often share one map.
+  let last = { values: NO_VALUES as ResourceConfigs['values'], sorted: [] as [string, string][] };
+  for (const [, order] of [...orders].sort(([a], [b]) => CONFIG_RESOURCE_TYPES[a] - CONFIG_RESOURCE_TYPES[b])) {
+    for (let resource = order.take(); resource !== undefined; resource = order.take()) {
+      const { resourceType, resourceName, values } = resource;
+      if (values !== last.values) last = { values, sorted: sortedByKey(values) };
+      for (const [name, value] of last.sorted) yield { kind: 'Config', resourceType, resourceName, name, value };
+    }
   }
 }
 
@@ -140,7 +154,7 @@ function* producerIdSteps({ producerIds: { nextProducerId } }: StateView): Steps
 
 /** The records of a table's entities, in the order of their keys. */
 function* entitySteps<T>(table: MapView<T>, recordsOf: (entity: T) => readonly MetadataRecord[]): Steps {
-  const order = new RunMerge<readonly [string, T]>(([a], [b]) => compareText(a, b));
+  const order = new RunMerge<readonly [string, T]>(([key]) => key);
   yield* addShards(order, table, (shard) => shard.entries());
   for (let entry = order.take(); entry !== undefined; entry = order.take()) yield* recordsOf(entry[1]);
 }

@@ -155,8 +155,8 @@ describe('copy-on-write map', () => {
 describe('merge of sorted runs', () => {
   test('returns all items of random runs in order', async () => {
     await fc.assert(
-      fc.property(fc.array(fc.array(fc.nat({ max: 50 }))), (runs) => {
-        const merge = new RunMerge<number>((a, b) => a - b);
+      fc.property(fc.array(fc.array(fc.nat({ max: 50 })), { size: 'medium' }), (runs) => {
+        const merge = new RunMerge<number>((item) => `${item}`.padStart(2, '0'));
         for (const run of runs) merge.add(run);
         const out: number[] = [];
         for (let item = merge.take(); item !== undefined; item = merge.take()) out.push(item);
