@@ -61,7 +61,7 @@ export function parseLong(text: string): bigint | null {
 
 /** The value of a config that is a whole number; NaN if it is none. */
 export function wholeNumberOf(text: string | null | undefined): number {
-  return Number(parseLong(text?.trim() ?? '') ?? Number.NaN);
+  return text ? Number(parseLong(text.trim()) ?? Number.NaN) : Number.NaN;
 }
 
 /** null: it is no number. Java also has the forms 0.5d, 0x1p-1, NaN and Infinity. */

@@ -65,10 +65,18 @@ export function* leavePartitions(
   const mayHaveLeft = !withElr && !notesStop && !brokers.isActive(brokerId);
   const hasLeft = (row: number): boolean =>
     mayHaveLeft && partitions.leaderOf(row) === NO_LEADER && maskSize(partitions.isrMaskOf(row)) <= 1;
-  const mustLeave = (row: number): boolean => !hasLeft(row) && !keeps(row);
+  // The partition has another leader, and counts on this broker in no list.
+  const isBystander = (row: number): boolean =>
+    (partitions.isrMaskOf(row) & partitions.replicaBitOf(row, brokerId)) === 0 &&
+    partitions.elrMaskOf(row) === 0 &&
+    !partitions.hasExtras(row) &&
+    partitions.leaderOf(row) !== brokerId &&
+    brokers.isActive(partitions.leaderOf(row));
+  const mustLeave = (row: number): boolean => !hasLeft(row) && !(everywhere && isBystander(row)) && !keeps(row);
   let decided = 0;
   yield* visitRows(context, builder, { scan, rowCost: 1, visitCost: VISIT_COST, expected }, (rows, count) => {
-    const found = mayHaveLeft || keeps !== NO_ROW ? rows.subarray(0, count).filter(mustLeave) : rows.subarray(0, count);
+    const all = rows.subarray(0, count);
+    const found = mayHaveLeft || everywhere || keeps !== NO_ROW ? all.filter(mustLeave) : all;
     elections.decide(found, found.length);
     decided += found.length;
   });

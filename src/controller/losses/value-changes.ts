@@ -10,6 +10,7 @@
 
 import { eachInSteps, HEAVY_ITEMS_PER_STEP } from '../../base/collections/steps.ts';
 import { shownStoredValue } from '../../base/settings/shown-value.ts';
+import { resourceKey } from '../../metadata/configs.ts';
 import { entityKey } from '../../metadata/entity-tables.ts';
 import type { ConfigRecord, MetadataRecord } from '../../metadata/records.ts';
 import { type Acl, aclKey, type QuotaEntity } from '../../metadata/security/security-records.ts';
@@ -63,7 +64,7 @@ export class ValueChanges {
   }
 
   ofConfigs({ resourceType, resourceName }: ConfigResource): ResourceChange | undefined {
-    return this.#byResource.get(`${resourceType}/${resourceName}`);
+    return this.#byResource.get(resourceKey(resourceType, resourceName));
   }
 
   /** The brokers whose configs have changed, by their resource name. */
@@ -77,7 +78,7 @@ export class ValueChanges {
   }
 
   ofPartitions(topic: string): ResourceChange | undefined {
-    return this.#byResource.get(`partitions/${topic}`);
+    return this.#byResource.get(resourceKey('TOPIC', topic));
   }
 
   ofFeature(name: string): ResourceChange | undefined {
@@ -115,7 +116,7 @@ export class ValueChanges {
       yield batch;
     }
     const noteLosses = (topic: string): number =>
-      this.#of(`TOPIC/${topic}`).losses.push(...ownLosses(retention, topic));
+      this.#of(resourceKey('TOPIC', topic)).losses.push(...ownLosses(retention, topic));
     yield* eachInSteps(retention.namedTopics, noteLosses, HEAVY_ITEMS_PER_STEP);
     // The defaults of all brokers in the request act together, so the first one gets the losses.
     if (firstBroker !== undefined) this.#of(`BROKER/${firstBroker}`).losses.push(...defaultLosses(retention));
@@ -131,7 +132,7 @@ export class ValueChanges {
   /** Returns the write with its old value; null: it changes nothing, or is not needed. */
   #noteConfig({ state }: Decision, record: ConfigRecord): ConfigWrite | null {
     const { resourceType, resourceName, name, value } = record;
-    const key = `${resourceType}/${resourceName}`;
+    const key = resourceKey(resourceType, resourceName);
     if (resourceType !== 'BROKER' && !this.#hasSpaceFor(key)) return null;
     const before = state.configs.valueOf(resourceType, resourceName, name);
     if (before === value) return null;
@@ -144,7 +145,7 @@ export class ValueChanges {
 
   #noteOther({ state }: Decision, record: MetadataRecord): void {
     if (record.kind === 'Partitions') {
-      const key = `partitions/${state.topics.byId(record.topicId)?.name}`;
+      const key = resourceKey('TOPIC', state.topics.byId(record.topicId)?.name ?? '');
       if (!this.#hasSpaceFor(key)) return;
       // The new partitions of one topic may be in several records.
       const before = this.#of(key).values.pop()?.before ?? record.firstPartition;

@@ -32,6 +32,8 @@ export class RecentDeletions {
   /** One for all time, because a new one would first skip the place of each deletion that was forgotten. */
   readonly #inOrder = this.#deletions.values();
   #lastTaken: Deletion | undefined;
+  /** Topics with the same configs often share one map. Their deletions then share one list. */
+  #lastConfigs: readonly [ReadonlyMap<string, string> | null, DeletedTopic['configs']] = [null, []];
   #partitions = 0;
   #version = 0;
 
@@ -71,12 +73,18 @@ export class RecentDeletions {
       name: topic.name,
       deletedMs: Math.floor(wallMs),
       deletedOffset,
-      configs: Array.from(state.configs.configsOf('TOPIC', topic.name), ([name, value]) => ({ name, value })),
+      configs: this.#listOf(state.configs.configsOf('TOPIC', topic.name)),
       partitions: partitionsOf(state, topic),
       ...(readers && { readers }),
     };
     this.#deletions.set(topicId, { topic: deleted, appliedMs: monotonicMs, version: ++this.#version });
     this.#partitions += topic.partitionCount;
+  }
+
+  #listOf(configs: ReadonlyMap<string, string>): DeletedTopic['configs'] {
+    if (this.#lastConfigs[0] !== configs)
+      this.#lastConfigs = [configs, [...configs].map(([name, value]) => ({ name, value }))];
+    return this.#lastConfigs[1];
   }
 
   /** There must be one. */
