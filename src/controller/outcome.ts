@@ -85,11 +85,8 @@ export type Deciding = Generator<readonly MetadataRecord[], Reply | Failure, voi
 
 /** A unit that needs several steps to find out whether it fails as a whole, or to put its reply together. */
 export function checkedUnit(name: string, deciding: Deciding): Outcome {
-  let result: Reply | Failure;
-  function* steps(): Steps {
-    result = yield* deciding;
-  }
-  const outcome = unit(name, steps(), () => result);
+  const { steps, reply: resultOf } = withResult(deciding);
+  const outcome = unit(name, steps, resultOf);
   if (outcome.kind === 'transaction') return outcome;
   const { records, reply } = outcome;
   return isFailure(reply) ? failed(reply) : { kind: 'records', records, reply };
@@ -102,13 +99,26 @@ export function checkedUnit(name: string, deciding: Deciding): Outcome {
 export function prepared<T>(name: string, work: Pausing<T>, decide: (result: T) => Outcome): Outcome {
   const first = work.next();
   if (first.done === true) return decide(first.value);
+  return { kind: 'transaction', name, ...withResult(decidingAfter(work, decide)) };
+}
+
+function* decidingAfter<T>(work: Pausing<T>, decide: (result: T) => Outcome): Deciding {
+  const outcome = decide(yield* work);
+  assert(outcome.kind !== 'transaction' || outcome.before === undefined, 'the transaction has begun already');
+  return yield* stepsOf(outcome);
+}
+
+function withResult(deciding: Deciding): Pick<TransactionOutcome<Reply | Failure>, 'steps' | 'reply'> {
   let result: Reply | Failure;
-  function* steps(): Steps {
-    const outcome = decide(yield* work);
-    assert(outcome.kind !== 'transaction' || outcome.before === undefined, 'the transaction has begun already');
-    result = yield* stepsOf(outcome);
-  }
-  return { kind: 'transaction', name, steps: steps(), reply: () => result };
+  const steps = passingResult(deciding, (found) => {
+    result = found;
+  });
+  return { steps, reply: () => result };
+}
+
+/** Not nested in its caller: V8 builds a prototype for each generator function, which takes longer than a command. */
+function* passingResult(deciding: Deciding, done: (result: Reply | Failure) => void): Steps {
+  done(yield* deciding);
 }
 
 /** The batches and the result of an outcome, as a part of another unit. */

@@ -9,7 +9,7 @@ import { bytesOfAddress } from '../../metadata/security/host-pattern.ts';
 import { QUOTA_ENTITY_TYPES, type QuotaEntity } from '../../metadata/security/security-records.ts';
 import type { AlterClientQuotasCommand, AlterClientQuotasReply } from '../../schema/commands/commands.ts';
 import type { Decision } from '../context.ts';
-import { inBatches, type Outcome, type Records, type Steps, unit } from '../outcome.ts';
+import { checkedUnit, type Deciding, inBatches, type Outcome, type Records } from '../outcome.ts';
 import { repeatedKeys } from '../repeated.ts';
 
 interface Limit {
@@ -29,32 +29,42 @@ export const QUOTA_KEYS: ReadonlyMap<string, Limit> = new Map([
 ]);
 
 type Changes = AlterClientQuotasCommand['entries'][number]['changes'];
+type Result = AlterClientQuotasReply['results'][number];
 
 const MAX_LETTERS = 10_000;
 
-export function alterClientQuotas({ state, options }: Decision, command: AlterClientQuotasCommand): Outcome {
-  const { entries, validateOnly, unknownHosts = [] } = command;
-  const results: AlterClientQuotasReply['results'][number][] = [];
-  function* records(repeated: ReadonlySet<string>): Records {
-    for (const [at, { entity: given, changes }] of entries.entries()) {
-      if ((at + 1) % HEAVY_ITEMS_PER_STEP === 0) yield null;
-      const entity = inOrder(given);
-      const problem =
-        repeated.size > 0 && repeated.has(entityKey(entity))
-          ? invalid('the request names this entity twice')
-          : (entityProblem(entity) ?? hostProblem(entity, changes, unknownHosts) ?? limitProblem(entity, changes));
-      results.push({ failure: problem });
-      if (problem !== null || validateOnly) continue;
-      const before = state.clientQuotas.valuesOf(entity);
-      for (const { key, value } of changes) {
-        if ((before.get(key) ?? null) !== value) yield { kind: 'ClientQuota', entity, key, value };
-      }
+export function alterClientQuotas(decision: Decision, command: AlterClientQuotasCommand): Outcome {
+  return checkedUnit('quotas', alteration(decision, command));
+}
+
+function* alteration(decision: Decision, command: AlterClientQuotasCommand): Deciding {
+  const repeated = yield* repeatedKeys(command.entries, ({ entity }) => entityKey(inOrder(entity)));
+  const results: Result[] = [];
+  yield* inBatches(decision.options, recordsOf(decision, command, repeated, results));
+  return { kind: 'AlterClientQuotas', results };
+}
+
+/** Adds the result of each entry to `results`. */
+function* recordsOf(
+  { state }: Decision,
+  { entries, validateOnly, unknownHosts = [] }: AlterClientQuotasCommand,
+  repeated: ReadonlySet<string>,
+  results: Result[],
+): Records {
+  for (const [at, { entity: given, changes }] of entries.entries()) {
+    if ((at + 1) % HEAVY_ITEMS_PER_STEP === 0) yield null;
+    const entity = inOrder(given);
+    const problem =
+      repeated.size > 0 && repeated.has(entityKey(entity))
+        ? invalid('the request names this entity twice')
+        : (entityProblem(entity) ?? hostProblem(entity, changes, unknownHosts) ?? limitProblem(entity, changes));
+    results.push({ failure: problem });
+    if (problem !== null || validateOnly) continue;
+    const before = state.clientQuotas.valuesOf(entity);
+    for (const { key, value } of changes) {
+      if ((before.get(key) ?? null) !== value) yield { kind: 'ClientQuota', entity, key, value };
     }
   }
-  function* steps(): Steps {
-    yield* inBatches(options, records(yield* repeatedKeys(entries, ({ entity }) => entityKey(inOrder(entity)))));
-  }
-  return unit('quotas', steps(), () => ({ kind: 'AlterClientQuotas', results }));
 }
 
 function invalid(message: string): Failure {

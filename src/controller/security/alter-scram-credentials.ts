@@ -24,15 +24,19 @@ export function alterScramCredentials(decision: Decision, command: AlterUserScra
 
 function* alteration(decision: Decision, command: AlterUserScramCredentialsCommand): Deciding {
   const problems = yield* problemsOf(decision, command);
-  function* records(): Records {
-    for (const { name, mechanism } of command.deletions)
-      if (problems.get(name) === null) yield { kind: 'RemoveUserScramCredential', name, mechanism };
-    for (const credential of command.upsertions)
-      if (problems.get(credential.name) === null) yield { kind: 'UserScramCredential', ...credential };
-  }
-  yield* inBatches(decision.options, records());
+  yield* inBatches(decision.options, recordsOf(command, problems));
   const results = yield* mapInSteps(problems, ([user, problem]) => ({ user, failure: problem }));
   return { kind: 'AlterUserScramCredentials', results };
+}
+
+function* recordsOf(
+  { deletions, upsertions }: AlterUserScramCredentialsCommand,
+  problems: ReadonlyMap<string, Failure | null>,
+): Records {
+  for (const { name, mechanism } of deletions)
+    if (problems.get(name) === null) yield { kind: 'RemoveUserScramCredential', name, mechanism };
+  for (const credential of upsertions)
+    if (problems.get(credential.name) === null) yield { kind: 'UserScramCredential', ...credential };
 }
 
 /** The first problem of each named user; null: there is none. */
