@@ -23,6 +23,7 @@ const ONE_CLIENT = 2_000;
 const IN_FLIGHT = 10_000;
 const WIDTH = 64;
 const IDLE_MS = idleMs(5);
+const IDLE_WINDOWS = 5;
 /** If other processes use more processors than this, the figures are not reliable. */
 const BUSY = 0.2;
 /** Nor are they if the host of a virtual machine takes away more than this share of the processor time. */
@@ -65,10 +66,20 @@ async function measure(firstWriteMs: number, load: Load, pids: Pids): Promise<Me
   const [warmMs, warmCpuMs, warmPerSecond] = await pass(load, pids);
   // Background work that the writes have caused is no idle time.
   await sleep(IDLE_MS);
-  const before = processorMs(pids);
-  await sleep(IDLE_MS);
-  const idlePercent = (100 * (processorMs(pids) - before)) / IDLE_MS;
+  const idlePercent = await idleShare(pids);
   return { firstWriteMs, rareMs, earlyMs, earlyCpuMs, earlyPerSecond, warmMs, warmCpuMs, warmPerSecond, idlePercent };
+}
+
+/** The median of several windows, because V8 collects the garbage of the writes once more, at a time of its choice. */
+async function idleShare(pids: Pids): Promise<number> {
+  const windowMs = IDLE_MS / IDLE_WINDOWS;
+  const percents: number[] = [];
+  while (percents.length < IDLE_WINDOWS) {
+    const before = processorMs(pids);
+    await sleep(windowMs);
+    percents.push((100 * (processorMs(pids) - before)) / windowMs);
+  }
+  return quantile(percents, 0.5);
 }
 
 async function pass(load: Load, pids: Pids): Promise<[p50Ms: number, cpuMs: number, perSecond: number]> {
