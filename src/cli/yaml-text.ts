@@ -1,19 +1,22 @@
-import { stringify } from 'yaml';
+/** Writes YAML with js-yaml, which is three times as fast at that as the library that reads users' files. */
+import { DEFAULT_SCALAR_STYLE_RULES, dump, SCALAR_STYLE, type ScalarLayout } from 'js-yaml';
 import { visibleText } from '../base/text/visible-text.ts';
 
 /** The library needs about a kilobyte for each value of a document. */
 const VALUES_AT_ONCE = 5_000;
+const STYLES = [quoteEscapes, ...Object.values(DEFAULT_SCALAR_STYLE_RULES)];
 
 /**
  * Quotes strings that YAML 1.1 would read as another type, such as a topic named `on` (boolean) or `2026-01-01` (date).
  */
 export function yamlText(data: unknown): string {
   // Anchors of two pieces would have the same names.
-  const options = { compat: 'yaml-1.1', aliasDuplicateObjects: false } as const;
-  const text = stringify(data, options);
-  if (visibleText(text, '\n') === text) return text;
-  // An escape keeps its value only in double quotes.
-  return visibleText(stringify(data, { ...options, defaultStringType: 'QUOTE_DOUBLE' }), '\n');
+  return visibleText(dump(data, { noRefs: true, quoteStyle: 'double', lineWidth: -1, scalarStyleRules: STYLES }), '\n');
+}
+
+/** An escape keeps its value only in double quotes. A block of lines could end the document, and not only its piece. */
+function quoteEscapes(layout: ScalarLayout): void {
+  if (visibleText(layout.node.value) !== layout.node.value) layout.style = SCALAR_STYLE.DOUBLE_QUOTED;
 }
 
 /** A document of any size, a few whole lines at a time. */

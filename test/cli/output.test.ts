@@ -1,4 +1,4 @@
-import { assert, jsonValue, property, string } from 'fast-check';
+import { assert, constantFrom, jsonValue, property, string } from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { CliContext } from '../../src/cli/cli-context.ts';
@@ -25,6 +25,17 @@ test('yamlText quotes strings that a YAML 1.1 parser would read as another type'
     '~',
   ];
   for (const version of ['1.1', '1.2'] as const) expect(parse(yamlText(names), { version })).toEqual(names);
+});
+
+test('yamlText keeps any text, also as a key, and shows its invisible characters', () => {
+  const unit = constantFrom('a', ' ', '\n', '\t', '#', ':', '-', '\u001b', '\u0085', '\u202e');
+  assert(
+    property(string({ unit }), (text) => {
+      const printed = yamlText({ [text]: [text] });
+      expect(parse(printed)).toEqual({ [text]: [text] });
+      expect(printed).toMatch(/^[ -~\n]*$/);
+    }),
+  );
 });
 
 test('a long YAML document comes in short pieces, which together have the same data', () => {
