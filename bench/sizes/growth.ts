@@ -66,7 +66,8 @@ export function rowOf(one: Case, { figures, failure }: Measurement, smaller: Fig
     value === null ? '- ' : `${value.toFixed(digits)}${value > goal ? '!' : ' '}`;
   const cellsOf = (own: Figures): readonly string[] => {
     const growth = (figure: 'controllerMs' | 'clientMs'): string => {
-      const isKnown = smaller !== null && failure === null && own[figure] >= MIN_MS_FOR_GROWTH;
+      const isOfProduct = figure === 'controllerMs' || one.via === 'command' || one.via === 'library';
+      const isKnown = isOfProduct && smaller !== null && failure === null && own[figure] >= MIN_MS_FOR_GROWTH;
       return cell(isKnown ? own[figure] / smaller[figure] : null, GOALS.growth, 1);
     };
     return [
