@@ -65,7 +65,7 @@ export function* leavePartitions(
   const mayHaveLeft = !withElr && !notesStop && !brokers.isActive(brokerId);
   const hasLeft = (row: number): boolean =>
     mayHaveLeft && partitions.leaderOf(row) === NO_LEADER && maskSize(partitions.isrMaskOf(row)) <= 1;
-  // The partition has another leader, and counts on this broker in no list.
+  // Nothing changes where another broker leads, and this one is in neither the ISR nor the ELR.
   const isBystander = (row: number): boolean =>
     (partitions.isrMaskOf(row) & partitions.replicaBitOf(row, brokerId)) === 0 &&
     partitions.elrMaskOf(row) === 0 &&

@@ -11,8 +11,8 @@
  * 4. A new replica gets no snapshot that ends within a log that other controllers began: brokers may have partitions
  *    that are only in the rest of that log, and would delete them. The replica waits for a snapshot of an epoch that
  *    began here.
- * 5. A snapshot that is due because the log has grown waits for the end of a burst, which it would slow down and which
- *    would outdate it. It waits only while that part of the log is smaller than the last snapshot.
+ * 5. A snapshot that is due because the log has grown waits for the end of a burst of changes, because it would slow
+ *    them down. It waits only while the new part of the log is smaller than the last snapshot.
  */
 
 import { sometimes } from '../../../base/coverage.ts';

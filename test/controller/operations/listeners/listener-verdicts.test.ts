@@ -5,7 +5,7 @@ import { activeWorld } from '../../world.ts';
 
 const CONTROLLER_ID = 1;
 
-test('a listener that no controller is told to check is not pending for ever', () => {
+test('a listener that no controller checks does not stay pending', () => {
   const world = activeWorld();
   world.nodeId = CONTROLLER_ID;
   for (let id = 101; id <= 120; id++) {
