@@ -67,6 +67,8 @@ export interface Traits {
   readonly startsController?: true;
   /** It is not compared with Kafka's controllers, although they list its request. */
   readonly isBeyondKafka?: true;
+  /** The console passes its user's password on to the brokers, and the mock brokers accept none. */
+  readonly needsOpenCluster?: true;
 }
 
 /** What an operation has returned. */

@@ -52,6 +52,8 @@ export function readOptions(args: readonly string[]): SizeOptions {
 }
 
 export function casesFor(shape: Shape, { only }: SizeOptions): readonly Case[] {
-  const applies = ({ subjects }: Case): boolean => subjects?.some((one) => shape.subjects.includes(one)) ?? true;
+  const hasLogins = shape.subjects.includes('acls') || shape.subjects.includes('users');
+  const applies = ({ subjects, needsOpenCluster }: Case): boolean =>
+    (subjects?.some((one) => shape.subjects.includes(one)) ?? true) && !(hasLogins && needsOpenCluster);
   return CASES.filter((one) => applies(one) && only.test(labelOf(one)));
 }

@@ -136,7 +136,7 @@ const QUERIES: readonly Case[] = [
   page('/api/brokers/:broker'),
   page('/api/explain/brokers/:broker'),
   page('/api/replicas/:broker', { expects: [replicaCount, totalOf] }),
-  page('/api/kafka/disks/:broker'),
+  page('/api/kafka/disks/:broker', { needsOpenCluster: true }),
   library('DescribeLeaderships', ({ broker }) => [{ brokerIds: [broker.id] }]),
   library(
     'DescribeStopImpact',

@@ -2,17 +2,25 @@
 import type { Uuid } from '../../../src/base/uuid.ts';
 import type { RequestBody, ResponseFields } from '../../../src/net/kafka/wire/apis.ts';
 import type { Handlers } from '../../../test/brokers/mock-broker.ts';
-import { byTopic, type CopiedPartition, type MetadataCopy } from './metadata-copy.ts';
+import type { CopiedPartition, MetadataCopy } from './metadata-copy.ts';
 
 const MIB = 1024 * 1024;
 const DISK_BYTES = 2 ** 43;
 const MIN_ISR = { name: 'min.insync.replicas', value: '1', readOnly: false, configSource: 5, isSensitive: false };
 
+export interface MockDisk {
+  readonly id: Uuid;
+  readonly path: string;
+  /** By the name of their topic. One thread responds for all brokers, so it must not search them. */
+  readonly replicas: Map<string, CopiedPartition[]>;
+  bytes: number;
+}
+
 export interface MockBroker {
   readonly id: number;
   readonly rack: string;
   readonly port: number;
-  readonly disks: readonly { readonly id: Uuid; readonly path: string; readonly replicas: CopiedPartition[] }[];
+  readonly disks: readonly MockDisk[];
   epoch: number;
 }
 
@@ -55,15 +63,13 @@ function describeLogDirs(
   { disks }: MockBroker,
   { topics }: RequestBody<'DescribeLogDirs'>,
 ): ResponseFields<'DescribeLogDirs'> {
-  const wanted = topics && new Map(topics.map(({ topic, partitions }) => [topic, new Set(partitions)]));
-  const results = disks.map(({ path, replicas }) => ({
+  const results = disks.map(({ path, replicas, bytes }) => ({
     errorCode: 0,
     logDir: path,
     totalBytes: DISK_BYTES,
-    usableBytes: replicas.reduce((free, replica) => free - bytesOf(replica), DISK_BYTES),
-    topics: byTopic(
-      replicas.filter(({ topic, index }) => wanted === null || wanted.get(topic.name)?.has(index)),
-      ({ name }, own) => ({
+    usableBytes: DISK_BYTES - bytes,
+    topics: (topics === null ? [...replicas] : topics.flatMap((wanted) => found(replicas, wanted))).map(
+      ([name, own]) => ({
         name,
         partitions: own.map((one) => ({
           partitionIndex: one.index,
@@ -75,6 +81,15 @@ function describeLogDirs(
     ),
   }));
   return { results };
+}
+
+function found(
+  replicas: MockDisk['replicas'],
+  { topic, partitions }: { readonly topic: string; readonly partitions: readonly number[] },
+): (readonly [topic: string, replicas: readonly CopiedPartition[]])[] {
+  const wanted = new Set(partitions);
+  const own = replicas.get(topic)?.filter(({ index }) => wanted.has(index)) ?? [];
+  return own.length === 0 ? [] : [[topic, own]];
 }
 
 /** Most partitions are small, and a few have half a GiB. */

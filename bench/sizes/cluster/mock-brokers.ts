@@ -9,7 +9,7 @@ import type { OutgoingConnection } from '../../../src/net/kafka/outgoing-connect
 import type { RequestFields } from '../../../src/net/kafka/wire/apis.ts';
 import { mockBroker } from '../../../test/brokers/mock-broker.ts';
 import { listOf } from '../shapes.ts';
-import { handlersOf, type MockBroker } from './broker-responses.ts';
+import { bytesOf, handlersOf, type MockBroker } from './broker-responses.ts';
 import type { HeartbeatOrder } from './heartbeat-thread.ts';
 import type { Quorum } from './leader.ts';
 import type { MetadataCopy } from './metadata-copy.ts';
@@ -47,7 +47,7 @@ export class MockBrokers {
     const server = createServer();
     this.#servers.push(server);
     await once(server.listen(0, '127.0.0.1'), 'listening');
-    const disks = listOf(diskCount, (n) => ({ id: newUuid(), path: `/data/disk-${n}`, replicas: [] }));
+    const disks = listOf(diskCount, (n) => ({ id: newUuid(), path: `/data/disk-${n}`, replicas: new Map(), bytes: 0 }));
     const { port } = server.address() as AddressInfo;
     const broker: MockBroker = { id: FIRST_BROKER_ID + this.all.length, rack, port, disks, epoch: -1 };
     this.all.push(broker);
@@ -59,11 +59,16 @@ export class MockBrokers {
   /** Spreads each broker's replicas over its disks. */
   placeReplicas(): void {
     const counts = new Map<number, number>();
-    for (const { disks } of this.all) for (const { replicas } of disks) replicas.length = 0;
+    for (const disk of this.all.flatMap(({ disks }) => disks)) {
+      disk.replicas.clear();
+      disk.bytes = 0;
+    }
     for (const partition of this.#copy.partitionsWhere(() => true)) {
       for (const id of partition.replicas) {
         const [{ disks }, count] = [this.get(id), counts.get(id) ?? 0];
-        disks[count % disks.length]?.replicas.push(partition);
+        const disk = must(disks[count % disks.length], 'each broker has a disk');
+        disk.replicas.getOrInsertComputed(partition.topic.name, () => []).push(partition);
+        disk.bytes += bytesOf(partition);
         counts.set(id, count + 1);
       }
     }
