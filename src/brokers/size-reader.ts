@@ -70,9 +70,9 @@ function* usageOf(reported: readonly ReportedDirectory[]): Pausing<DiskUsage> {
  */
 export function diskReports(
   brokers: BrokerConnections,
-  names: readonly string[] | null,
+  names: Iterable<string> | null,
 ): Promise<readonly DiskReport[]> {
-  const wanted = names && new Set(names);
+  const wanted = names === null ? null : new Set(names);
   return brokers.all((broker) => diskReport(broker, wanted));
 }
 

@@ -103,12 +103,12 @@ export class BrokerAccess implements ReplicaLogs {
     });
   }
 
-  requestDisks({ broker, orders }: DiskRequest, done: (result: DiskResult) => void): void {
+  requestDisks({ broker, orders, names }: DiskRequest, done: (result: DiskResult) => void): void {
     const { brokerId } = broker;
     const request = async (): Promise<DiskResult> => {
       const login = await this.#loginFor(broker);
       if (orders.length > 0) return this.#brokers.ask(login, 'orderDirectories', orders);
-      const [report] = await this.#brokers.ask(login, 'diskReports', null);
+      const [report] = await this.#brokers.ask(login, 'diskReports', names);
       return must(report, 'a broker that answers has a report');
     };
     void request()

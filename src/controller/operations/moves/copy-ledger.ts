@@ -39,9 +39,12 @@ export class CopyLedger {
     this.#put({ ...copy, isOfJob: true, untilMs: nowMs + SCAN_MS });
   }
 
-  /** Notes the other reassignments, and forgets old copies, if that is due. Call it after {@link note}. */
-  refresh({ partitions, topics }: ReadonlyState, nowMs: number): void {
-    if (nowMs < this.#scanDueMs) return;
+  /**
+   * Notes the other reassignments, and forgets old copies, if that is due. Returns whether it was. Call it after
+   * {@link note}.
+   */
+  refresh({ partitions, topics }: ReadonlyState, nowMs: number): boolean {
+    if (nowMs < this.#scanDueMs) return false;
     this.#scanDueMs = nowMs + SCAN_MS;
     for (const copies of this.#copies.values())
       for (const [name, { untilMs }] of copies) if (untilMs < nowMs - MAX_REPORT_AGE_MS) copies.delete(name);
@@ -55,6 +58,11 @@ export class CopyLedger {
         this.#put({ brokerId, name, source: partitions.leaderOf(row), plannedBytes: 0, isOfJob: false, untilMs });
       }
     }
+    return true;
+  }
+
+  *names(): Generator<string> {
+    for (const copies of this.#copies.values()) yield* copies.keys();
   }
 
   /** The copies to this broker that may have run at this time or later. */

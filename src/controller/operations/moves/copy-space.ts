@@ -6,6 +6,7 @@
  * 2. A running copy is stopped if the rest of it would use more than half of the reserve.
  * 3. A copy waits while its brokers do not report. If the controller has no way to ask them, an operator's job goes on
  *    unchecked. Healing never does.
+ * 4. That a partial report lacks a partition says nothing about its size, unless the partition was asked for.
  */
 
 import { DISK_RESERVE, NO_DISK_CHECKS } from '../../../base/disk-reserve.ts';
@@ -48,14 +49,15 @@ export class CopySpace {
   static of(decision: Decision, job: MoveJob, ledger: CopyLedger): CopySpace | null {
     const reservePercent = reserveOf(decision);
     if (reservePercent === null) return null;
-    const { state, now } = decision;
+    const { state, disks, now } = decision;
     for (const move of job.activeMoves) {
+      disks.follow(nameOf(move));
       const topic = state.topics.byId(move.topicId);
       if (topic === undefined) continue;
       const leader = state.partitions.leaderOf(rowOf(topic, move.partition));
       for (const copy of copiesOf(move, leader)) ledger.note(copy, now.monotonicMs);
     }
-    ledger.refresh(state, now.monotonicMs);
+    if (ledger.refresh(state, now.monotonicMs)) for (const name of ledger.names()) disks.follow(name);
     return new CopySpace(decision, ledger, reservePercent, job.type === 'HEALING');
   }
 
@@ -83,7 +85,12 @@ export class CopySpace {
     return null;
   }
 
-  /** Why a waiting move cannot start now, or null. */
+  /** Has the next reports include a waiting move, so that it need not wait for another when its turn comes. */
+  expect(move: PlannedMove): void {
+    this.#decision.disks.follow(nameOf(move));
+  }
+
+  /** Why a waiting move cannot start now, or null. Call {@link expect} before. */
   obstacleOf(move: PlannedMove, { leader }: PartitionRecord): SpaceObstacle | null {
     const copies = copiesOf(move, leader);
     if (copies.length === 0) return null;
@@ -92,7 +99,7 @@ export class CopySpace {
     if (unknown.length > 0) return unknown.find(({ kind }) => kind === 'blocked') ?? { kind: 'queued' };
     for (const copy of copies) {
       const others = this.#ledger.since(copy.brokerId, this.#decision.now.monotonicMs);
-      if (others.some(({ source }) => this.#statusOf(source).kind === 'pending')) return { kind: 'queued' };
+      if ([copy, ...others].some((one) => this.#isPending(one))) return { kind: 'queued' };
       const account = this.#accountForNew(copy.brokerId);
       const shortage = account?.space.shortageFor(this.#sizeOf(copy), copy.name) ?? null;
       if (shortage === null) continue;
@@ -110,6 +117,14 @@ export class CopySpace {
       account?.space.book(this.#sizeOf(copy), copy.name);
       if (account !== null) account.hasJobCopies = true;
     }
+  }
+
+  /** Invariant 4. */
+  #isPending({ brokerId, source, name }: Copy): boolean {
+    return [source, brokerId].some((id) => {
+      const status = this.#statusOf(id);
+      return status.kind === 'pending' || (status.kind === 'known' && status.names?.has(name) === false);
+    });
   }
 
   #reportObstacle(brokerId: number): SpaceObstacle | null {
@@ -157,16 +172,20 @@ export class CopySpace {
       status =
         broker === undefined || broker.fenced
           ? { kind: 'failed', reason: 'it is not active', isPermanent: false }
-          : disks.request(broker, now.monotonicMs - MAX_REPORT_AGE_MS, now.monotonicMs);
+          : disks.request(broker, now.monotonicMs - MAX_REPORT_AGE_MS, now.monotonicMs, 'followed');
       this.#statuses.set(brokerId, status);
     }
     return status;
   }
 }
 
+function nameOf({ topic, partition }: PlannedMove): string {
+  return `${topic}-${partition}`;
+}
+
 function copiesOf(move: PlannedMove, leader: number): Copy[] {
   const gained = gainedBy(move);
-  const name = `${move.topic}-${move.partition}`;
+  const name = nameOf(move);
   const source = move.from.includes(leader) ? leader : (move.from[0] ?? leader);
   return gained.map((brokerId) => ({ brokerId, name, source, plannedBytes: Math.ceil(move.bytes / gained.length) }));
 }

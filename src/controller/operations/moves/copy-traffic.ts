@@ -99,9 +99,11 @@ export class CopyTraffic {
     const growth = before.get(key) ?? new LogGrowth();
     this.#logs.set(key, growth);
     const broker = state.brokers.get(brokerId);
-    const status = broker && disks.request(broker, now.monotonicMs - MAX_REPORT_AGE_MS, now.monotonicMs);
+    const name = `${move.topic}-${move.partition}`;
+    disks.follow(name);
+    const status = broker && disks.request(broker, now.monotonicMs - MAX_REPORT_AGE_MS, now.monotonicMs, 'followed');
     if (status?.kind !== 'known') return growth;
-    const replica = status.report.replicas.get(`${move.topic}-${move.partition}`);
+    const replica = status.report.replicas.get(name);
     if (replica !== undefined) growth.note(status.requestedMs, replica.bytes);
     return growth;
   }

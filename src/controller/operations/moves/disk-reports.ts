@@ -3,21 +3,29 @@
  * healing needs its report. A request also carries the orders that move replicas between its directories.
  * This is soft state, so a new active controller asks again.
  *
+ * The replicas of all brokers would need more memory than the metadata. Moves between brokers involve many brokers, but
+ * need only the sizes of some partitions. So they get partial reports, with the partitions that are followed.
+ *
  * Invariants:
  * 1. A report is dated by its request, because the broker may have measured at any time after that.
  * 2. A report counts only for the registration of the broker that was asked.
  * 3. A broker has at most one request in flight.
  * 4. A report is settled only if the broker has made it after all orders that this controller has given it.
  * 5. Orders are sent at once or not at all, and never with two requests in a row.
+ * 6. Whoever needs all replicas never gets a partial report.
  */
 import type { BrokerRegistration } from '../../../metadata/brokers.ts';
 import type { LogEndFailure } from '../../../metadata/partitions/log-end.ts';
 import type { DirectoryOrder, OrdersReport } from '../../../planner/broker-space.ts';
 import { ByRegistration } from '../../brokers/by-registration.ts';
 import { RequestsInFlight } from '../../brokers/requests-in-flight.ts';
+import { MAX_REPORT_AGE_MS } from './copy-ledger.ts';
 import { DiskWatch } from './disk-watch.ts';
 
-const REFRESH_MS = 1000;
+/** The time from a response until the next request. Even at the longest, a report is renewed before it is too old. */
+const REFRESH_MS = { shortest: 1000, longest: MAX_REPORT_AGE_MS / 2 };
+/** A broker lists all its replicas, also for a partial report. Reading them at this rate leaves time for other work. */
+const REPLICAS_PER_MS = 40;
 const MAX_REQUESTS_IN_FLIGHT = 8;
 /** A broker that has never answered for this long is taken to be out of this controller's reach. */
 const UNREACHABLE_MS = 30_000;
@@ -26,13 +34,18 @@ export interface DiskRequest {
   readonly broker: BrokerRegistration;
   /** What the broker is asked to do before it reports. */
   readonly orders: readonly DirectoryOrder[];
+  /** The partitions (`topic-partition`) whose replicas the report must have; null: all. */
+  readonly names: ReadonlySet<string> | null;
 }
 
 export type DiskResult = OrdersReport | LogEndFailure;
 
 /** `isPermanent`: the controller has no way to ask this broker. */
 export type DiskStatus =
-  | { readonly kind: 'known'; readonly report: OrdersReport; readonly requestedMs: number }
+  | ({ readonly kind: 'known'; readonly report: OrdersReport; readonly requestedMs: number } & Pick<
+      DiskRequest,
+      'names'
+    >)
   | { readonly kind: 'pending' }
   | { readonly kind: 'failed'; readonly reason: string; readonly isPermanent: boolean };
 
@@ -41,6 +54,7 @@ interface Entry {
   readonly watch: DiskWatch;
   /** For the next request. */
   orders: DirectoryOrder[];
+  needsAll: boolean;
   /** Whether the last request had orders. */
   hadOrders: boolean;
   /** Invariant 4. */
@@ -56,9 +70,24 @@ export class DiskReports {
   readonly #wanted = new Set<Entry>();
   /** With the time at which each was sent. */
   readonly #inFlight = new RequestsInFlight<DiskRequest, number>(MAX_REQUESTS_IN_FLIGHT);
+  readonly #followed = new Set<string>();
+  /** A copy of it that does not change; null: there is none of its present content. */
+  #followedCopy: ReadonlySet<string> | null = null;
+
+  /** The partial reports that are requested from now on have this partition (`topic-partition`). */
+  follow(name: string): void {
+    if (this.#followed.has(name)) return;
+    this.#followed.add(name);
+    this.#followedCopy = null;
+  }
+
+  followNone(): void {
+    this.#followed.clear();
+    this.#followedCopy = null;
+  }
 
   /** What the broker has answered to a request since `sinceMs`. Also has it asked again, if that is due. */
-  request(broker: BrokerRegistration, sinceMs: number, nowMs: number): DiskStatus {
+  request(broker: BrokerRegistration, sinceMs: number, nowMs: number, needs: 'all' | 'followed' = 'all'): DiskStatus {
     const isAsked = this.#inFlight.has(broker.brokerId);
     let entry = this.#entries.get(broker);
     if (entry === undefined && isAsked) return { kind: 'pending' };
@@ -66,6 +95,7 @@ export class DiskReports {
       broker,
       watch: new DiskWatch(),
       orders: [],
+      needsAll: false,
       hadOrders: false,
       isSettled: true,
       dueMs: nowMs,
@@ -73,8 +103,10 @@ export class DiskReports {
       failure: null,
     });
     if (!isAsked && entry.dueMs <= nowMs) this.#wanted.add(entry);
+    if (needs === 'all') entry.needsAll = true;
     const { known, failure } = entry;
-    if (known !== null && known.requestedMs >= sinceMs && entry.isSettled) return known;
+    const isEnough = needs === 'followed' || known?.names === null;
+    if (known !== null && known.requestedMs >= sinceMs && entry.isSettled && isEnough) return known;
     if (failure === null || failure.atMs < sinceMs) return { kind: 'pending' };
     const isOutOfReach = known === null && failure.atMs - failure.sinceMs >= UNREACHABLE_MS;
     return { kind: 'failed', reason: failure.reason, isPermanent: failure.isPermanent || isOutOfReach };
@@ -98,11 +130,15 @@ export class DiskReports {
     const requests: DiskRequest[] = [];
     for (const entry of this.#wanted) {
       const { broker } = entry;
-      const request = { broker, orders: entry.orders.splice(0) };
+      const orders = entry.orders.splice(0);
       if (this.#inFlight.isFull) continue;
       this.#wanted.delete(entry);
       if (this.#entries.get(broker) !== entry) continue;
-      entry.hadOrders = request.orders.length > 0;
+      const needsAll = entry.needsAll || orders.length > 0;
+      this.#followedCopy ??= new Set(this.#followed);
+      const request = { broker, orders, names: needsAll ? null : this.#followedCopy };
+      entry.needsAll = false;
+      entry.hadOrders = orders.length > 0;
       if (entry.hadOrders) entry.isSettled = false;
       this.#inFlight.begin(broker.brokerId, request, nowMs);
       requests.push(request);
@@ -115,11 +151,21 @@ export class DiskReports {
     const sentMs = this.#inFlight.end(request.broker.brokerId, request);
     const entry = this.#entries.get(request.broker);
     if (sentMs === null || entry === undefined) return;
-    entry.dueMs = nowMs + REFRESH_MS;
+    entry.dueMs = nowMs + this.#refreshMs(nowMs);
     entry.failure = 'reason' in result ? { ...result, sinceMs: entry.failure?.sinceMs ?? sentMs, atMs: nowMs } : null;
     if ('reason' in result) return;
-    entry.known = { kind: 'known', report: result, requestedMs: sentMs };
+    entry.known = { kind: 'known', report: result, requestedMs: sentMs, names: request.names };
     entry.isSettled = true;
-    entry.watch.note(result, sentMs);
+    if (request.names === null) entry.watch.note(result, sentMs);
+  }
+
+  /** The more replicas the brokers have that were asked lately, the less often each is asked. */
+  #refreshMs(nowMs: number): number {
+    let replicas = 0;
+    for (const { known } of this.#entries.values()) {
+      if (known === null || known.requestedMs < nowMs - MAX_REPORT_AGE_MS) continue;
+      for (const directory of known.report.directories) replicas += directory.replicas;
+    }
+    return Math.min(Math.max(replicas / REPLICAS_PER_MS, REFRESH_MS.shortest), REFRESH_MS.longest);
   }
 }

@@ -76,6 +76,7 @@ export class MoveExecutor {
       this.#jobSeenMs = nowMs;
       this.#blockedSinceMs = new Map();
       this.#headroom = null;
+      decision.disks.followNone();
       this.#lastActiveMs = nowMs;
     }
     const admitsMoves = job.state === 'RUNNING' && decision.state.plannedMoves.size > 0;

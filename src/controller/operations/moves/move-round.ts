@@ -171,6 +171,7 @@ export class MoveRound {
   }
 
   #admit(move: PlannedMove, isOverdue: boolean): MoveResult {
+    this.#space?.expect(move);
     // Moves between directories make space for the others, and change where a broker puts a new replica.
     if (this.#job.waitingDiskMoves !== undefined || this.#diskMoves.hasActive) return 'queued';
     const status = statusOf(this.#decision.state, move, false);

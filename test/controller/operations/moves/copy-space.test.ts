@@ -77,6 +77,19 @@ describe('a move job', () => {
     expect(cluster.replicas).toEqual([[1], [2]]);
   });
 
+  test('does not take a partition for empty because the reports for the last job lack it', () => {
+    const partitions = [12, 12, 1].map((gib) => ({ replicas: [1], gib }));
+    const cluster = Object.assign(new DiskWorld([50, 29], partitions), { gibPerStep: 0.25 });
+    cluster.world.run(jobOf([{ topic: 't', partition: 2, from: [1], to: [2], bytes: 0 }]));
+    cluster.pass(3_000);
+    const topics = [{ name: 't', partitions: [{ partition: 1, replicas: [2] }] }];
+    cluster.world.run({ kind: 'AlterPartitionReassignments', topics, allowReplicationFactorChange: true });
+    cluster.world.run(jobOf([{ topic: 't', partition: 0, from: [1], to: [2], bytes: 0 }]));
+    cluster.pass(10_000);
+    expect(cluster.job?.problems[0]?.reason).toContain('it does not fit: broker 2 lacks 6.0 GiB');
+    expect(cluster.replicas).toEqual([[1], [2], [2]]);
+  });
+
   test.for([false, true])('stops a copy that is about to fill the disk (after a fail-over: %s)', (failsOver) => {
     const cluster = Object.assign(moving([30], 50), { gibPerStep: 0.25 });
     cluster.pass(2_000);

@@ -5,7 +5,7 @@ import type { ControllerOptions } from '../../../../src/controller/options.ts';
 import type { MoveJob } from '../../../../src/metadata/moves/move-records.ts';
 import { jobsNewestFirst } from '../../../../src/metadata/moves/move-tables.ts';
 import type { DescribeMoveJobsReply } from '../../../../src/schema/commands/commands.ts';
-import { diskReport, diskTotals } from '../../../fixtures/disks.ts';
+import { asRequested, diskReport, diskTotals } from '../../../fixtures/disks.ts';
 import { createTopics, startKafkaBroker, topic } from '../../requests.ts';
 import { activeWorld, type World } from '../../world.ts';
 import { catchUp, partitionsNamed, successorOf } from './move-world.ts';
@@ -102,7 +102,7 @@ export class DiskWorld {
       const { brokerId } = request.broker;
       const stored = this.#disks.get(brokerId)?.stored;
       const result = this.failures.get(brokerId) ?? diskReport(brokerId, this.freeOf(brokerId), stored);
-      const deliver = (): void => world.controller.noteDisks(request, result, world.nowMs);
+      const deliver = (): void => world.controller.noteDisks(request, asRequested(request, result), world.nowMs);
       this.#arriving.push({ steps: this.reportSteps, deliver });
       this.requests++;
     }

@@ -5,7 +5,7 @@ import { CORDONED_LOG_DIRS } from '../../../../src/metadata/configs.ts';
 import type { MoveJob, PartitionMove } from '../../../../src/metadata/moves/move-records.ts';
 import { diskMove, jobsNewestFirst } from '../../../../src/metadata/moves/move-tables.ts';
 import { BrokerDisks, type TestDisk } from '../../../fixtures/broker-disks.ts';
-import { GIB } from '../../../fixtures/disks.ts';
+import { asRequested, GIB } from '../../../fixtures/disks.ts';
 import { createTopics, heartbeat, named, startBroker, startKafkaBroker, topic } from '../../requests.ts';
 import { activeWorld, type World } from '../../world.ts';
 import { successorOf } from './move-world.ts';
@@ -76,7 +76,7 @@ export class JbodWorld {
       for (const { request } of world.take('requestDisks')) {
         const report = this.#brokerOf(request.broker.brokerId).report(request.orders);
         const result = this.responds ? report : { reason: 'it has timed out', isPermanent: false };
-        world.controller.noteDisks(request, result, world.nowMs);
+        world.controller.noteDisks(request, asRequested(request, result), world.nowMs);
       }
       for (const { broker: asked } of world.take('requestSpace')) {
         const { directories, hasFailedDirectory = false } = this.#brokerOf(asked.brokerId).report();

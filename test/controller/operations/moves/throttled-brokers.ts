@@ -10,7 +10,7 @@ import { SeededRandom } from '../../../../src/base/random.ts';
 import type { PartitionView } from '../../../../src/metadata/image-readers.ts';
 import type { PartitionMove } from '../../../../src/metadata/moves/move-records.ts';
 import { runningJob } from '../../../../src/metadata/moves/move-tables.ts';
-import { diskReport, GIB } from '../../../fixtures/disks.ts';
+import { asRequested, diskReport, GIB } from '../../../fixtures/disks.ts';
 import { between } from '../../../sim/world/random-streams.ts';
 import { createTopics, topic } from '../../requests.ts';
 import type { World } from '../../world.ts';
@@ -125,7 +125,8 @@ export class ThrottledBrokers {
       const sizes = views
         .filter(({ replicas }) => replicas.includes(brokerId))
         .map((view) => [`t-${view.partition}`, this.#sizeOf(view, brokerId) / GIB]);
-      world.controller.noteDisks(request, diskReport(brokerId, 90, Object.fromEntries(sizes)), world.nowMs);
+      const report = diskReport(brokerId, 90, Object.fromEntries(sizes));
+      world.controller.noteDisks(request, asRequested(request, report), world.nowMs);
     }
     for (const view of views) this.#produce(view);
     // Fetchers take their partitions in turns.
