@@ -12,7 +12,7 @@
  * 3. A broker has at most one request in flight.
  * 4. A report is settled only if the broker has made it after all orders that this controller has given it.
  * 5. Orders are sent at once or not at all, and never with two requests in a row.
- * 6. Whoever needs all replicas never gets a partial report.
+ * 6. A caller that needs all replicas never gets a partial report.
  */
 import type { BrokerRegistration } from '../../../metadata/brokers.ts';
 import type { LogEndFailure } from '../../../metadata/partitions/log-end.ts';
@@ -71,7 +71,7 @@ export class DiskReports {
   /** With the time at which each was sent. */
   readonly #inFlight = new RequestsInFlight<DiskRequest, number>(MAX_REQUESTS_IN_FLIGHT);
   readonly #followed = new Set<string>();
-  /** A copy of it that does not change; null: there is none of its present content. */
+  /** Requests share this copy, so that names that are added later do not count as reported. null: it is outdated. */
   #followedCopy: ReadonlySet<string> | null = null;
 
   /** The partial reports that are requested from now on have this partition (`topic-partition`). */

@@ -57,7 +57,7 @@ test.for([
   expect([ask(1, ageMs + refreshMs - 1).length, ask(1, ageMs + refreshMs).length]).toEqual([0, 1]);
 });
 
-test('asks only for the followed partitions, until somebody needs all', () => {
+test('asks only for the followed partitions, until a caller needs all replicas', () => {
   const reports = new DiskReports();
   reports.follow('t-0');
   reports.request(broker, 0, 0, 'followed');
