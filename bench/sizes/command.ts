@@ -11,7 +11,8 @@ import type { Usage } from './cluster/probe.ts';
 import type { SizedCluster } from './cluster/sized-cluster.ts';
 import { fillIn, type Given, type Words, wordsOf } from './interfaces.ts';
 
-const TIMEOUT_MS = 150_000;
+/** `brokers demote` keeps a pace, and needs three minutes for the leaders of a broker in the largest shape. */
+export const TIMEOUT_MS = 240_000;
 const QUOTED_BYTES = 250;
 
 export interface CommandDetails extends Traits {

@@ -55,10 +55,11 @@ export async function measure(session: Session, one: Case, profileName: string |
     if (isProfiled())
       await controllers.probe(leader.id, { kind: 'saveProfile', file: `${profileName}.controller.cpuprofile` });
     await session.finish(one, outcome);
-    const hasLostLeadership = !one.endsLeadership && cluster.leader.epoch !== leader.epoch;
-    return { figures, failure: hasLostLeadership ? 'the active controller has lost its leadership' : null };
+    if (!one.endsLeadership && cluster.leader.epoch !== leader.epoch)
+      throw new Error('the active controller has lost its leadership');
+    return { figures, failure: null };
   } catch (thrown) {
-    return { figures, failure: errorText(thrown) };
+    return { figures, failure: session.withLogs(errorText(thrown)) };
   }
 }
 

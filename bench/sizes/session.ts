@@ -4,10 +4,11 @@ import { must } from '../../src/base/assert.ts';
 import { type Case, labelOf, type Outcome, route, STATES, type State, type Work } from './case.ts';
 import { CASES } from './cases/all.ts';
 import { type ClusterOptions, SizedCluster } from './cluster/sized-cluster.ts';
+import { TIMEOUT_MS as COMMAND_TIMEOUT_MS } from './command.ts';
 import { errorText } from './results.ts';
 import type { Content } from './shapes.ts';
 
-const TIMEOUT_MS = 180_000;
+const TIMEOUT_MS = COMMAND_TIMEOUT_MS + 30_000;
 /** After so many in a row, the remaining cases fail without a further attempt. */
 const MAX_FAILED_STARTS = 3;
 
@@ -52,6 +53,11 @@ export class Session {
       throw new Error(`the log does not show the state "${to}"`);
     }
     this.#state = to;
+  }
+
+  /** Adds to the text of a failure where a copy of the controllers' logs is. */
+  withLogs(failure: string): string {
+    return this.#cluster === null ? failure : `${failure} (logs in ${this.#cluster.controllers.copyLogs()})`;
   }
 
   /** Gives the same processes another content, with the same brokers. */

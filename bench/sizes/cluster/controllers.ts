@@ -1,7 +1,7 @@
 /** The processes of Quorate's controllers or of Kafka's. Both kinds get the same files, with default settings. */
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { closeSync, copyFileSync, globSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { extname, join, resolve } from 'node:path';
 import { promisify } from 'node:util';
@@ -139,6 +139,13 @@ export class Controllers implements Quorum {
     child.on('message', onMessage).once('exit', onEnd);
     child.send(request, (error) => error === null || onEnd());
     return promise.finally(() => child.off('message', onMessage).off('exit', onEnd));
+  }
+
+  /** Returns the folder, which {@link destroy} leaves. */
+  copyLogs(): string {
+    const folder = mkdtempSync(join(tmpdir(), 'quorate-sizes-logs-'));
+    for (const name of globSync('*.log', { cwd: this.dir })) copyFileSync(join(this.dir, name), join(folder, name));
+    return folder;
   }
 
   get pids(): readonly (number | undefined)[] {
