@@ -14,7 +14,7 @@ import { commitOffsets, groupObstacles } from './group-offsets.ts';
 import { hostedReplicas, logEnds } from './replica-reader.ts';
 import { RunningQueries } from './running-queries.ts';
 import { servedLogs } from './served-logs.ts';
-import { diskReports, disks, diskTotals, replicaSizes } from './size-reader.ts';
+import { diskReports, disks, diskTotals, partialReport, replicaSizes } from './size-reader.ts';
 
 const READERS = {
   configs,
@@ -24,6 +24,7 @@ const READERS = {
   replicaSizes,
   disks,
   diskReports,
+  partialReport,
   diskTotals,
   deadCopies,
   orderDirectories,

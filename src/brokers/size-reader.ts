@@ -6,6 +6,7 @@ import { QuorateError } from '../base/error.ts';
 import { inTurns } from '../base/io/in-turns.ts';
 import { filledItemsOf } from '../base/settings/config-values.ts';
 import { CORDONED_LOG_DIRS } from '../metadata/configs.ts';
+import { splitPartitionName } from '../metadata/moves/move-tables.ts';
 import type { ResponseBody } from '../net/kafka/wire/apis.ts';
 import type { DiskReport, DiskTotals, LogDirectory, StoredReplica } from '../planner/broker-space.ts';
 import type { BrokerConnection, BrokerConnections } from './broker-connections.ts';
@@ -17,6 +18,9 @@ import type { DiskUsage, ReplicaPlace } from './readings.ts';
 
 type ReportedDirectory = ResponseBody<'DescribeLogDirs'>['results'][number];
 type Partition = Omit<ReplicaPlace, 'brokerId'>;
+
+/** A request with more names would take long to encode. The broker is then asked for all its replicas. */
+const MAX_NAMED_PARTITIONS = 5000;
 
 /**
  * The bytes of each replica, in order; null: its broker does not answer, or does not have it. Throws if no broker
@@ -91,6 +95,20 @@ export async function diskReport(broker: BrokerConnection, wanted: ReadonlySet<s
     };
   });
   return { ...report, directories: await withConfigs(broker, paths, report.directories) };
+}
+
+/**
+ * The free space of the one broker of the login, and its replicas of these partitions (`topic-partition`). The
+ * directories may not count its other replicas.
+ */
+export async function partialReport(
+  { first: broker }: BrokerConnections,
+  names: ReadonlySet<string>,
+): Promise<DiskReport> {
+  const named = names.size > MAX_NAMED_PARTITIONS ? null : Array.from(names, splitPartitionName);
+  const working = (await describeLogDirs(broker, named)).filter(isWorking);
+  const directories = logDirectories(broker, working);
+  return { brokerId: broker.brokerId, directories, replicas: await inTurns(replicasIn(working, names)) };
 }
 
 /** The free space of the one broker of the login. A request for no partitions makes it measure no log. */

@@ -100,6 +100,8 @@ export class BrokerSpace {
   readonly #directories: Directory[] = [];
   /** The directories that get new replicas. */
   readonly #open: readonly Directory[];
+  /** What the fullest disk would have to spare if it got all booked copies. */
+  #leastSpareBytes: number;
 
   /** `reservePercent`: the part of each disk that stays free. */
   constructor(report: DiskReport, reservePercent: number) {
@@ -112,6 +114,7 @@ export class BrokerSpace {
     }
     const open = this.#directories.filter((_, at) => report.directories[at]?.isCordoned === false);
     this.#open = open.length > 0 ? open : this.#directories;
+    this.#leastSpareBytes = Math.min(...report.directories.map((each) => spareBytesOf(each, reservePercent)));
   }
 
   /** The size of the largest new replica that fits. May be negative. */
@@ -122,6 +125,11 @@ export class BrokerSpace {
   /** Whether a new replica of this size fits. */
   fits(bytes: number): boolean {
     return bytes <= this.spareBytes;
+  }
+
+  /** Whether it may matter for a copy of this size which directories get it and the booked ones. */
+  dependsOnDirectory(bytes: number): boolean {
+    return this.#directories.length > 1 && bytes > this.#leastSpareBytes;
   }
 
   /** What is missing for a copy, or null. With `name`, what the broker has of that partition already counts. */
@@ -156,12 +164,14 @@ export class BrokerSpace {
 
   #enter(booking: Booking): Booking {
     booking.directory.disk.spareBytes -= booking.bytes;
+    this.#leastSpareBytes -= booking.bytes;
     if (booking.isNew) booking.directory.replicas++;
     return booking;
   }
 
   release({ directory, bytes, isNew }: Booking): void {
     directory.disk.spareBytes += bytes;
+    this.#leastSpareBytes += bytes;
     if (isNew) directory.replicas--;
   }
 

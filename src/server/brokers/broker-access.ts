@@ -108,7 +108,8 @@ export class BrokerAccess implements ReplicaLogs {
     const request = async (): Promise<DiskResult> => {
       const login = await this.#loginFor(broker);
       if (orders.length > 0) return this.#brokers.ask(login, 'orderDirectories', orders);
-      const [report] = await this.#brokers.ask(login, 'diskReports', names);
+      if (names !== null) return this.#brokers.ask(login, 'partialReport', names);
+      const [report] = await this.#brokers.ask(login, 'diskReports', null);
       return must(report, 'a broker that answers has a report');
     };
     void request()

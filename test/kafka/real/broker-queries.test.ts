@@ -95,6 +95,9 @@ describe.skipIf(kafkaProblem() !== null).each([KAFKA_VERSION, '3.9.2'])('a broke
     const [report] = await queries.ask(login, 'diskReports', null);
     expect(report?.replicas.get('orders-0')?.bytes).toBe(bytes);
     expect(report?.directories.map(({ freeBytes, totalBytes }) => freeBytes < totalBytes)).toEqual([true, true]);
+    const partial = (...names: string[]) => queries.ask(login, 'partialReport', new Set(names));
+    expect((await partial('orders-0', 'unknown-0')).replicas).toEqual(report?.replicas);
+    expect((await partial('orders-1')).directories).toMatchObject([{ replicas: 0 }, { replicas: 0 }]);
   });
 
   test.each(SASL_MECHANISMS)('rejects a wrong password with %s', async (mechanism) => {

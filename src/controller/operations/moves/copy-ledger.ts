@@ -61,8 +61,8 @@ export class CopyLedger {
     return true;
   }
 
-  *names(): Generator<string> {
-    for (const copies of this.#copies.values()) yield* copies.keys();
+  *all(): Generator<Copy> {
+    for (const copies of this.#copies.values()) yield* copies.values();
   }
 
   /** The copies to this broker that may have run at this time or later. */

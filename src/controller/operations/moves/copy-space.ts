@@ -7,6 +7,7 @@
  * 3. A copy waits while its brokers do not report. If the controller has no way to ask them, an operator's job goes on
  *    unchecked. Healing never does.
  * 4. That a partial report lacks a partition says nothing about its size, unless the partition was asked for.
+ * 5. A partial report does not show which directory gets a copy. So it decides only if the copy fits in any of them.
  */
 
 import { DISK_RESERVE, NO_DISK_CHECKS } from '../../../base/disk-reserve.ts';
@@ -19,7 +20,7 @@ import { BrokerSpace, shortageText } from '../../../planner/broker-space.ts';
 import { reserveOf } from '../../configs/disk-reserve.ts';
 import type { Decision } from '../context.ts';
 import { type Copy, type CopyLedger, MAX_REPORT_AGE_MS, type NotedCopy } from './copy-ledger.ts';
-import type { DiskStatus } from './disk-reports.ts';
+import type { DiskReports, DiskStatus } from './disk-reports.ts';
 
 /** Why a move does not start. `queued`: it may soon. `blocked`: a broker does not report. `full`: it does not fit. */
 export type SpaceObstacle =
@@ -27,6 +28,7 @@ export type SpaceObstacle =
 
 interface Account {
   readonly space: BrokerSpace;
+  readonly isPartial: boolean;
   /** Whether the job has copies in it. The space that they need is certain only when they have ended. */
   hasJobCopies: boolean;
 }
@@ -51,13 +53,15 @@ export class CopySpace {
     if (reservePercent === null) return null;
     const { state, disks, now } = decision;
     for (const move of job.activeMoves) {
-      disks.follow(nameOf(move));
       const topic = state.topics.byId(move.topicId);
       if (topic === undefined) continue;
       const leader = state.partitions.leaderOf(rowOf(topic, move.partition));
-      for (const copy of copiesOf(move, leader)) ledger.note(copy, now.monotonicMs);
+      for (const copy of copiesOf(move, leader)) {
+        ledger.note(copy, now.monotonicMs);
+        follow(disks, copy);
+      }
     }
-    if (ledger.refresh(state, now.monotonicMs)) for (const name of ledger.names()) disks.follow(name);
+    if (ledger.refresh(state, now.monotonicMs)) for (const copy of ledger.all()) follow(disks, copy);
     return new CopySpace(decision, ledger, reservePercent, job.type === 'HEALING');
   }
 
@@ -74,7 +78,9 @@ export class CopySpace {
     const accountOf = ({ brokerId }: Copy): Account | null =>
       this.#account(this.#forRunning, brokerId, this.#reservePercent / 2, ({ isOfJob }) => !isOfJob);
     for (const copy of copies) {
-      const shortage = accountOf(copy)?.space.shortageFor(this.#sizeOf(copy), copy.name) ?? null;
+      const account = accountOf(copy);
+      if (account === null || this.#awaitsWholeReport(account, copy)) continue;
+      const shortage = account.space.shortageFor(this.#sizeOf(copy), copy.name);
       // Without a leader nothing is copied, and nobody knows which logs will be needed.
       if (shortage === null || servingLeader(this.#decision.state.brokers, leader) < 0) continue;
       // The text names what is missing for the whole reserve, which a new start needs.
@@ -86,8 +92,8 @@ export class CopySpace {
   }
 
   /** Has the next reports include a waiting move, so that it need not wait for another when its turn comes. */
-  expect(move: PlannedMove): void {
-    this.#decision.disks.follow(nameOf(move));
+  expect(move: PlannedMove, { leader }: PartitionRecord): void {
+    for (const copy of copiesOf(move, leader)) follow(this.#decision.disks, copy);
   }
 
   /** Why a waiting move cannot start now, or null. Call {@link expect} before. */
@@ -101,9 +107,11 @@ export class CopySpace {
       const others = this.#ledger.since(copy.brokerId, this.#decision.now.monotonicMs);
       if ([copy, ...others].some((one) => this.#isPending(one))) return { kind: 'queued' };
       const account = this.#accountForNew(copy.brokerId);
-      const shortage = account?.space.shortageFor(this.#sizeOf(copy), copy.name) ?? null;
+      if (account === null) continue;
+      if (this.#awaitsWholeReport(account, copy)) return { kind: 'queued' };
+      const shortage = account.space.shortageFor(this.#sizeOf(copy), copy.name);
       if (shortage === null) continue;
-      if (account?.hasJobCopies === true) return { kind: 'queued' };
+      if (account.hasJobCopies) return { kind: 'queued' };
       return { kind: 'full', reason: `it does not fit: ${shortageText([shortage], this.#reservePercent)}` };
     }
     return null;
@@ -125,6 +133,13 @@ export class CopySpace {
       const status = this.#statusOf(id);
       return status.kind === 'pending' || (status.kind === 'known' && status.names?.has(name) === false);
     });
+  }
+
+  /** Invariant 5. Has that report requested. */
+  #awaitsWholeReport({ space, isPartial }: Account, copy: Copy): boolean {
+    if (!isPartial || !space.dependsOnDirectory(this.#sizeOf(copy))) return false;
+    this.#decision.disks.followAll(copy.brokerId);
+    return true;
   }
 
   #reportObstacle(brokerId: number): SpaceObstacle | null {
@@ -152,7 +167,7 @@ export class CopySpace {
       const copies = this.#ledger.since(brokerId, status.requestedMs).filter(counts);
       const space = new BrokerSpace(status.report, reservePercent);
       for (const copy of copies) space.book(this.#sizeOf(copy), copy.name);
-      account = { space, hasJobCopies: copies.some(({ isOfJob }) => isOfJob) };
+      account = { space, isPartial: status.names !== null, hasJobCopies: copies.some(({ isOfJob }) => isOfJob) };
       accounts.set(brokerId, account);
     }
     return account;
@@ -179,13 +194,14 @@ export class CopySpace {
   }
 }
 
-function nameOf({ topic, partition }: PlannedMove): string {
-  return `${topic}-${partition}`;
+function follow(disks: DiskReports, { source, brokerId, name }: Copy): void {
+  disks.follow(source, name);
+  disks.follow(brokerId, name);
 }
 
 function copiesOf(move: PlannedMove, leader: number): Copy[] {
   const gained = gainedBy(move);
-  const name = nameOf(move);
+  const name = `${move.topic}-${move.partition}`;
   const source = move.from.includes(leader) ? leader : (move.from[0] ?? leader);
   return gained.map((brokerId) => ({ brokerId, name, source, plannedBytes: Math.ceil(move.bytes / gained.length) }));
 }

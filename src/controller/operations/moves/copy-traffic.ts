@@ -100,7 +100,7 @@ export class CopyTraffic {
     this.#logs.set(key, growth);
     const broker = state.brokers.get(brokerId);
     const name = `${move.topic}-${move.partition}`;
-    disks.follow(name);
+    disks.follow(brokerId, name);
     const status = broker && disks.request(broker, now.monotonicMs - MAX_REPORT_AGE_MS, now.monotonicMs, 'followed');
     if (status?.kind !== 'known') return growth;
     const replica = status.report.replicas.get(name);

@@ -3,8 +3,9 @@
  * healing needs its report. A request also carries the orders that move replicas between its directories.
  * This is soft state, so a new active controller asks again.
  *
- * The replicas of all brokers would need more memory than the metadata. Moves between brokers involve many brokers, but
- * need only the sizes of some partitions. So they get partial reports, with the partitions that are followed.
+ * Reading the replicas of all brokers again and again would overload the controller. Moves between brokers involve many
+ * brokers, but need only the sizes of some partitions. So they get partial reports, with the partitions that are
+ * followed on each broker. The directories of such a report have the right free space, but may not count other replicas.
  *
  * Invariants:
  * 1. A report is dated by its request, because the broker may have measured at any time after that.
@@ -24,7 +25,7 @@ import { DiskWatch } from './disk-watch.ts';
 
 /** The time from a response until the next request. Even at the longest, a report is renewed before it is too old. */
 const REFRESH_MS = { shortest: 1000, longest: MAX_REPORT_AGE_MS / 2 };
-/** A broker lists all its replicas, also for a partial report. Reading them at this rate leaves time for other work. */
+/** Naming replicas in requests, and reading them in responses, leaves time for other work at this rate. */
 const REPLICAS_PER_MS = 40;
 const MAX_REQUESTS_IN_FLIGHT = 8;
 /** A broker that has never answered for this long is taken to be out of this controller's reach. */
@@ -70,20 +71,21 @@ export class DiskReports {
   readonly #wanted = new Set<Entry>();
   /** With the time at which each was sent. */
   readonly #inFlight = new RequestsInFlight<DiskRequest, number>(MAX_REQUESTS_IN_FLIGHT);
-  readonly #followed = new Set<string>();
-  /** Requests share this copy, so that names that are added later do not count as reported. null: it is outdated. */
-  #followedCopy: ReadonlySet<string> | null = null;
+  /** By broker. null: all its replicas. */
+  readonly #followed = new Map<number, Set<string> | null>();
 
-  /** The partial reports that are requested from now on have this partition (`topic-partition`). */
-  follow(name: string): void {
-    if (this.#followed.has(name)) return;
-    this.#followed.add(name);
-    this.#followedCopy = null;
+  /** The reports that are requested of this broker from now on have this partition (`topic-partition`). */
+  follow(brokerId: number, name: string): void {
+    this.#followed.getOrInsertComputed(brokerId, () => new Set())?.add(name);
+  }
+
+  /** The broker's reports are whole from now on, and the first of them is due at once. */
+  followAll(brokerId: number): void {
+    this.#followed.set(brokerId, null);
   }
 
   followNone(): void {
     this.#followed.clear();
-    this.#followedCopy = null;
   }
 
   /** What the broker has answered to a request since `sinceMs`. Also has it asked again, if that is due. */
@@ -102,9 +104,10 @@ export class DiskReports {
       known: null,
       failure: null,
     });
-    if (!isAsked && entry.dueMs <= nowMs) this.#wanted.add(entry);
-    if (needs === 'all') entry.needsAll = true;
     const { known, failure } = entry;
+    const awaitsAll = this.#followed.get(broker.brokerId) === null && known?.names !== null && failure === null;
+    if (!isAsked && (entry.dueMs <= nowMs || awaitsAll)) this.#wanted.add(entry);
+    if (needs === 'all') entry.needsAll = true;
     const isEnough = needs === 'followed' || known?.names === null;
     if (known !== null && known.requestedMs >= sinceMs && entry.isSettled && isEnough) return known;
     if (failure === null || failure.atMs < sinceMs) return { kind: 'pending' };
@@ -134,9 +137,9 @@ export class DiskReports {
       if (this.#inFlight.isFull) continue;
       this.#wanted.delete(entry);
       if (this.#entries.get(broker) !== entry) continue;
-      const needsAll = entry.needsAll || orders.length > 0;
-      this.#followedCopy ??= new Set(this.#followed);
-      const request = { broker, orders, names: needsAll ? null : this.#followedCopy };
+      const followed = entry.needsAll || orders.length > 0 ? null : this.#followed.get(broker.brokerId);
+      // It is a copy, so that names that are added later do not count as reported.
+      const request = { broker, orders, names: followed === null ? null : new Set(followed) };
       entry.needsAll = false;
       entry.hadOrders = orders.length > 0;
       if (entry.hadOrders) entry.isSettled = false;
@@ -159,11 +162,12 @@ export class DiskReports {
     if (request.names === null) entry.watch.note(result, sentMs);
   }
 
-  /** The more replicas the brokers have that were asked lately, the less often each is asked. */
+  /** The more replicas the recent requests and reports had, the less often each broker is asked. */
   #refreshMs(nowMs: number): number {
     let replicas = 0;
     for (const { known } of this.#entries.values()) {
       if (known === null || known.requestedMs < nowMs - MAX_REPORT_AGE_MS) continue;
+      replicas += known.names?.size ?? 0;
       for (const directory of known.report.directories) replicas += directory.replicas;
     }
     return Math.min(Math.max(replicas / REPLICAS_PER_MS, REFRESH_MS.shortest), REFRESH_MS.longest);

@@ -171,12 +171,12 @@ export class MoveRound {
   }
 
   #admit(move: PlannedMove, isOverdue: boolean): MoveResult {
-    this.#space?.expect(move);
     // Moves between directories make space for the others, and change where a broker puts a new replica.
     if (this.#job.waitingDiskMoves !== undefined || this.#diskMoves.hasActive) return 'queued';
     const status = statusOf(this.#decision.state, move, false);
     if (status.kind !== 'open') return this.#settle(move, status, false);
     const { partition } = status;
+    this.#space?.expect(move, partition);
     const obstacle = obstacleOf(this.#decision.state, move, partition);
     if (obstacle !== null) return isOverdue ? this.#skip(move, obstacle) : 'blocked';
     const isBusy = (brokerId: number): boolean =>

@@ -3,8 +3,9 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { ControllerOptions } from '../../../../src/controller/options.ts';
 import { GIB } from '../../../fixtures/disks.ts';
-import { changeSettings, heartbeat } from '../../requests.ts';
+import { changeSettings, createTopics, heartbeat, topic } from '../../requests.ts';
 import { DiskWorld } from './disk-world.ts';
+import { JbodWorld } from './jbod-world.ts';
 import { catchUp, jobOf, partitionsNamed } from './move-world.ts';
 
 const ALL_BROKERS = { resourceType: 'BROKER', resourceName: '' } as const;
@@ -22,6 +23,36 @@ function moving(sizes: readonly number[], free: number, options: Partial<Control
 function setReserve({ world }: DiskWorld, value: string): string | undefined {
   return changeSettings(world, ALL_BROKERS, { 'quorate.disk.reserve.percent': value })?.code;
 }
+
+describe('a move job to a broker with two disks', () => {
+  /** Two partitions of 10 GiB move there. The first disk has `free` GiB, and the second is nearly empty. */
+  function movingTo(free: number, withReplicas: '/a' | '/b'): JbodWorld {
+    const replicasIn = (path: string) => (path === withReplicas ? { 't-0': 0, 't-1': 0, 't-2': 0 } : {});
+    const cluster = new JbodWorld([
+      { path: '/a', other: 100 - free, replicas: replicasIn('/a') },
+      { path: '/b', replicas: replicasIn('/b') },
+    ]);
+    const assignments = [0, 1].map((partition) => ({ partition, replicas: [2] }));
+    createTopics(cluster.world, [topic('u', { assignments })]);
+    for (const name of ['u-0', 'u-1']) cluster.brokers[1]?.logs.set(name, { path: '/data', gib: 10 });
+    cluster.world.run(jobOf([0, 1].map((partition) => ({ topic: 'u', partition, from: [2], to: [1], bytes: 0 }))));
+    cluster.pass(3_000);
+    return cluster;
+  }
+
+  test('asks no broker for all its replicas while the copies fit on either disk', () => {
+    const cluster = movingTo(30, '/b');
+    expect([cluster.job?.activeMoves.length, cluster.wholeReports]).toEqual([2, 0]);
+  });
+
+  test('copies beside a full disk if the broker will choose the other one', () => {
+    expect(movingTo(5, '/a').job?.activeMoves).toHaveLength(2);
+  });
+
+  test('starts only the copy that fits on the disk that the broker will choose for both', () => {
+    expect(movingTo(25, '/b').job?.activeMoves).toHaveLength(1);
+  });
+});
 
 describe('a move job', () => {
   test('copies what fits, skips the rest, and names the broker and the missing bytes', () => {

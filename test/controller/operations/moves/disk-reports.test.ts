@@ -59,14 +59,29 @@ test.for([
 
 test('asks only for the followed partitions, until a caller needs all replicas', () => {
   const reports = new DiskReports();
-  reports.follow('t-0');
+  reports.follow(1, 't-0');
+  reports.follow(2, 't-2');
   reports.request(broker, 0, 0, 'followed');
   const request = must(reports.takeRequests(0)[0], 'a request');
-  reports.follow('t-1');
+  reports.follow(1, 't-1');
   reports.complete(request, diskReport(1, 50), 0);
   expect(reports.request(broker, 0, 1_000, 'followed')).toMatchObject({ kind: 'known', names: new Set(['t-0']) });
   expect(reports.request(broker, 0, 1_000).kind).toBe('pending');
   expect(reports.takeRequests(1_000)).toEqual([{ broker, orders: [], names: null }]);
+});
+
+test('asks at once for all replicas when they are followed, but only once', () => {
+  const reports = new DiskReports();
+  const ask = (nowMs: number) => {
+    reports.request(broker, 0, nowMs, 'followed');
+    return reports.takeRequests(nowMs);
+  };
+  reports.complete(must(ask(0)[0], 'a request'), diskReport(1, 50), 0);
+  reports.followAll(1);
+  reports.follow(1, 't-0');
+  const request = must(ask(100)[0], 'a request');
+  reports.complete(request, diskReport(1, 50), 100);
+  expect([request.names, ask(200), ask(1_100)[0]?.names]).toEqual([null, [], null]);
 });
 
 test('ignores the response to a request from an earlier time as the active controller', () => {

@@ -25,6 +25,8 @@ export class JbodWorld {
   gibPerStep = 0.1;
   /** Whether broker 1 responds. It follows orders even if not. */
   responds = true;
+  /** How often a broker was asked for all its replicas. */
+  wholeReports = 0;
   /** What broker 1 does in one step. */
   work: (ms: number) => void = () => this.broker.copy(this.gibPerStep);
 
@@ -74,6 +76,7 @@ export class JbodWorld {
       const cordoned = filledItemsOf(this.configOf(CORDONED_LOG_DIRS) ?? '');
       for (const disk of broker.disks) disk.isCordoned = cordoned.includes(disk.path);
       for (const { request } of world.take('requestDisks')) {
+        if (request.names === null) this.wholeReports++;
         const report = this.#brokerOf(request.broker.brokerId).report(request.orders);
         const result = this.responds ? report : { reason: 'it has timed out', isPermanent: false };
         world.controller.noteDisks(request, asRequested(request, result), world.nowMs);
