@@ -69,7 +69,7 @@ export function processIo(): CliIo {
 const UNREACHABLE_AFTER_MS = 5000;
 
 /** The connection is made by the first command. */
-async function openAdmin({ bootstrap, timeoutMs, tls, sasl }: OpenAdminOptions): Promise<Admin> {
+async function openAdmin({ bootstrap, timeoutMs, tls, sasl, clusterId }: OpenAdminOptions): Promise<Admin> {
   const { connectWithLogin } = await import('../client/admin-client.ts');
   const unreachableAfterMs = Math.min(UNREACHABLE_AFTER_MS, timeoutMs);
   return connectWithLogin({
@@ -79,6 +79,7 @@ async function openAdmin({ bootstrap, timeoutMs, tls, sasl }: OpenAdminOptions):
     systemUser: systemUser(),
     ...(tls && { tls }),
     ...(sasl && { sasl }),
+    ...(clusterId && { clusterId }),
   });
 }
 

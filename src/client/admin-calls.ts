@@ -38,6 +38,11 @@ import { unresolvedNames } from './unresolved-names.ts';
 
 const SAME_EVERYWHERE: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['INVALID_REQUEST', 'MESSAGE_TOO_LARGE']);
 
+interface OwnContext {
+  readonly systemUser?: string;
+  readonly clusterId?: string;
+}
+
 interface Waiting {
   readonly kind: AdminRequest['kind'];
   /** null: the request has ended. */
@@ -64,14 +69,14 @@ export class AdminCalls {
    * requests. Throws INVALID_ARGUMENT.
    */
   constructor(
-    { systemUser, ...options }: AdminCoreOptions & SecurityOptions & { readonly systemUser?: string },
+    { systemUser, clusterId, ...options }: AdminCoreOptions & SecurityOptions & OwnContext,
     onProblem: (problem: Failure) => void,
     consoleUser: ConsoleUser | null = null,
   ) {
     this.#context =
-      systemUser === undefined && consoleUser === null
+      systemUser === undefined && clusterId === undefined && consoleUser === null
         ? null
-        : encodeContext({ systemUser: systemUser ?? null, consoleUser });
+        : encodeContext({ systemUser: systemUser ?? null, consoleUser, clusterId: clusterId ?? null });
     this.#core = new AdminCore(options, systemRandom);
     this.#security = new ClientSecurity(options, onProblem);
   }

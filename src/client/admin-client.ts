@@ -88,6 +88,11 @@ export interface AdminClientOptions extends AdminCoreOptions, SecurityOptions {
   readonly onTrouble?: (failure: Failure) => void;
   /** The person who runs this client, as a hint in the audit log. Nothing checks it. Default: none. */
   readonly systemUser?: string;
+  /**
+   * The active controller of a cluster with another id refuses all requests with INCONSISTENT_CLUSTER_ID, unless it
+   * runs release 0.9.0 or older. Default: any cluster.
+   */
+  readonly clusterId?: string;
 }
 
 /** A topic to create, like {@link NewTopic}, but only its name is required. */

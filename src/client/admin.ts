@@ -19,6 +19,8 @@ export interface OpenAdminOptions extends ClientCredentials {
   readonly bootstrap: readonly string[];
   /** Time limit for a command, in milliseconds. */
   readonly timeoutMs: number;
+  /** Left out: any cluster. */
+  readonly clusterId?: string;
 }
 
 export type Admin = Pick<

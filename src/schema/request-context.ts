@@ -1,8 +1,10 @@
 /** What a client says about itself beside its request. Every request has this field, and earlier releases skip it. */
 
 import { withoutPauses } from '../base/collections/steps.ts';
+import { type Failure, failure } from '../base/error.ts';
 import type { RequestSize } from '../base/request-size.ts';
 import { BoundedReader } from './bounded-reader.ts';
+import type { ControllerDescription } from './descriptions.ts';
 import { optional, string } from './fields.ts';
 import { message, type Reader, skip } from './message.ts';
 import { readBytes, refuse } from './refuse.ts';
@@ -32,21 +34,23 @@ export interface ClientContext {
   readonly systemUser: string | null;
   /** null: the client sends the request in its own name. */
   readonly consoleUser: ConsoleUser | null;
+  /** The cluster that the client means; null: any. */
+  readonly clusterId: string | null;
 }
 
-const NO_CONTEXT: ClientContext = { systemUser: null, consoleUser: null };
+const NO_CONTEXT: ClientContext = { systemUser: null, consoleUser: null, clusterId: null };
 
 const consoleUser = message<ConsoleUser>({
   principal: [1, string],
   address: [2, string],
   serializedPrincipal: [3, string],
 });
-const context = message({ systemUser: [3, string], consoleUser: [4, optional(consoleUser)] });
+const context = message({ systemUser: [3, string], consoleUser: [4, optional(consoleUser)], clusterId: [5, string] });
 const request = message({ context: [FIELD, optional(context)] });
 
 /** Bytes to append to any request. Alone, they are a frame without commands. */
-export function encodeContext({ systemUser, consoleUser }: ClientContext): Uint8Array {
-  return request.encode({ context: { systemUser: systemUser ?? '', consoleUser } });
+export function encodeContext({ systemUser, consoleUser, clusterId }: ClientContext): Uint8Array {
+  return request.encode({ context: { systemUser: systemUser ?? '', consoleUser, clusterId: clusterId ?? '' } });
 }
 
 /** Throws MALFORMED_MESSAGE. Every client gets this far, so the rest of the request is only skipped. */
@@ -70,7 +74,25 @@ export function readContext(reader: Reader): ClientContext {
   const bytes = reader.bytes();
   const decoded =
     withoutPauses(context.decodeInSteps(bytes, MAX_CONTEXT)) ?? refuse('the context of the request is too large');
-  return { systemUser: shortened(decoded.systemUser), consoleUser: decoded.consoleUser };
+  return {
+    systemUser: shortened(decoded.systemUser),
+    consoleUser: decoded.consoleUser,
+    clusterId: shortened(decoded.clusterId),
+  };
+}
+
+/**
+ * Why a controller refuses a client that means the cluster with this id, or null. A controller without a leader changes
+ * nothing, and may itself be the one with a wrong id. So it lets the client go on to the others.
+ */
+export function otherClusterRefusal(
+  meant: string,
+  { clusterId, leader }: Pick<ControllerDescription, 'clusterId' | 'leader'>,
+): Failure | null {
+  // A shadow may not know the id.
+  if (meant === clusterId || clusterId === '' || leader === null) return null;
+  const what = `the controllers belong to cluster ${clusterId}, but the client's configuration is for cluster ${meant}`;
+  return failure('INCONSISTENT_CLUSTER_ID', `${what}; correct its addresses or its cluster id`);
 }
 
 function shortened(name: string): string | null {

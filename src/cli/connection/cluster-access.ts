@@ -30,7 +30,8 @@ export async function withAdmin<T>(
   const cluster = await whereToAsk(options);
   const { bootstrap } = cluster;
   const shown = await credentialsFor(options, cluster);
-  return withConnection(io, { bootstrap, timeoutMs, ...shown }, async (admin) => {
+  const clusterId = (cluster.config ?? cluster.broker)?.clusterId;
+  return withConnection(io, { bootstrap, timeoutMs, ...shown, ...(clusterId && { clusterId }) }, async (admin) => {
     const done = new AbortController();
     // A local read needs no leader, however long it takes.
     if (options.consistency !== 'local') void explainWait(io, admin, done.signal);

@@ -41,7 +41,9 @@ export async function surveyControllers(admin: HealthAdmin, bootstrap: readonly 
     throw new QuorateError('UNREACHABLE', unresolvedNames(bootstrap) ?? `no controller answers (${why})`);
   }
   const knowsLeader = reachable.some(({ status }) => typeof status !== 'string' && status.leader !== null);
-  const quorum = knowsLeader ? await orWhy(() => admin.describeQuorum()) : 'no controller that answers knows a leader';
+  const quorum = knowsLeader
+    ? await orWhy(() => admin.describeQuorum(), isOtherCluster)
+    : 'no controller that answers knows a leader';
   // Kafka's controllers do not speak this protocol, so it says nothing that they do not answer.
   if (typeof quorum !== 'string' && quorum.ledByKafka) return { controllers: eachOnce(reachable), quorum };
   const statuses = typeof quorum === 'string' ? [] : await askOthers(admin, queried, quorum);
@@ -70,6 +72,10 @@ export async function orWhy<T>(
 /** Whether the error is about the client, not about the controller. */
 export function refusedCaller({ code }: QuorateError): boolean {
   return code === 'CLUSTER_AUTHORIZATION_FAILED';
+}
+
+function isOtherCluster({ code }: QuorateError): boolean {
+  return code === 'INCONSISTENT_CLUSTER_ID';
 }
 
 /** Asks the members of the quorum that have not answered at other addresses. */

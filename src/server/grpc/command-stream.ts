@@ -38,7 +38,7 @@ import {
 import { type Command, isRead } from '../../schema/commands/commands.ts';
 import type { CommandResult, Origin } from '../../schema/descriptions.ts';
 import { failureOf } from '../../schema/refuse.ts';
-import type { ClientContext, ConsoleUser } from '../../schema/request-context.ts';
+import { type ClientContext, type ConsoleUser, otherClusterRefusal } from '../../schema/request-context.ts';
 import type { Caller } from '../access/caller.ts';
 import { consoleUserOf } from '../access/console-user.ts';
 import { givenBy } from '../access/mutation-client.ts';
@@ -160,8 +160,11 @@ export class CommandStream {
   #consoleUser: ConsoleUser | null = null;
   /** Any client can name one, and it is kept as long as the stream. */
   #consoleUserBytes = 0;
+  /** The cluster that the client means; null: it names none. */
+  #clusterId: string | null = null;
 
-  readonly #noteContext = ({ systemUser, consoleUser }: ClientContext): void => {
+  readonly #noteContext = ({ systemUser, consoleUser, clusterId }: ClientContext): void => {
+    this.#clusterId = clusterId ?? this.#clusterId;
     if (consoleUser !== null) {
       this.#consoleUser = consoleUser;
       this.#consoleUserBytes = 2 * Object.values(consoleUser).reduce((sum, { length }) => sum + length, 0);
@@ -261,6 +264,12 @@ export class CommandStream {
   }
 
   #submit(number: number, command: Command, caller: Caller | null, responded?: () => void): void {
+    const refusal = this.#clusterId === null ? null : otherClusterRefusal(this.#clusterId, this.#service.status());
+    if (refusal !== null) {
+      this.#respond(number, { kind: 'failed', failure: refusal, leader: null });
+      responded?.();
+      return;
+    }
     this.#inFlight++;
     const reads = isRead(command) ? 1 : 0;
     this.#readsInFlight += reads;

@@ -4,7 +4,7 @@ import type { ServerWritableStream } from '@grpc/grpc-js';
 import { assert, must } from '../../base/assert.ts';
 import { FairLimiter } from '../../base/collections/fair-limiter.ts';
 import type { Pausing } from '../../base/collections/steps.ts';
-import { type Failure, failure, isFailure, QuorateError, succeeded } from '../../base/error.ts';
+import { type Failure, failure, isFailure, QuorateError, succeeded, throwFailure } from '../../base/error.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import type { LeadershipTransferDone, QuorumChangeDone, Sender } from '../../engine/driver/ports.ts';
 import type { GrpcLimits } from '../../net/channel/options.ts';
@@ -30,7 +30,7 @@ import { type Message, message } from '../../schema/message.ts';
 import { type DescribeNode, nodeDescription, nodeQuery } from '../../schema/node-description.ts';
 import { changeVoters, describeQuorum, transferLeadership } from '../../schema/quorum-requests.ts';
 import { failureOf } from '../../schema/refuse.ts';
-import { contextOf } from '../../schema/request-context.ts';
+import { contextOf, otherClusterRefusal } from '../../schema/request-context.ts';
 import type { Caller } from '../access/caller.ts';
 import { givenBy } from '../access/mutation-client.ts';
 import { withRequester } from '../access/requester.ts';
@@ -189,8 +189,10 @@ export class UnaryMethods {
     return succeeded(senderOf(callerOf(call), this.#originOf(call)));
   }
 
+  /** Throws if the client means another cluster. */
   #originOf(call: UnaryCall): Origin {
-    const { systemUser, consoleUser } = contextOf(call.request);
+    const { systemUser, consoleUser, clusterId } = contextOf(call.request);
+    if (clusterId !== null) throwFailure(otherClusterRefusal(clusterId, connectionOf(call).service.status()));
     const caller = callerOf(call);
     const isForwarded = consoleUser !== null && caller?.isAnonymous === false;
     const origin = { principal: caller?.name ?? null, address: isForwarded ? consoleUser.address : call.getPeer() };

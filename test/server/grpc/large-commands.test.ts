@@ -90,7 +90,7 @@ test.each(CASES)('limits a command of %s on a stream, and serves the next ones (
 });
 
 test('rejects a context that is larger than any principal', async () => {
-  const context = encodeContext({ systemUser: 'x'.repeat(2_000_000), consoleUser: null });
+  const context = encodeContext({ systemUser: 'x'.repeat(2_000_000), consoleUser: null, clusterId: null });
   expect(await failureOfCall(await connectAs('operator'), context)).toMatchObject({
     message: 'the context of the request is too large',
   });
