@@ -133,6 +133,8 @@ export interface ControllerDescription extends NodeStatus {
   readonly nearLimits?: readonly LimitUse[];
   /** A line for each setting by which Kafka's controller would keep more clients out. Left out if there is none. */
   readonly unobeyedSettings?: readonly string[];
+  /** The release of Quorate that it runs. Left out: 0.9.0 or older. */
+  readonly release?: string;
 }
 
 export const lostRecords = message<LostRecords>({
@@ -176,6 +178,7 @@ export const controllerDescription = message<ControllerDescription>({
   nearLimits: [19, limitUses],
   pluginProblem: [20, absentAs(undefined, string)],
   unobeyedSettings: [21, absentAs(undefined, wrappedList(string))],
+  release: [22, absentAs(undefined, string)],
   peerProblem: [30, absentAs(undefined, string)],
   lostRecords: [40, absentAs(undefined, lostRecords)],
   missingFiles: [41, absentAs(undefined, wrappedList(string))],

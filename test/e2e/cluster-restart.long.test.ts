@@ -75,7 +75,7 @@ test('upgrades three controllers in their processes, and refuses a broken instal
     encoding: 'utf8',
     timeout: 180_000,
   });
-  expect(output).toContain('Restart 1 is complete: 3 of 3 nodes done.');
+  expect(output).toMatch(/Quorate [\d.]+ runs on nodes 1, 2, 3.\nRestart 1 is complete: 3 of 3 nodes done./);
   expect((await cluster('health')).stdout).not.toContain('outdated');
   expect(readFileSync(notified, 'utf8')).not.toContain('STOPPING');
   for (const { child, lines } of nodes) {

@@ -54,12 +54,7 @@ async function health(context: CliContext, given: OptionsOf<[typeof WAIT]>): Pro
       const found = await findHealth(admin, survey, propose, configRequests(io, options));
       return awaitChecks(admin, found, (ms) => io.pause(ms));
     });
-  const findings = await repeatCheck(
-    io,
-    options.wait,
-    check,
-    (found) => evaluateHealth(found).problems.map(headline)[0],
-  );
+  const findings = await repeatCheck(io, options.wait, check, (found) => awaitedText(evaluateHealth(found)));
   const report = evaluateHealth(findings);
   print(healthData(findings, report), () => healthLines(findings, report));
   if (!report.healthy) context.exitWith(EXIT_CODES.unhealthy);
@@ -131,6 +126,13 @@ function problemLines(problem: HealthProblem): readonly Line[] {
   if (problem.causedBy !== undefined) return [];
   const details = problem.sickness === undefined ? [] : sicknessDetails(problem.sickness);
   return [['Problem:', headline(problem)], ...details.map(([label, text]): Line => [`  ${label}:`, text])];
+}
+
+/** While nodes start, the times in their problems change with every check, and the advice comes too early. */
+function awaitedText({ problems: [first], voters }: HealthReport): string | undefined {
+  if (first?.code !== 'voter-silent' && first?.code !== 'voter-behind') return first && headline(first);
+  const ids = voters.filter(({ state }) => state === 'silent' || state === 'behind').map(({ id }) => id);
+  return `${ids.length === 1 ? `voter ${ids[0]} is` : `voters ${ids.join(', ')} are`} not caught up`;
 }
 
 /** The details of a sickness change every moment, and have their own lines. */

@@ -5,7 +5,9 @@ import { counted } from '../../base/text/sentences.ts';
 import { shellWord } from '../../base/text/shell-word.ts';
 import type { Admin } from '../../client/admin.ts';
 import { describeBrokers } from '../../client/health/observe-nodes.ts';
+import { type RunningRelease, releasesText, runningReleases } from '../../client/health/outdated-remarks.ts';
 import { planRestart, type RestartPlan } from '../../client/health/plan-restart.ts';
+import { surveyControllers } from '../../client/health/survey.ts';
 import { isUnproven } from '../../metadata/demotions.ts';
 import { idsOf, nodesAt, nodesText, type RestartJob } from '../../metadata/restart-job.ts';
 import type { PlannedNode } from '../../schema/commands/restarts.ts';
@@ -46,7 +48,14 @@ type Status = RestartJob & {
   readonly activity: string | null;
   /** The brokers that stay demoted after its end. */
   readonly unprovenIds: readonly number[];
+  /** What the nodes run now. Left out unless the restart is complete. */
+  readonly releases?: readonly RunningRelease[];
 };
+
+interface Connection {
+  readonly admin: Admin;
+  readonly bootstrap: readonly string[];
+}
 
 export const RESTART_COMMAND = command(
   'restart',
@@ -64,21 +73,22 @@ function restart(context: CliContext, options: Options): Promise<void> {
     options.id ?? options.byRack ?? options.acceptChange ?? options.acceptNoSpare ?? options.minInsyncReplicas;
   if ([choice, options.status, options.follow, options.cancel].filter((given) => given !== undefined).length > 1)
     throw usageError('--status, --follow and --cancel are about the whole restart: give one of them alone');
-  return withAdmin(context.io, options, async (admin) => {
-    if (options.cancel === true) return cancel(context, admin, options);
-    if (options.status !== true && options.follow !== true) return start(context, admin, options);
-    const status = await statusOf(admin);
-    if (options.follow === true) return follow(context, admin, status.restartId, options);
+  return withAdmin(context.io, options, async (admin, bootstrap) => {
+    const cluster = { admin, bootstrap };
+    if (options.cancel === true) return cancel(context, cluster, options);
+    if (options.status !== true && options.follow !== true) return start(context, cluster, options);
+    const status = await statusOf(cluster);
+    if (options.follow === true) return follow(context, cluster, status.restartId, options);
     context.print(status, () => statusLines(status, options));
   });
 }
 
-async function start(context: CliContext, admin: Admin, options: Options): Promise<void> {
+async function start(context: CliContext, cluster: Connection, options: Options): Promise<void> {
   const { io } = context;
   const dryRun = options.dryRun === true;
   let nextNoteMs = 0;
   const { command: request, ...plan } = await planRestart(
-    stopCheckPorts(io, admin, options),
+    stopCheckPorts(io, cluster.admin, options),
     options,
     (nodeIds, waitedMs) => {
       if (waitedMs < nextNoteMs) return;
@@ -91,13 +101,13 @@ async function start(context: CliContext, admin: Admin, options: Options): Promi
   if (dryRun) return;
   const what = `${counted(plan.groups.flat().length, 'node')} will restart`;
   await confirm(io, options, plan.raisesQuorateVersion ? `${what}. ${RAISES_LEVEL}` : what);
-  await follow(context, admin, (await admin.execute(request)).restartId, options);
+  await follow(context, cluster, (await cluster.admin.execute(request)).restartId, options);
 }
 
-async function cancel({ print }: CliContext, admin: Admin, options: Options): Promise<void> {
+async function cancel({ print }: CliContext, cluster: Connection, options: Options): Promise<void> {
   const dryRun = options.dryRun === true;
-  const { restartId } = await admin.execute({ kind: 'CancelRestart', validateOnly: dryRun });
-  const rest = dryRun ? [] : nextSteps(await statusOf(admin), options);
+  const { restartId } = await cluster.admin.execute({ kind: 'CancelRestart', validateOnly: dryRun });
+  const rest = dryRun ? [] : nextSteps(await statusOf(cluster), options);
   print({ restartId, dryRun }, () => [
     `Restart ${restartId} ${dryRun ? 'can be' : 'is'} cancelled. A node that is stopping still starts again.`,
     ...rest,
@@ -106,7 +116,7 @@ async function cancel({ print }: CliContext, admin: Admin, options: Options): Pr
 
 async function follow(
   { io, printItem, exitWith }: CliContext,
-  admin: Admin,
+  cluster: Connection,
   restartId: number,
   options: Options,
 ): Promise<void> {
@@ -114,7 +124,7 @@ async function follow(
   const repeatMs = new Map<string, number>();
   for (let printed = ''; !io.interrupted.aborted; await io.pause(POLL_MS, io.interrupted)) {
     try {
-      const status = await unlessAborted(statusOf(admin), io.interrupted);
+      const status = await unlessAborted(statusOf(cluster), io.interrupted);
       if (status === null) break;
       if (status.restartId !== restartId)
         throw new QuorateError(
@@ -140,15 +150,19 @@ async function follow(
   io.err('note: the restart goes on; use quorate cluster restart with --follow or --cancel\n');
 }
 
-async function statusOf(admin: Admin): Promise<Status> {
+async function statusOf({ admin, bootstrap }: Connection): Promise<Status> {
   const { job, activity } = await admin.execute({ kind: 'DescribeRestart' });
   if (job === null)
     throw new QuorateError(
       'RESOURCE_NOT_FOUND',
       'there has been no rolling restart; quorate cluster restart begins one',
     );
-  if (job.state === 'RUNNING' || job.state === 'COMPLETED') return { ...job, activity, unprovenIds: [] };
+  if (job.state === 'RUNNING') return { ...job, activity, unprovenIds: [] };
   const brokers = await describeBrokers(admin);
+  if (job.state === 'COMPLETED') {
+    const { controllers } = await surveyControllers(admin, bootstrap);
+    return { ...job, activity, unprovenIds: [], releases: runningReleases(controllers, brokers) };
+  }
   return {
     ...job,
     activity,
@@ -182,9 +196,13 @@ function planLines(plan: Omit<RestartPlan, 'command'>, dryRun: boolean): readonl
 }
 
 function statusLines(status: Status, options: Options): string[] {
-  const { restartId, state, nodes, problem, activity } = status;
+  const { restartId, state, nodes, problem, activity, releases = [] } = status;
   const done = `${nodesAt(status, 'DONE').length} of ${counted(nodes.length, 'node')} done`;
-  if (state === 'COMPLETED') return [`Restart ${restartId} is complete: ${done}.`];
+  if (state === 'COMPLETED')
+    return [
+      ...(releases.length > 0 ? [`${releasesText(releases)}.`] : []),
+      `Restart ${restartId} is complete: ${done}.`,
+    ];
   if (state === 'RUNNING')
     return [activity === null ? done : `${done}; ${nodesText(idsOf(nodesAt(status, 'CURRENT')))}: ${activity}`];
   const end = state === 'FAILED' ? `has stopped with ${done}: ${problem}` : `was cancelled with ${done}.`;

@@ -94,6 +94,10 @@ export const HEALTH_PROBLEMS = {
     what: 'A node runs, but its broker fails to start, or keeps crashing.',
     see: 'kafka.md#a-broker-that-cannot-start',
   },
+  'broker-starting': {
+    what: 'A combined node runs, but its broker has not registered yet. Wait, or see its log.',
+    see: null,
+  },
   'broker-fenced': {
     what: 'A broker is fenced, so clients are not sent to it.',
     see: 'runbooks.md#quoratebrokersfenced',

@@ -99,6 +99,7 @@ export function evaluateHealth(findings: HealthFindings): HealthReport {
     ...proposalProblems(findings.proposal, typeof quorum !== 'string' && quorum.ledByKafka === true),
     ...brokerProblems(findings.brokers ?? [], causes),
     ...startProblems(findings.proposal),
+    ...startingProblems(findings),
     ...configProblems(brokers),
     ...partitionProblems(findings.proposal, causes),
     ...restoreProblems(findings.proposal),
@@ -322,6 +323,18 @@ function startProblems(proposal: Proposal): HealthProblem[] {
     code: 'broker-not-starting',
     message: `on node ${nodeId}, ${problem}. ${todo}`,
   }));
+}
+
+/** A node that has just started may not have reported yet, but its controller knows about its broker. */
+function startingProblems({ controllers, brokers, proposal }: HealthFindings): HealthProblem[] {
+  if (proposal === null || 'failed' in proposal || brokers === null || typeof brokers === 'string') return [];
+  const failing = (proposal.counts.failedStarts ?? []).map(({ nodeId }) => nodeId);
+  const known = new Set([...brokers.map(({ brokerId }) => brokerId), ...failing]);
+  return controllers.flatMap(({ status }): HealthProblem[] => {
+    if (typeof status === 'string' || status.brokerProblem === undefined || known.has(status.nodeId)) return [];
+    const what = `the broker of node ${status.nodeId} has not registered yet (${status.brokerProblem})`;
+    return [{ code: 'broker-starting', message: `${what}; if that lasts, see its log` }];
+  });
 }
 
 function partitionProblems(proposal: Proposal, causes: KnownCauses): HealthProblem[] {

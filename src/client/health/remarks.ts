@@ -10,7 +10,7 @@ import { strayRemarks } from './disks/stray-remarks.ts';
 import type { HealthFindings } from './health-verdict.ts';
 import { certificateRemarks, flawRemarks, knownListeners, uncheckedRemarks } from './listener-health.ts';
 import { machineRemarks } from './machine-remarks.ts';
-import { outdatedRemarks } from './outdated-remarks.ts';
+import { outdatedRemarks, releasesText, runningReleases } from './outdated-remarks.ts';
 import { rackRemarks } from './rack-remarks.ts';
 import { repairRemarks } from './repair-remarks.ts';
 import { recoveryRemarks } from './sick-brokers.ts';
@@ -64,12 +64,14 @@ export function remarksOn(findings: HealthFindings): string[] {
   const voterIds = states.map(({ id }) => id);
   const canRepair = typeof quorum !== 'string' && !quorum.ledByKafka && proposal !== null && 'counts' in proposal;
   const outsideTurn = known.filter(({ brokerId }) => !findings.turn?.nodeIds.includes(brokerId));
+  const releases = runningReleases(controllers, known);
   return [
     ...(canRepair ? repairRemarks(outsideTurn, proposal.counts, jobs, controllers) : []),
     ...internalTopics,
     ...(canRepair && findings.turn === undefined
       ? outdatedRemarks(proposal.counts.outdatedNodes ?? [], voterIds, known)
       : []),
+    ...(releases.length > 1 ? [releasesText(releases)] : []),
     ...recoveryRemarks(known),
     ...remarks,
     ...warningsOn(findings),

@@ -46,6 +46,7 @@ import type { DescribeNode } from '../../schema/node-description.ts';
 import { failureOf } from '../../schema/refuse.ts';
 import type { Authorizer } from '../access/authorizer.ts';
 import { containedService } from '../access/contained-service.ts';
+import { ownVersion } from '../runtime/own-version.ts';
 import { callerOf, consultOnCall, methodRefusal } from './access-control.ts';
 import { CommandStreams } from './command-streams.ts';
 import { serveFollow } from './follow-stream.ts';
@@ -140,8 +141,10 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
     health.limitUse(),
   ];
   const unary: UnaryMethods = new UnaryMethods(limits);
+  const release = ownVersion();
   const describe = (): ControllerDescription => ({
     ...service.status(),
+    release,
     bounds: bounds(),
     flushP99Ms: options.flushP99Ms(),
     brokersWithNewerMetadata: options.brokersWithNewerMetadata(),
