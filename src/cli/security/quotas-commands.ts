@@ -2,14 +2,16 @@
 
 import { usageError } from '../../base/common-errors.ts';
 import { throwFailure } from '../../base/error.ts';
+import type { Admin } from '../../client/admin.ts';
 import type { QuotaEntity, QuotaEntityType } from '../../metadata/security/security-records.ts';
 import type { QuotaFilter } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, group, type OptionsOf } from '../command.ts';
-import { execute } from '../connection/cluster-access.ts';
+import { withAdmin } from '../connection/cluster-access.ts';
 import { ask, CONSISTENCY } from '../connection/consistency.ts';
 import { DRY_RUN, gather, option } from '../options.ts';
 import { readConfigs } from '../topics/config-list.ts';
+import { changeLines, realChanges, type ValueChange } from '../value-changes.ts';
 
 const TYPE_TEXTS: Readonly<Record<QuotaEntityType, string>> = {
   user: 'user-principal',
@@ -73,19 +75,37 @@ async function alter({ io, print }: CliContext, options: OptionsOf<typeof ALTER>
   const validateOnly = options.dryRun === true;
 
   const entries = [{ entity, changes }];
-  const { results } = await execute(io, options, { kind: 'AlterClientQuotas', entries, validateOnly });
-  throwFailure(results[0]?.failure);
+  const differences = await withAdmin(io, options, async (admin) => {
+    const { results } = await admin.execute({ kind: 'AlterClientQuotas', entries, validateOnly });
+    throwFailure(results[0]?.failure);
+    return validateOnly ? differencesOf(admin, entity, changes) : null;
+  });
   const whose = textOf(entity);
   const done = validateOnly ? `The quotas of ${whose} can be updated.` : `Completed updating config for ${whose}.`;
-  print({ entity, changes, dryRun: validateOnly }, () => [done]);
+  const data = { entity, changes, dryRun: validateOnly, ...(differences && { differences }) };
+  print(data, () => [...(differences === null ? [] : changeLines(differences)), done]);
 }
 
-async function describe({ io, print }: CliContext, options: OptionsOf<typeof DESCRIBE>): Promise<void> {
-  const entity = entityOf(options);
-  const filter: QuotaFilter = {
+async function differencesOf(
+  admin: Admin,
+  entity: QuotaEntity,
+  wanted: readonly { readonly key: string; readonly value: number | null }[],
+): Promise<readonly ValueChange[]> {
+  const { entries } = await admin.execute({ kind: 'DescribeClientQuotas', filter: filterFor(entity) });
+  const stored = new Map(entries.flatMap(({ values }) => values).map(({ key, value }) => [key, value]));
+  return realChanges(wanted.map(({ key, value }) => ({ name: key, before: stored.get(key) ?? null, after: value })));
+}
+
+/** Selects exactly this entity, or all for an empty one. */
+function filterFor(entity: QuotaEntity): QuotaFilter {
+  return {
     parts: entity.map(({ type, name }) => ({ type, name: name === null ? 'default' : { is: name } })),
     strict: entity.length > 0,
   };
+}
+
+async function describe({ io, print }: CliContext, options: OptionsOf<typeof DESCRIBE>): Promise<void> {
+  const filter = filterFor(entityOf(options));
   const reply = await ask(io, options, { kind: 'DescribeClientQuotas', filter });
   print(reply.entries, () =>
     reply.entries.map(({ entity: whose, values }) => {

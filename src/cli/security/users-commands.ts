@@ -41,6 +41,7 @@ const REMOVE = [
   argument('<user>'),
   YES,
   MECHANISM,
+  option('--if-exists', 'do nothing if the user has no password'),
   option('--dry-run', 'check whether the user has a password, change nothing'),
 ] as const;
 
@@ -89,7 +90,12 @@ async function add({ io, print }: CliContext, options: OptionsOf<typeof ADD>, us
 
 async function remove({ io, print }: CliContext, options: OptionsOf<typeof REMOVE>, user: string): Promise<void> {
   await withAdmin(io, options, async (admin) => {
-    const removal = await passwordRemoval(admin, { name: user, mechanism: options.mechanism });
+    const who = { name: user, mechanism: options.mechanism };
+    if (options.ifExists === true && (await storedMechanisms(admin, who)).length === 0) {
+      print({ ...resultOf(user, []), ...(options.dryRun && { dryRun: true }) }, () => []);
+      return;
+    }
+    const removal = await passwordRemoval(admin, who);
     const mechanisms = removal.deletions.map(({ mechanism }) => mechanism);
     const result = resultOf(user, mechanisms);
     if (options.dryRun === true) {

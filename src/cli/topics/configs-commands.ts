@@ -4,6 +4,7 @@
 
 import { usageError } from '../../base/common-errors.ts';
 import { isFailure, succeeded, throwFailure } from '../../base/error.ts';
+import { HIDDEN } from '../../base/secret-configs.ts';
 import { isSecretValue } from '../../base/settings/shown-value.ts';
 import type { Admin } from '../../client/admin.ts';
 import { kafkaBrokers } from '../../client/broker-requests.ts';
@@ -20,6 +21,7 @@ import { withAdmin } from '../connection/cluster-access.ts';
 import { CONSISTENCY, notingReadFrom } from '../connection/consistency.ts';
 import { confirmLosses, printLosses } from '../losses.ts';
 import { DRY_RUN, gather, option } from '../options.ts';
+import { changeLines, realChanges, type ValueChange } from '../value-changes.ts';
 import { BrokerValues, type DescribedResource } from './broker-values.ts';
 import { readConfigs } from './config-list.ts';
 
@@ -112,12 +114,14 @@ async function alter({ io, print }: CliContext, options: OptionsOf<typeof ALTER>
   const resources = [{ ...resource, configs }];
   const skip = options.skipBrokerCheck === true && ({ skipBrokerCheck: true } as const);
   const request = { kind: 'IncrementalAlterConfigs', resources, validateOnly: dryRun, ...skip } as const;
-  await withAdmin(io, options, async (admin) => {
+  const differences = await withAdmin(io, options, async (admin) => {
     if (!dryRun) await confirmLosses(io, admin, options, request);
     const [result] = (await admin.execute(request)).resources;
     throwFailure(result?.failure);
     if (result?.warning !== undefined) io.err(`warning: ${result.warning}\n`);
-    if (dryRun) await printLosses(io, admin, request);
+    if (!dryRun) return null;
+    await printLosses(io, admin, request);
+    return differencesOf(admin, type, name, configs);
   });
   const whose =
     name === '' ? 'default config for brokers in the cluster' : `config for ${ENTITY_TYPES[type].singular} ${name}`;
@@ -125,7 +129,39 @@ async function alter({ io, print }: CliContext, options: OptionsOf<typeof ALTER>
   const shown = added.map((config) =>
     isSecretValue(resource.resourceType, config.name, config.value ?? '', null) ? { ...config, value: null } : config,
   );
-  print({ ...resource, added: shown, deleted, dryRun }, () => [done]);
+  const data = { ...resource, added: shown, deleted, dryRun, ...(differences && { differences }) };
+  print(data, () => [...(differences === null ? [] : changeLines(differences)), done]);
+}
+
+/** Compares with the configs that are set for this entity itself. A value of null deletes its config. */
+async function differencesOf(
+  admin: Admin,
+  type: EntityType,
+  resourceName: string,
+  wanted: readonly { readonly name: string; readonly value: string | null }[],
+): Promise<readonly ValueChange[]> {
+  const { resourceType } = ENTITY_TYPES[type];
+  const resources = [{ resourceType, resourceName, names: wanted.map(({ name }) => name) }];
+  const reply = await admin.execute({ kind: 'DescribeConfigs', resources });
+  const own = reply.resources
+    .flatMap(({ result }) => succeeded(result).configs)
+    .filter(({ source }) => source === ownSource(type, resourceName));
+  return realChanges(
+    wanted.map(({ name, value }) => {
+      const stored = own.find((config) => config.name === name);
+      const isSecret = stored?.isSensitive === true || isSecretValue(resourceType, name, value ?? '', null);
+      const shown = (text: string | null): string | null => (isSecret ? HIDDEN : text);
+      return {
+        name,
+        before: stored === undefined ? null : shown(stored.value),
+        after: value === null ? null : shown(value),
+      };
+    }),
+  );
+}
+
+function ownSource(type: EntityType, resourceName: string): ConfigDescription['source'] {
+  return resourceName === '' ? 'DYNAMIC_DEFAULT_BROKER_CONFIG' : ENTITY_TYPES[type].source;
 }
 
 async function describe({ io, printList }: CliContext, options: OptionsOf<typeof DESCRIBE>): Promise<void> {
@@ -147,7 +183,7 @@ async function* described(
   type: EntityType,
   name: string | null,
 ): AsyncGenerator<readonly DescribedResource[], void> {
-  const { resourceType, source } = ENTITY_TYPES[type];
+  const { resourceType } = ENTITY_TYPES[type];
   const query = {
     kind: 'DescribeConfigs',
     ...(options.documentation === true && { includeDocumentation: true as const }),
@@ -169,7 +205,7 @@ async function* described(
       // It was deleted after it was listed.
       if (name === null && isFailure(result) && result.code === 'UNKNOWN_TOPIC_OR_PARTITION') continue;
       const { configs } = succeeded(result);
-      const own = resource.resourceName === '' ? 'DYNAMIC_DEFAULT_BROKER_CONFIG' : source;
+      const own = ownSource(type, resource.resourceName);
       if (brokerValues !== null) part.push(await brokerValues.complete({ ...resource, configs }));
       else part.push({ ...resource, configs: configs.filter((config) => config.source === own) });
     }

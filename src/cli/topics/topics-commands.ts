@@ -4,6 +4,7 @@ import { usageError } from '../../base/common-errors.ts';
 import { errorOf, type Failure, isFailure, QuorateError, succeeded, throwFailure } from '../../base/error.ts';
 import { MAX_INT32 } from '../../base/ids.ts';
 import { wholeNumberOf } from '../../base/settings/config-values.ts';
+import { counted } from '../../base/text/sentences.ts';
 import type { Admin } from '../../client/admin.ts';
 import { readAllTopics } from '../../client/partitions/read-topics.ts';
 import { previewAsDryRun, previewLosses } from '../../client/preview-losses.ts';
@@ -210,22 +211,37 @@ async function addPartitions({ io, print }: CliContext, options: AlterOptions, c
       return;
     }
     const dryRun = options.dryRun === true;
-    const existing = lists === null ? new Map<string, number>() : await partitionCounts(admin);
+    const existing = lists === null && !dryRun ? null : await partitionCounts(admin);
     const command = {
       kind: 'CreatePartitions',
       topics: names.map((name) => ({
         name,
         count,
-        assignments: lists?.slice(existing.get(name) ?? 0) ?? null,
+        assignments: lists?.slice(existing?.get(name) ?? 0) ?? null,
       })),
       validateOnly: dryRun,
     } as const;
     const isNamed = names.every((name) => name === options.topic);
     if (!dryRun) await confirmLosses(io, admin, options, command, isNamed);
     const { topics } = await admin.execute(command);
-    const { done, error } = sortOut(names, topics, options, dryRun ? 'could be altered' : 'altered');
+    // With an assignment, the same number does not show that the topic is as the user wants it.
+    const refused = topics.filter(({ failure }) => lists === null && failure?.code === 'INVALID_PARTITIONS');
+    const counts = existing ?? (refused.length > 0 ? await partitionCounts(admin) : null);
+    const unchanged = new Set(refused.filter(({ name }) => counts?.get(name) === count));
+    const results = topics.map((result) => (unchanged.has(result) ? { ...result, failure: null } : result));
+    const { done, error } = sortOut(names, results, options, dryRun ? 'could be altered' : 'altered');
     if (dryRun && error === null) await printLosses(io, admin, command);
-    const data = done.map((topic) => ({ topic, partitions: count, dryRun }));
+    if (outputFormat(options) === 'text')
+      errLines(
+        io,
+        Array.from(unchanged, ({ name }) => `Topic ${name} has ${counted(count, 'partition')} already.`),
+      );
+    const data = done.map((topic) => ({
+      topic,
+      partitions: count,
+      dryRun,
+      ...(dryRun && { partitionsBefore: counts?.get(topic) }),
+    }));
     if (done.length > 0 || error === null) print(data, () => []);
     if (error !== null) throw error;
   });
