@@ -56,6 +56,8 @@ export class TopicFilter {
             preferredLeader: replicas[0] ?? -1,
             inSync: isr.length,
             replicationFactor: replicas.length - addingReplicas.length,
+            // Only the controller knows the kind of the brokers, and it has applied this.
+            maxNeeded: Number.POSITIVE_INFINITY,
           })),
     );
   }

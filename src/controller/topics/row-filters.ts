@@ -1,6 +1,6 @@
 /** Applies the filters of DescribeTopics to the rows of the partition table, without describing them. */
 import { wholeNumberOf } from '../../base/settings/config-values.ts';
-import { MIN_INSYNC_REPLICAS, minIsrOf } from '../../metadata/min-isr.ts';
+import { MIN_INSYNC_REPLICAS, minIsrOf, neededInSync } from '../../metadata/min-isr.ts';
 import { maskSize } from '../../metadata/partitions/isr-mask.ts';
 import { servingLeaderAt } from '../../metadata/partitions/offline-partitions.ts';
 import { type FilteredTopic, passesFilter } from '../../metadata/partitions/partition-filters.ts';
@@ -35,6 +35,7 @@ export function rowFilters(state: StateView, command: DescribeTopicsCommand): Fi
           preferredLeader: partitions.replicaAt(row, 0),
           inSync: maskSize(partitions.isrMaskOf(row)),
           replicationFactor: partitions.replicaCountOf(row) - partitions.addingOf(row).length,
+          maxNeeded: neededInSync(state.brokers, Number.POSITIVE_INFINITY, partitions.replicaCountOf(row)),
         }));
   };
 }

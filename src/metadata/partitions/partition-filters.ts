@@ -5,8 +5,8 @@ import { assertNever } from '../../base/assert.ts';
  * Selects partitions by their state.
  * - `UNDER_REPLICATED`: a replica is not in sync. Replicas that are being added do not count.
  * - `UNAVAILABLE`: there is no leader, or it is fenced.
- * - `UNDER_MIN_ISR`: it is unavailable, or fewer replicas are in sync than `min.insync.replicas`.
- * - `AT_MIN_ISR`: exactly that many are in sync.
+ * - `UNDER_MIN_ISR`: it is unavailable, or fewer replicas are in sync than writes with `acks=all` need.
+ * - `AT_MIN_ISR`: exactly `min.insync.replicas` are in sync.
  * - `NOT_PREFERRED_LEADER`: the first replica does not lead.
  * - `WITH_OVERRIDES`: its topic has configs of its own, or the client may not know whether it has.
  */
@@ -20,6 +20,8 @@ export interface FilteredPartition {
   readonly inSync: number;
   /** Without replicas that are being added. */
   readonly replicationFactor: number;
+  /** The most replicas that its brokers require to be in sync, whatever the minimum is. */
+  readonly maxNeeded: number;
 }
 
 export interface FilteredTopic {
@@ -40,7 +42,7 @@ export function passesFilter(filter: PartitionFilter, topic: FilteredTopic, part
     case 'UNAVAILABLE':
       return leader < 0;
     case 'UNDER_MIN_ISR':
-      return leader < 0 || inSync < (topic.minIsr(leader) ?? Number.POSITIVE_INFINITY);
+      return leader < 0 || inSync < Math.min(topic.minIsr(leader) ?? Number.POSITIVE_INFINITY, partition.maxNeeded);
     case 'AT_MIN_ISR':
       return inSync === (topic.minIsr(leader) ?? inSync);
     case 'NOT_PREFERRED_LEADER':
