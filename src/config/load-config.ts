@@ -30,8 +30,8 @@ import { withUtf8Logins } from './kafka/utf8-logins.ts';
 import { endpointsOf, listenersOf, mapListeners, withPaths } from './listeners.ts';
 import { REPORTER_KEYS, readReporters } from './metrics-reporters.ts';
 import { deepFreeze } from './plain-data.ts';
-import { type ControllerEntry, checkShape } from './schema.ts';
-import { type ShownSetting, shownSettings } from './shown-settings.ts';
+import { type ControllerEntry, checkShape, emptySettings } from './schema.ts';
+import { type ShownSetting, shownKafkaKeys, shownSettings } from './shown-settings.ts';
 import { renameSynonyms } from './synonyms.ts';
 import { readYaml } from './yaml-source.ts';
 
@@ -127,7 +127,8 @@ export function isKafkaFile(file: string, text: string): boolean {
 export function parseConfig(file: string, text: string, host: HostEnvironment = thisMachine): LoadedConfig {
   if (isKafkaFile(file, text)) return finishKafka({ name: file, text }, host);
   const yaml = readYaml(file, text, host.environment);
-  return finishOwn(renameSynonyms(yaml.data, yaml), text, host);
+  const written = renameSynonyms(yaml.data, yaml);
+  return finishOwn({ ...written, problems: [...written.problems, ...emptySettings(written.data)] }, text, host);
 }
 
 function finishKafka(input: KafkaInput, host: HostEnvironment): LoadedConfig {
@@ -152,7 +153,14 @@ function finishKafka(input: KafkaInput, host: HostEnvironment): LoadedConfig {
     withStoredStores: (listener: StoredListener) => withStoredStores(file, workingDirectoryOf(host), listener),
     kafkaOriginals: () => withBothIds(file.originals()),
   };
-  return { ...loaded, config: deepFreeze({ ...config, security, ...written }) };
+  return {
+    ...loaded,
+    config: deepFreeze({ ...config, security, ...written }),
+    settings: (nodeId) => [
+      ...loaded.settings(nodeId),
+      ...shownKafkaKeys(connectionLimits?.values ?? {}, file.source()),
+    ],
+  };
 }
 
 /** Kafka fills in the one of these two keys that is missing. Older plug-ins read only `broker.id`. */

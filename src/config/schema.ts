@@ -316,6 +316,16 @@ export function checkShape(data: unknown, kind: FileKind): ClusterFile | readonl
   return withFollowers(result.data);
 }
 
+/** An empty section or list has nothing in it. But a number or a switch without a value was forgotten. */
+export function emptySettings(data: unknown): readonly ConfigProblem[] {
+  return ALL_SETTINGS.filter(
+    ({ section, name, setting }) =>
+      ['number', 'boolean'].includes(typeof setting.default) && valueAt(data, [section, name]) === null,
+  ).map(({ section, name }) =>
+    problem([section, name], 'is empty; give it a value, or remove the line to use its default'),
+  );
+}
+
 /** Fills in the defaults that depend on other settings. */
 function withFollowers(file: ClusterFile): ClusterFile {
   for (const { section, name, setting } of ALL_SETTINGS) {

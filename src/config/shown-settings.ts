@@ -5,10 +5,11 @@ import type { NodeId } from '../base/ids.ts';
 import { SECRET_KEYS } from './config.ts';
 import type { ConfigPath, ConfigSource } from './config-problem.ts';
 import { variableName } from './environment/environment-names.ts';
+import { imageVariableOf } from './kafka/kafka-keys.ts';
 import { isMap } from './plain-data.ts';
 
 export interface ShownSetting {
-  /** Its path in cluster.yaml, with the ids of controllers instead of their positions. */
+  /** Its path in cluster.yaml, with the ids of controllers instead of their positions; or else Kafka's key. */
   readonly name: string;
   /** Secrets are hidden. */
   readonly value: unknown;
@@ -52,6 +53,19 @@ export function shownSettings(shape: unknown, source: ConfigSource, nodeId: Node
     }
   }
   return settings;
+}
+
+/** For keys of a Kafka file that have no place in cluster.yaml, and are no secrets. */
+export function shownKafkaKeys(
+  values: Readonly<Record<string, string>>,
+  source: ConfigSource,
+): readonly ShownSetting[] {
+  return Object.entries(values).map(([name, value]) => ({
+    name,
+    value,
+    from: originOf([name], source),
+    variable: imageVariableOf(name),
+  }));
 }
 
 function originOf(path: ConfigPath, source: ConfigSource): string {

@@ -77,7 +77,8 @@ function fillScalars(document: Document, environment: Environment): readonly Yam
       if (key === 'key' || typeof node.value !== 'string' || !node.value.includes('${') || seen.has(node)) return;
       seen.add(node);
       const filled = fillIn(node.value, (inner) => fromEnvironment(inner, environment));
-      if ('text' in filled) node.value = filled.text === '' ? null : filled.text;
+      // An empty result counts as left out, so `${NAME:-}` keeps the default.
+      if ('text' in filled) node.value = filled.text === '' ? undefined : filled.text;
       else refuse(node, filled.problem);
     },
   });

@@ -44,6 +44,15 @@ describe('config validate', () => {
     expect(JSON.parse(json.out)).toEqual({ file: bad, valid: false, problems: lines, warnings: [] });
   });
 
+  test('refuses a number without a value, but not an empty section', async () => {
+    const empty = file('empty.yaml', `controllers:\n${CONTROLLER}timers:\ndefaults:\n  minInsyncReplicas:\n`);
+    const { exitCode, out } = await validate(empty);
+    expect([exitCode, out]).toEqual([
+      2,
+      expect.stringMatching(/^\S+:7:\d+ defaults.minInsyncReplicas: is empty; .*\n$/),
+    ]);
+  });
+
   test("with --node-id, prints that controller's configuration including defaults", async () => {
     const { node, valid } = JSON.parse((await validate(good, '--node-id', '1', '-o', 'json')).out);
     expect(valid).toBe(true);
@@ -105,5 +114,24 @@ describe('config show', () => {
   test('rejects a node id that is not in the file', async () => {
     const { exitCode, err } = await run(['config', 'show', shown, '--node-id', '7']);
     expect([exitCode, err]).toEqual([2, `error: ${shown} has no controller with id 7; it has 1\n`]);
+  });
+});
+
+test('config show lists the limits for connections of a Kafka file', async () => {
+  const lines = [
+    'max.connections.per.ip=1000',
+    'process.roles=controller',
+    'node.id=1',
+    `controller.quorum.voters=1@127.0.0.1:${PORT}`,
+    'controller.listener.names=CONTROLLER',
+    `listeners=CONTROLLER://127.0.0.1:${PORT}`,
+    'log.dirs=data',
+  ];
+  const path = file('limits.properties', lines.join('\n'));
+  expect(JSON.parse((await run(['config', 'show', path, '--json'])).out).settings).toContainEqual({
+    name: 'max.connections.per.ip',
+    value: '1000',
+    from: `${path}:1`,
+    variable: 'KAFKA_MAX_CONNECTIONS_PER_IP',
   });
 });
