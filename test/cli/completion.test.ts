@@ -32,6 +32,9 @@ describe('shell completion', () => {
     ['files', ['topics', 'list', '-c', ''], [':files']],
     ['arguments', ['completion', ''], ['bash', 'zsh', 'fish']],
     ['file names for an argument that is a file', ['config', 'validate', ''], [':files']],
+    ['nothing for the id of a broker', ['brokers', 'decommission', ''], []],
+    ['nothing for a user', ['users', 'remove', ''], []],
+    ['directories after the id of a broker', ['brokers', 'empty-disk', '1', ''], [':files']],
     ['the commands of the metadata shell', ['metadata', 'shell', 'c'], ['cat', 'cd']],
     ['nothing after a command of the metadata shell', ['metadata', 'shell', 'cat', 'c'], []],
     ['nothing for the name of a new topic', ['topics', 'create', '--topic', ''], []],
@@ -40,14 +43,14 @@ describe('shell completion', () => {
     expect((await suggested(...words)).toSorted()).toEqual(expected.toSorted()),
   );
 
-  test('suggests the topics of the cluster that the command line names', async () => {
+  test.for([['c1:9093'], ['c1', ':', '9093']])('suggests the topics of the cluster at %s', async (address) => {
     const asked: unknown[] = [];
     const openAdmin = async (options: unknown) => {
       asked.push(options);
       const topics = ['orders', 'other', 'users'].map((name) => ({ name, topicId: TOPIC_ID, partitions: 1 }));
       return new FakeAdmin({ ListTopics: () => ({ kind: 'ListTopics', topics }) });
     };
-    const line = ['topics', 'describe', '--bootstrap-server', 'c1:9093', '--topic', 'o'];
+    const line = ['topics', 'describe', '--bootstrap-server', ...address, '--topic', 'o'];
     expect((await run(['complete', '--', ...line], { openAdmin })).out).toBe('orders\nother\n');
     expect(asked).toMatchObject([{ bootstrap: ['c1:9093'], timeoutMs: 1000 }]);
   });

@@ -10,6 +10,8 @@ import { FILES } from './completion-scripts.ts';
 
 /** Short, because users wait for it after pressing Tab. */
 const TOPICS_TIMEOUT_SECONDS = 1;
+/** The names of the arguments that are paths. */
+const PATH_NAME = /file|director|^from$/;
 
 /**
  * The lines for the script of a shell: suggestions, each with a tab and its description, or only {@link FILES}. `words`
@@ -17,12 +19,20 @@ const TOPICS_TIMEOUT_SECONDS = 1;
  */
 export async function complete(io: CliIo, program: Command, words: readonly string[]): Promise<readonly string[]> {
   const typed = words.at(-1) ?? '';
-  const line = new TypedLine(program, words.slice(0, -1));
+  const line = new TypedLine(program, rejoined(words.slice(0, -1)));
   const [, flag, rest = ''] = /^(--[^=]+)=(.*)$/s.exec(typed) ?? [];
   const withValue = flag === undefined ? null : line.option(flag);
   if (withValue !== null) return line.valuesOf(io, withValue, rest, `${flag}=`);
   if (line.open !== null) return line.valuesOf(io, line.open, typed === '=' ? '' : typed, '');
   return typed.startsWith('-') ? line.flags(typed) : line.commands(typed);
+}
+
+/** Bash splits `host:9093` into three words. */
+function rejoined(words: readonly string[]): readonly string[] {
+  const whole: string[] = [];
+  for (const [at, word] of words.entries())
+    whole.push(/^:+$/.test(word) || /^:+$/.test(words[at - 1] ?? '') ? `${whole.pop() ?? ''}${word}` : word);
+  return whole;
 }
 
 /** The words before the one that is being typed. */
@@ -81,7 +91,8 @@ class TypedLine {
       const all = Object.entries(SHELL_COMMANDS).map(([name, { what }]) => [name, what] as const);
       return words(this.#arguments > 0 ? [] : all, typed);
     }
-    return argument === undefined ? [] : [FILES];
+    const next = this.#command.registeredArguments.slice(0, this.#arguments + 1).at(-1);
+    return PATH_NAME.test(next?.name() ?? '') ? [FILES] : [];
   }
 
   #take(word: string): void {
