@@ -19,8 +19,8 @@ import type { DiskUsage, ReplicaPlace } from './readings.ts';
 type ReportedDirectory = ResponseBody<'DescribeLogDirs'>['results'][number];
 type Partition = Omit<ReplicaPlace, 'brokerId'>;
 
-/** A request with more names would take long to encode. The broker is then asked for all its replicas. */
-const MAX_NAMED_PARTITIONS = 5000;
+/** A request with more names would take long to encode. */
+const MAX_NAMED_PARTITIONS = 10_000;
 
 /**
  * The bytes of each replica, in order; null: its broker does not answer, or does not have it. Throws if no broker
@@ -99,16 +99,25 @@ export async function diskReport(broker: BrokerConnection, wanted: ReadonlySet<s
 
 /**
  * The free space of the one broker of the login, and its replicas of these partitions (`topic-partition`). The
- * directories may not count its other replicas.
+ * directories count only these.
  */
 export async function partialReport(
   { first: broker }: BrokerConnections,
   names: ReadonlySet<string>,
 ): Promise<DiskReport> {
-  const named = names.size > MAX_NAMED_PARTITIONS ? null : Array.from(names, splitPartitionName);
-  const working = (await describeLogDirs(broker, named)).filter(isWorking);
+  const left = [...names];
+  const topicsByPath = new Map<string, ReportedDirectory['topics']>();
+  let working: readonly ReportedDirectory[];
+  do {
+    const reported = await describeLogDirs(broker, left.splice(0, MAX_NAMED_PARTITIONS).map(splitPartitionName));
+    working = reported.filter(isWorking).map((directory) => {
+      const topics = [...(topicsByPath.get(directory.logDir) ?? []), ...directory.topics];
+      topicsByPath.set(directory.logDir, topics);
+      return { ...directory, topics };
+    });
+  } while (left.length > 0);
   const directories = logDirectories(broker, working);
-  return { brokerId: broker.brokerId, directories, replicas: await inTurns(replicasIn(working, names)) };
+  return { brokerId: broker.brokerId, directories, replicas: await inTurns(replicasIn(working)) };
 }
 
 /** The free space of the one broker of the login. A request for no partitions makes it measure no log. */

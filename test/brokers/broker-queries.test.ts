@@ -109,6 +109,20 @@ describe('disks', () => {
     ]);
   });
 
+  test('are asked about many partitions in several requests, and never about all', async () => {
+    const asked: (number | undefined)[] = [];
+    const login = await loginTo({
+      DescribeLogDirs: ({ topics }) => {
+        const partitions = topics?.flatMap((topic) => topic.partitions);
+        asked.push(partitions?.length);
+        return { results: [directory('/a', Object.fromEntries(partitions?.map((index) => [index, 7]) ?? []))] };
+      },
+    });
+    const names = new Set(Array.from({ length: 10_001 }, (_, index) => `t-${index}`));
+    const { replicas } = await queries.ask(login, 'partialReport', names);
+    expect([asked, replicas.size, replicas.get('t-0')]).toEqual([[10_000, 1], 10_001, { bytes: 7, directory: 0 }]);
+  });
+
   test.for(['/a,/b ', '*'])('are cordoned only if the broker enforces its list %j', async (list) => {
     const reported = withDirectories({ ...directory('/a', {}), isCordoned: true }, directory('/b', {}));
     const login = await loginTo({ ...reported, ...withConfigs({ 'cordoned.log.dirs': list }) });

@@ -5,8 +5,7 @@
  *
  * Reading the replicas of all brokers again and again would overload the controller. Moves between brokers involve many
  * brokers, but need only the sizes of some partitions. So they get partial reports, with the partitions that are
- * followed on each broker. The directories of such a report have the right free space, but may not count other
- * replicas.
+ * followed on each broker. The directories of such a report have the right free space, but count no other replicas.
  *
  * Invariants:
  * 1. A report is dated by its request, because the broker may have measured at any time after that.
