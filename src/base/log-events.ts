@@ -219,7 +219,7 @@ export const LOG_EVENTS = {
   'quorum-stands-still':
     'No leader can be elected, for a reason that may not pass by itself. Logged once for each reason.',
   'quorum-timeouts-changed':
-    'The timeouts between controllers are now `factor` times as long as configured. They grow while machines or links are slow.',
+    'The timeouts between controllers are now `factor` times as long as configured. They grow while machines or links are slow, and when the cluster has become large.',
   'raft-stream-refused':
     'A stream from another controller was rejected. Logged once for each address and error code, and at most ten times a second.',
   'record-not-applicable':

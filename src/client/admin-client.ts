@@ -89,8 +89,8 @@ export interface AdminClientOptions extends AdminCoreOptions, SecurityOptions {
   /** The person who runs this client, as a hint in the audit log. Nothing checks it. Default: none. */
   readonly systemUser?: string;
   /**
-   * The active controller of a cluster with another id refuses all requests with INCONSISTENT_CLUSTER_ID, unless it
-   * runs release 0.9.0 or older. Default: any cluster.
+   * The active controller of a cluster with another id refuses commands with INCONSISTENT_CLUSTER_ID, unless it runs
+   * release 0.9.0 or older. Default: any cluster.
    */
   readonly clusterId?: string;
 }

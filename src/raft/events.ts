@@ -53,8 +53,11 @@ export type RaftEvent =
   | { readonly kind: 'statePersisted'; readonly version: number }
   /** All appended batches below `endOffset` are durable. Ignored if `generation` is not the current one. */
   | { readonly kind: 'persisted'; readonly generation: number; readonly endOffset: Offset }
-  /** The driver's turn ends: answer parked fetches with what was appended during the turn. */
-  | { readonly kind: 'turnEnd' }
+  /**
+   * The driver's turn ends: answer parked fetches with what was appended during the turn. `partitions`: how many the
+   * metadata has now. Left out: none.
+   */
+  | { readonly kind: 'turnEnd'; readonly partitions?: number }
   | EpochSeen
   /** The checksums show that this leader's log has another record at the position of this node's last one. */
   | { readonly kind: 'logsDiffer'; readonly leaderId: NodeId }

@@ -319,6 +319,7 @@ export class Raft {
         return;
       }
       case 'turnEnd':
+        core.timeouts.noteSize(event.partitions ?? 0);
         if (role.kind === 'leader') respondToParked(core, role, 'all');
         return;
       case 'epochSeen':

@@ -7,6 +7,7 @@
  * 2. One delay changes nothing, however long it is. Delays that overlap count as one.
  * 3. Each further delay above half of the request timeout doubles the timeouts, up to `MAX_FACTOR`.
  * 4. They halve after each calm period, in which half of them would have been enough.
+ * 5. With large metadata, they never fall below twice the usual ones, unless those are that long already.
  */
 import type { RaftOptions } from './options.ts';
 
@@ -15,6 +16,11 @@ const MAX_FACTOR = 128;
 const REPEATED_TIMEOUTS = 25;
 /** The length of a calm period, in the same unit. An overloaded machine is often calm for ten seconds. */
 const CALM_TIMEOUTS = 75;
+/**
+ * From this many partitions on, one garbage collection can stop a busy leader for longer than the default timeouts.
+ * That comes without an earlier delay from which they could grow.
+ */
+const LARGE = { partitions: 100_000, fetchTimeoutMs: 800 };
 
 /** A disk that needs longer for one flush is not slow, but hung. Nothing waits for it any more. */
 export const HUNG_FLUSH_MS = 30_000;
@@ -24,6 +30,8 @@ type Usual = Pick<RaftOptions, 'fetchTimeoutMs' | 'requestTimeoutMs' | 'checkQuo
 export class Timeouts {
   readonly #usual: Usual;
   readonly #onChange: () => void;
+  /** The factor is at least this. */
+  #minFactor = 1;
   #factor = 1;
   /** When the last delay that counted has ended. */
   #delayEndMs = Number.NEGATIVE_INFINITY;
@@ -61,15 +69,24 @@ export class Timeouts {
     if (delayMs <= this.negligibleMs) return;
     this.#calmSinceMs = nowMs;
     if (delayMs <= this.requestMs / 2 || dueMs < this.#delayEndMs) return;
-    const isRepeated = this.#factor > 1 || dueMs - this.#delayEndMs < REPEATED_TIMEOUTS * this.#usual.fetchTimeoutMs;
+    const isRepeated =
+      this.#factor > this.#minFactor || dueMs - this.#delayEndMs < REPEATED_TIMEOUTS * this.#usual.fetchTimeoutMs;
     this.#delayEndMs = nowMs;
     if (!isRepeated || this.#factor === MAX_FACTOR) return;
     this.#factor *= 2;
     this.#onChange();
   }
 
+  /** Invariant 5. */
+  noteSize(partitions: number): void {
+    this.#minFactor = partitions >= LARGE.partitions && this.#usual.fetchTimeoutMs < LARGE.fetchTimeoutMs ? 2 : 1;
+    if (this.#factor >= this.#minFactor) return;
+    this.#factor = this.#minFactor;
+    this.#onChange();
+  }
+
   shrinkIfCalm(nowMs: number): void {
-    if (this.#factor === 1 || nowMs - this.#calmSinceMs < this.#calmMs) return;
+    if (this.#factor === this.#minFactor || nowMs - this.#calmSinceMs < this.#calmMs) return;
     this.#calmSinceMs = nowMs;
     this.#factor /= 2;
     this.#onChange();

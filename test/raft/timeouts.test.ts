@@ -55,3 +55,21 @@ test('reports each change, stops growing at 128, and then needs two fetch timeou
   timeouts.shrinkIfCalm(702_400);
   expect(factors.at(-1)).toBe(64);
 });
+
+test('large metadata keeps the timeouts doubled through calm periods, and one pause adds nothing to that', () => {
+  const timeouts = after();
+  const factorAt = (nowMs: number, partitions: number): number => {
+    timeouts.noteSize(partitions);
+    timeouts.shrinkIfCalm(nowMs);
+    return timeouts.factor;
+  };
+  expect([factorAt(0, 99_999), factorAt(1, 100_000)]).toEqual([1, 2]);
+  timeouts.noteDelay(1000, 2000);
+  expect([factorAt(2000, 100_000), factorAt(100_000, 100_000), factorAt(100_001, 10)]).toEqual([2, 2, 1]);
+});
+
+test('large metadata leaves timeouts alone that the operator has made long enough', () => {
+  const timeouts = new Timeouts({ fetchTimeoutMs: 800, requestTimeoutMs: 600, checkQuorumTimeoutMs: 1200 }, () => {});
+  timeouts.noteSize(1_000_000);
+  expect(timeouts.factor).toBe(1);
+});

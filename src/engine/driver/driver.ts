@@ -406,7 +406,7 @@ export class Driver implements ControllerService {
     if (this.#snapshots.run(now + STEP_MS, this.#stableOffset())) more = true;
     if (this.#stateWatch.run(clock.monotonicMs() + STEP_MS, this.#stableOffset())) more = true;
     this.#quorum.release();
-    this.#raft.step({ kind: 'turnEnd' }, clock.monotonicMs());
+    this.#raft.step({ kind: 'turnEnd', partitions: this.#machine.state.partitions.liveRows }, clock.monotonicMs());
     this.#runEffects();
     this.#flush();
     this.#releaseReplies();

@@ -214,3 +214,12 @@ test('the stable offset never passes the high watermark', () => {
   expect(status.stableOffset).toBeLessThanOrEqual(status.highWatermark ?? offset(0));
   expect(status.appliedOffset).toBe(status.logEndOffset);
 });
+
+test('doubles the timeouts of the quorum when the metadata has become large', () => {
+  const node = nodeWithBroker();
+  for (let n = 0; n < 10; n++) {
+    expect(node.driver.inspect().raft.timeoutFactor).toBe(1);
+    node.run(create(`t${n}`, 10_000));
+  }
+  expect(node.driver.inspect().raft.timeoutFactor).toBe(2);
+});
