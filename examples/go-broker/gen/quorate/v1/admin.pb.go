@@ -220,6 +220,8 @@ type DescribeClusterResponse struct {
 	PluginProblem *string `protobuf:"bytes,20,opt,name=plugin_problem,json=pluginProblem,proto3,oneof" json:"plugin_problem,omitempty"`
 	// A line for each setting by which Kafka's controller would keep more clients out. Left out if there is none.
 	UnobeyedSettings *DescribeClusterResponse_UnobeyedSettings `protobuf:"bytes,21,opt,name=unobeyed_settings,json=unobeyedSettings,proto3" json:"unobeyed_settings,omitempty"`
+	// The release of Quorate that it runs. Left out: 0.9.0 or older.
+	Release *string `protobuf:"bytes,22,opt,name=release,proto3,oneof" json:"release,omitempty"`
 	// Why its requests to the leader fail, as a predicate. Left out if they do not.
 	PeerProblem *string `protobuf:"bytes,30,opt,name=peer_problem,json=peerProblem,proto3,oneof" json:"peer_problem,omitempty"`
 	// Why it is held back: it neither votes nor copies the log until an operator acts.
@@ -407,6 +409,13 @@ func (x *DescribeClusterResponse) GetUnobeyedSettings() *DescribeClusterResponse
 		return x.UnobeyedSettings
 	}
 	return nil
+}
+
+func (x *DescribeClusterResponse) GetRelease() string {
+	if x != nil && x.Release != nil {
+		return *x.Release
+	}
+	return ""
 }
 
 func (x *DescribeClusterResponse) GetPeerProblem() string {
@@ -817,7 +826,7 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\tLimitUses\x12(\n" +
 	"\x04uses\x18\x01 \x03(\v2\x14.quorate.v1.LimitUseR\x04uses\"N\n" +
 	"\x16DescribeClusterRequest\x124\n" +
-	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\x88\x0f\n" +
+	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\xb3\x0f\n" +
 	"\x17DescribeClusterResponse\x12\x1d\n" +
 	"\n" +
 	"cluster_id\x18\x01 \x01(\tR\tclusterId\x12\x17\n" +
@@ -844,8 +853,9 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\vnear_limits\x18\x13 \x01(\v2\x15.quorate.v1.LimitUsesR\n" +
 	"nearLimits\x12*\n" +
 	"\x0eplugin_problem\x18\x14 \x01(\tH\x04R\rpluginProblem\x88\x01\x01\x12a\n" +
-	"\x11unobeyed_settings\x18\x15 \x01(\v24.quorate.v1.DescribeClusterResponse.UnobeyedSettingsR\x10unobeyedSettings\x12&\n" +
-	"\fpeer_problem\x18\x1e \x01(\tH\x05R\vpeerProblem\x88\x01\x01\x12R\n" +
+	"\x11unobeyed_settings\x18\x15 \x01(\v24.quorate.v1.DescribeClusterResponse.UnobeyedSettingsR\x10unobeyedSettings\x12\x1d\n" +
+	"\arelease\x18\x16 \x01(\tH\x05R\arelease\x88\x01\x01\x12&\n" +
+	"\fpeer_problem\x18\x1e \x01(\tH\x06R\vpeerProblem\x88\x01\x01\x12R\n" +
 	"\flost_records\x18( \x01(\v2/.quorate.v1.DescribeClusterResponse.LostRecordsR\vlostRecords\x12U\n" +
 	"\rmissing_files\x18) \x01(\v20.quorate.v1.DescribeClusterResponse.MissingFilesR\fmissingFiles\x12[\n" +
 	"\x0fother_histories\x18* \x01(\v22.quorate.v1.DescribeClusterResponse.OtherHistoriesR\x0eotherHistories\x1ab\n" +
@@ -880,7 +890,9 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\r_flush_p99_msB\x11\n" +
 	"\x0f_backup_problemB\x11\n" +
 	"\x0f_broker_problemB\x11\n" +
-	"\x0f_plugin_problemB\x0f\n" +
+	"\x0f_plugin_problemB\n" +
+	"\n" +
+	"\b_releaseB\x0f\n" +
 	"\r_peer_problem2j\n" +
 	"\fAdminService\x12Z\n" +
 	"\x0fDescribeCluster\x12\".quorate.v1.DescribeClusterRequest\x1a#.quorate.v1.DescribeClusterResponseB\x9d\x01\n" +
