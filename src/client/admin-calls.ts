@@ -38,7 +38,8 @@ import { unresolvedNames } from './unresolved-names.ts';
 
 const SAME_EVERYWHERE: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['INVALID_REQUEST', 'MESSAGE_TOO_LARGE']);
 
-interface OwnContext {
+/** What a client says about itself with each request. */
+interface ContextOptions {
   readonly systemUser?: string;
   readonly clusterId?: string;
 }
@@ -69,7 +70,7 @@ export class AdminCalls {
    * requests. Throws INVALID_ARGUMENT.
    */
   constructor(
-    { systemUser, clusterId, ...options }: AdminCoreOptions & SecurityOptions & OwnContext,
+    { systemUser, clusterId, ...options }: AdminCoreOptions & SecurityOptions & ContextOptions,
     onProblem: (problem: Failure) => void,
     consoleUser: ConsoleUser | null = null,
   ) {

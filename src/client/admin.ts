@@ -19,7 +19,7 @@ export interface OpenAdminOptions extends ClientCredentials {
   readonly bootstrap: readonly string[];
   /** Time limit for a command, in milliseconds. */
   readonly timeoutMs: number;
-  /** Left out: any cluster. */
+  /** Controllers of another cluster refuse the commands. Left out: the id is not checked. */
   readonly clusterId?: string;
 }
 

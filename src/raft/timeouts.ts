@@ -7,7 +7,7 @@
  * 2. One delay changes nothing, however long it is. Delays that overlap count as one.
  * 3. Each further delay above half of the request timeout doubles the timeouts, up to `MAX_FACTOR`.
  * 4. They halve after each calm period, in which half of them would have been enough.
- * 5. With large metadata, they never fall below twice the usual ones, unless those are that long already.
+ * 5. With large metadata, they are at least doubled, unless the operator has configured long ones.
  */
 import type { RaftOptions } from './options.ts';
 
@@ -18,7 +18,7 @@ const REPEATED_TIMEOUTS = 25;
 const CALM_TIMEOUTS = 75;
 /**
  * From this many partitions on, one garbage collection can stop a busy leader for longer than the default timeouts.
- * That comes without an earlier delay from which they could grow.
+ * No earlier delay announces such a pause, so the timeouts would grow too late.
  */
 const LARGE = { partitions: 100_000, fetchTimeoutMs: 800 };
 

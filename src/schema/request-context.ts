@@ -34,7 +34,7 @@ export interface ClientContext {
   readonly systemUser: string | null;
   /** null: the client sends the request in its own name. */
   readonly consoleUser: ConsoleUser | null;
-  /** The cluster that the client means; null: any. */
+  /** The cluster that the client means; null: it names none. */
   readonly clusterId: string | null;
 }
 
